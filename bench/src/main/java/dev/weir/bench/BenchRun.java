@@ -1,6 +1,6 @@
 package dev.weir.bench;
 
-import dev.weir.bench.data.Cache;
+import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.weir.RestClient;
 import dev.weir.bench.weir.WeirProcess;
 import java.io.IOException;
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * example in a temporary data directory. Not thread-safe.
  */
 public final class BenchRun implements AutoCloseable {
-  private final Report report;
+  private final BenchReport report;
   private final boolean quick;
-  private final Path folder;
-  private final Cache cache = Cache.ofUser();
+  private final Path directory;
+  private final DirectoryCache cache = DirectoryCache.ofUser();
   private final BufferAllocator allocator = new RootAllocator();
   private Map<String, String> settings = Map.of();
   private @Nullable WeirProcess weir;
@@ -31,13 +31,13 @@ public final class BenchRun implements AutoCloseable {
    * @param quick whether to use tiny data sets and few rounds; a smoke test whose results are
    *     meaningless
    */
-  public BenchRun(Report report, boolean quick) throws IOException {
+  public BenchRun(BenchReport report, boolean quick) throws IOException {
     this.report = report;
     this.quick = quick;
-    this.folder = Files.createTempDirectory("weir-bench");
+    this.directory = Files.createTempDirectory("weir-bench");
   }
 
-  public Report report() {
+  public BenchReport report() {
     return report;
   }
 
@@ -45,7 +45,7 @@ public final class BenchRun implements AutoCloseable {
     return quick;
   }
 
-  public Cache cache() {
+  public DirectoryCache cache() {
     return cache;
   }
 
@@ -53,9 +53,9 @@ public final class BenchRun implements AutoCloseable {
     return allocator;
   }
 
-  /** Returns {@code quickly} in a quick run, otherwise {@code full}. */
-  public int choose(int full, int quickly) {
-    return quick ? quickly : full;
+  /** Returns {@code quickValue} in a quick run, otherwise {@code full}. */
+  public int choose(int full, int quickValue) {
+    return quick ? quickValue : full;
   }
 
   /** Returns the directory of the example that the benchmarks use. */
@@ -69,28 +69,30 @@ public final class BenchRun implements AutoCloseable {
   }
 
   /** Returns the Weir process, restarting it if it is running with different settings. */
-  public WeirProcess weir(Map<String, String> wanted) throws IOException {
-    if (!wanted.equals(settings)) {
+  public WeirProcess weir(Map<String, String> requestedSettings) throws IOException {
+    if (!requestedSettings.equals(settings)) {
       stop();
     }
     WeirProcess running = weir;
     if (running == null) {
       if (!quick) {
         report.progress("creating the JVM startup cache, as the first start of a new build does");
-        WeirProcess.makeStartUpCache(folder.resolve("training"));
+        WeirProcess.createStartupCache(directory.resolve("training"));
       }
       report.progress("starting Weir with examples/flights");
-      running = WeirProcess.start(folder.resolve("data"), List.of(flightsExample()), wanted);
+      running =
+          WeirProcess.start(
+              directory.resolve("data"), List.of(flightsExample()), requestedSettings);
       weir = running;
-      settings = wanted;
+      settings = requestedSettings;
     }
     return running;
   }
 
   /** Restarts Weir on the same data directory without applying any resources. */
-  public WeirProcess restart(WeirProcess.FirstAnswer firstAnswer) throws IOException {
+  public WeirProcess restart(WeirProcess.FirstRequest firstRequest) throws IOException {
     stop();
-    WeirProcess running = WeirProcess.startAndAsk(folder.resolve("data"), firstAnswer);
+    WeirProcess running = WeirProcess.startAndPoll(directory.resolve("data"), firstRequest);
     weir = running;
     settings = Map.of();
     return running;
@@ -111,8 +113,8 @@ public final class BenchRun implements AutoCloseable {
   }
 
   /** Returns a REST client for a Weir process with the given settings. */
-  public RestClient rest(Map<String, String> wanted) throws IOException {
-    WeirProcess running = weir(wanted);
+  public RestClient rest(Map<String, String> requestedSettings) throws IOException {
+    WeirProcess running = weir(requestedSettings);
     return new RestClient(running.url(), running.token());
   }
 
@@ -122,7 +124,7 @@ public final class BenchRun implements AutoCloseable {
       stop();
     } finally {
       allocator.close();
-      Cache.deleteTree(folder);
+      DirectoryCache.deleteTree(directory);
     }
   }
 }

@@ -16,9 +16,9 @@ public final class WeirTables {
 
   /** Lists the data files of a table's current snapshot. */
   public static List<Path> filesOf(RestClient rest, String table) throws IOException {
-    JsonNode answer = rest.get("/api/v1/catalog/default/" + table + "/files?limit=" + FILES_MAX);
+    JsonNode response = rest.get("/api/v1/catalog/default/" + table + "/files?limit=" + FILES_MAX);
     List<Path> files = new ArrayList<>();
-    for (JsonNode file : answer.isArray() ? answer : answer.path("files")) {
+    for (JsonNode file : response.isArray() ? response : response.path("files")) {
       String path = file.path("path").asText();
       files.add(path.startsWith("file:") ? Path.of(URI.create(path)) : Path.of(path));
     }

@@ -40,7 +40,7 @@ final class ApiClient {
 
   private final String baseUrl;
   private final String token;
-  private final String whenUnreachable;
+  private final String unreachableHint;
 
   /** Creates a client for the local server. */
   ApiClient(String baseUrl, String token) {
@@ -48,12 +48,12 @@ final class ApiClient {
   }
 
   /**
-   * @param whenUnreachable the hint to show when the server is unreachable
+   * @param unreachableHint the hint to show when the server is unreachable
    */
-  ApiClient(String baseUrl, String token, String whenUnreachable) {
+  ApiClient(String baseUrl, String token, String unreachableHint) {
     this.baseUrl = baseUrl;
     this.token = token;
-    this.whenUnreachable = whenUnreachable;
+    this.unreachableHint = unreachableHint;
   }
 
   JsonNode get(String path) {
@@ -65,11 +65,11 @@ final class ApiClient {
   }
 
   JsonNode post(String path, JsonNode body) {
-    return json(sending("POST", path, "application/json", body.toString()));
+    return json(send("POST", path, "application/json", body.toString()));
   }
 
   JsonNode put(String path, String contentType, String body) {
-    return json(sending("PUT", path, contentType, body));
+    return json(send("PUT", path, contentType, body));
   }
 
   /** Streams a file as the request body. */
@@ -117,7 +117,7 @@ final class ApiClient {
   /** Copies the response body to {@code out} unchanged. */
   void copy(String path, String accept, OutputStream out) {
     HttpURLConnection connection = open("GET", path, accept);
-    try (InputStream in = answer(connection)) {
+    try (InputStream in = responseBody(connection)) {
       in.transferTo(out);
     } catch (IOException e) {
       throw unreachable(e);
@@ -133,21 +133,21 @@ final class ApiClient {
       int status = connection.getResponseCode();
       connection.disconnect();
       return status;
-    } catch (IOException nobodyAnswers) {
+    } catch (IOException unreachable) {
       return -1;
     }
   }
 
   /** Returns the response body as a stream. The caller closes it. */
   InputStream stream(String path) throws IOException {
-    return answer(connect("GET", path, "*/*"));
+    return responseBody(connect("GET", path, "*/*"));
   }
 
-  static String encode(String part) {
-    return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
+  static String encode(String value) {
+    return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  private HttpURLConnection sending(String method, String path, String contentType, String body) {
+  private HttpURLConnection send(String method, String path, String contentType, String body) {
     try {
       HttpURLConnection connection = connect(method, path, null);
       connection.setDoOutput(true);
@@ -183,7 +183,7 @@ final class ApiClient {
   }
 
   private JsonNode json(HttpURLConnection connection) {
-    try (InputStream in = answer(connection)) {
+    try (InputStream in = responseBody(connection)) {
       byte[] bytes = in.readAllBytes();
       return bytes.length == 0 ? JSON.nullNode() : JSON.readTree(bytes);
     } catch (IOException e) {
@@ -191,7 +191,7 @@ final class ApiClient {
     }
   }
 
-  private static InputStream answer(HttpURLConnection connection) throws IOException {
+  private static InputStream responseBody(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     if (status < 400) {
       return connection.getInputStream();
@@ -205,7 +205,7 @@ final class ApiClient {
   private static WeirException failure(int status, String body) {
     try {
       return failure(JSON.readTree(body).path("error"));
-    } catch (IOException | IllegalArgumentException notOurs) {
+    } catch (IOException | IllegalArgumentException notWeirError) {
       return new WeirException(
           ErrorCode.UNAVAILABLE,
           "The server responded with HTTP status " + status + ".",
@@ -236,7 +236,7 @@ final class ApiClient {
         "Cannot reach Weir at "
             + baseUrl
             + (e instanceof ConnectException ? "." : ": " + e.getMessage()),
-        whenUnreachable,
+        unreachableHint,
         e);
   }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
             + "are ready.",
     footer = {"", "  ./weir apply -f examples/flights", "  ./weir apply -f dashboard.yaml"})
 final class ApplyCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
 
   @Option(
       names = {"-f", "--filename"},
@@ -32,7 +32,7 @@ final class ApplyCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     ApiClient client = target.client();
     sendAll(client, paths, true);
-    return ResourceWait.untilSettled(client) ? 0 : 1;
+    return ResourceWaiter.untilSettled(client) ? 0 : 1;
   }
 
   /** Applies every file under {@code paths}, failing at the first file that is rejected. */

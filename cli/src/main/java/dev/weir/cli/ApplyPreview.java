@@ -37,29 +37,29 @@ final class ApplyPreview {
    * @param source the file name, for messages
    * @return false if any resource would be rejected
    */
-  static boolean tell(ApiClient client, String source, String text) {
-    boolean right = true;
+  static boolean print(ApiClient client, String source, String text) {
+    boolean valid = true;
     for (ParsedResource parsed : ResourceParser.parse(source, text)) {
-      right &= tell(client, parsed.resource());
+      valid &= print(client, parsed.resource());
     }
-    return right;
+    return valid;
   }
 
   /** Prints the planned change for one resource. Returns false if it would be rejected. */
-  private static boolean tell(ApiClient client, WeirResource<?, ?> wanted) {
-    String name = wanted.getKind() + "/" + wanted.getMetadata().getName();
-    WeirResource<?, ?> stored = find(client, wanted).orElse(null);
+  private static boolean print(ApiClient client, WeirResource<?, ?> desired) {
+    String name = desired.getKind() + "/" + desired.getMetadata().getName();
+    WeirResource<?, ?> stored = find(client, desired).orElse(null);
     if (stored == null) {
       System.out.println(name + " is new");
-    } else if (stored.getSpec().equals(wanted.getSpec())) {
+    } else if (stored.getSpec().equals(desired.getSpec())) {
       System.out.println(name + " is unchanged");
       return true;
     } else {
       System.out.println(name + " changes");
-      SpecDifference.lines(spec(stored), spec(wanted))
+      SpecDifference.lines(spec(stored), spec(desired))
           .forEach(line -> System.out.println("  " + line));
     }
-    if (!(wanted instanceof Dashboard dashboard)) {
+    if (!(desired instanceof Dashboard dashboard)) {
       return true;
     }
     String path = DASHBOARDS + ApiClient.encode(Slugs.of(dashboard));
@@ -72,22 +72,24 @@ final class ApplyPreview {
     }
     if (stored instanceof Dashboard old) {
       for (Chart chart : dashboard.getSpec().charts()) {
-        tellRows(client, path, body, old.getSpec(), dashboard.getSpec(), chart);
+        printRowChanges(client, path, body, old.getSpec(), dashboard.getSpec(), chart);
       }
     }
     return true;
   }
 
-  private static void tellRows(
+  private static void printRowChanges(
       ApiClient client,
       String path,
       ObjectNode body,
       DashboardSpec old,
-      DashboardSpec wanted,
+      DashboardSpec desired,
       Chart chart) {
     Optional<Chart> before =
-        old.charts().stream().filter(one -> one.name().equals(chart.name())).findFirst();
-    if (before.isEmpty() || asksTheSame(old, before.get(), wanted, chart)) {
+        old.charts().stream()
+            .filter(candidate -> candidate.name().equals(chart.name()))
+            .findFirst();
+    if (before.isEmpty() || hasSameQuery(old, before.get(), desired, chart)) {
       return;
     }
     String rows = path + "/charts/" + ApiClient.encode(chart.name());
@@ -98,7 +100,7 @@ final class ApplyPreview {
               client.post(rows + "/data", ApiClient.JSON.createObjectNode()),
               client.post(rows + "/preview", body),
               keys(chart),
-              drawn(chart));
+              renderedColumns(chart));
     } catch (WeirException e) {
       difference = "cannot be compared: " + e.getMessage();
     }
@@ -126,7 +128,7 @@ final class ApplyPreview {
         .toList();
   }
 
-  private static List<String> drawn(Chart chart) {
+  private static List<String> renderedColumns(Chart chart) {
     if (chart.type() == ChartType.TABLE) {
       return chart.columns().stream().map(ChartColumn::name).toList();
     }
@@ -141,13 +143,13 @@ final class ApplyPreview {
         .toList();
   }
 
-  private static boolean asksTheSame(
-      DashboardSpec old, Chart before, DashboardSpec wanted, Chart chart) {
-    String statement = statement(wanted, chart);
+  private static boolean hasSameQuery(
+      DashboardSpec old, Chart before, DashboardSpec desired, Chart chart) {
+    String statement = statement(desired, chart);
     return statement == null
         || statement.equals(statement(old, before))
-            && old.namespace().equals(wanted.namespace())
-            && old.filters().equals(wanted.filters())
+            && old.namespace().equals(desired.namespace())
+            && old.filters().equals(desired.filters())
             && before.ignoreFilters().equals(chart.ignoreFilters())
             && Objects.equals(before.limit(), chart.limit());
   }
@@ -163,23 +165,23 @@ final class ApplyPreview {
   }
 
   /** Finds the stored resource with the same name, including one created in the web UI. */
-  private static Optional<WeirResource<?, ?>> find(ApiClient client, WeirResource<?, ?> wanted) {
+  private static Optional<WeirResource<?, ?>> find(ApiClient client, WeirResource<?, ?> desired) {
     String path =
-        wanted instanceof Dashboard || wanted instanceof Notebook
+        desired instanceof Dashboard || desired instanceof Notebook
             ? "/api/v1/"
-                + wanted.getKind().toLowerCase(Locale.ROOT)
+                + desired.getKind().toLowerCase(Locale.ROOT)
                 + "s/"
-                + ApiClient.encode(Slugs.of(wanted))
+                + ApiClient.encode(Slugs.of(desired))
             : "/api/v1/resources/"
-                + wanted.getKind()
+                + desired.getKind()
                 + "/"
-                + ApiClient.encode(wanted.getMetadata().getName())
+                + ApiClient.encode(desired.getMetadata().getName())
                 + "?namespace="
-                + ApiClient.encode(wanted.namespaceOrDefault());
+                + ApiClient.encode(desired.namespaceOrDefault());
     try {
-      JsonNode answer = client.get(path);
-      JsonNode resource = answer.has("resource") ? answer.path("resource") : answer;
-      return ResourceWriter.fromTree(wanted.getClass(), resource).map(found -> found);
+      JsonNode response = client.get(path);
+      JsonNode resource = response.has("resource") ? response.path("resource") : response;
+      return ResourceWriter.fromTree(desired.getClass(), resource).map(found -> found);
     } catch (WeirException e) {
       if (e.code() == ErrorCode.RESOURCE_NOT_FOUND) {
         return Optional.empty();

@@ -39,7 +39,7 @@ final class AuditListCommand implements Callable<Integer> {
     json
   }
 
-  @Mixin Target target;
+  @Mixin ServerOptions target;
   @Spec CommandSpec spec;
 
   @Option(

@@ -4,9 +4,9 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.ProcessRecord;
 import dev.weir.datadir.backup.Backup;
-import dev.weir.datadir.backup.BackupPlace;
+import dev.weir.datadir.backup.BackupLocation;
+import dev.weir.datadir.backup.BackupLocationLock;
 import dev.weir.datadir.backup.BackupRun;
-import dev.weir.datadir.backup.PlaceLock;
 import dev.weir.storage.StorageFailures;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,13 +43,13 @@ import picocli.CommandLine.Spec;
       "AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION and AWS_ENDPOINT_URL."
     })
 final class BackupCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
   @Spec CommandSpec spec;
 
   @Parameters(
       paramLabel = "PLACE",
       description = "Backup location: a directory (created if missing) or s3://BUCKET/PREFIX.")
-  String place;
+  String location;
 
   @Option(
       names = "--keep",
@@ -57,10 +57,10 @@ final class BackupCommand implements Callable<Integer> {
       description = "After the backup, delete all but the newest N backups in the location.")
   @Nullable Integer keep;
 
-  @ArgGroup @Nullable Instead instead;
+  @ArgGroup @Nullable Action instead;
 
   /** Mutually exclusive actions that run instead of creating a backup. */
-  static final class Instead {
+  static final class Action {
     @Option(names = "--list", description = "List the backups in the location.")
     boolean list;
 
@@ -79,7 +79,7 @@ final class BackupCommand implements Callable<Integer> {
     try {
       return run();
     } catch (IOException e) {
-      throw StorageFailures.toWeirException("the backup in " + place, e);
+      throw StorageFailures.toWeirException("the backup in " + location, e);
     }
   }
 
@@ -90,12 +90,12 @@ final class BackupCommand implements Callable<Integer> {
           "--keep must be at least 1 and cannot be combined with --list, --check or "
               + "--delete.");
     }
-    try (BackupPlace backups = BackupPlace.open(place, System.getenv(), instead == null)) {
+    try (BackupLocation backups = BackupLocation.open(location, System.getenv(), instead == null)) {
       if (instead == null) {
-        return make(backups);
+        return create(backups);
       }
       if (instead.delete != null) {
-        try (PlaceLock ignored = PlaceLock.take(backups)) {
+        try (BackupLocationLock ignored = BackupLocationLock.acquire(backups)) {
           backups.delete(List.of(instead.delete));
         }
         System.out.println("Removed " + instead.delete + ".");
@@ -105,33 +105,34 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private int make(BackupPlace backups) throws IOException, InterruptedException {
-    try (PlaceLock ignored = PlaceLock.take(backups)) {
-      BackupRun.Made made = fromRunning(backups);
+  private int create(BackupLocation backups) throws IOException, InterruptedException {
+    try (BackupLocationLock ignored = BackupLocationLock.acquire(backups)) {
+      BackupRun.Result result = backUpFromServer(backups);
       Terminal.endProgress();
       System.out.printf(
           "Backup %s: %s, of which %s are new.%n",
-          made.backup().id(),
-          size(made.backup().files().size(), made.backup().bytes()),
-          size(made.filesCopied(), made.bytesCopied()));
+          result.backup().id(),
+          size(result.backup().files().size(), result.backup().bytes()),
+          size(result.filesCopied(), result.bytesCopied()));
       if (keep != null) {
         List<String> ids = backups.ids();
         backups.delete(ids.subList(0, Math.max(0, ids.size() - keep)));
       }
-      for (String table : made.incomplete()) {
+      for (String table : result.incomplete()) {
         System.err.println(
             "Warning: the table at "
                 + table
                 + " references files outside of its location. They were not copied for it.");
       }
-      for (String file : made.missing()) {
+      for (String file : result.missing()) {
         System.err.println("A table is damaged because this file is missing: " + file);
       }
-      return made.missing().isEmpty() ? 0 : 1;
+      return result.missing().isEmpty() ? 0 : 1;
     }
   }
 
-  private BackupRun.Made fromRunning(BackupPlace backups) throws IOException, InterruptedException {
+  private BackupRun.Result backUpFromServer(BackupLocation backups)
+      throws IOException, InterruptedException {
     if (target.url != null || ProcessRecord.read(target.folder()).isPresent()) {
       return run(backups, target.client());
     }
@@ -143,7 +144,7 @@ final class BackupCommand implements Callable<Integer> {
     }
     System.err.println(
         "Weir is not running on " + target.folder().root() + "; starting it for the backup.");
-    int port = Ports.findFree();
+    int port = LoopbackPorts.findFree();
     ServerProcess server = ServerProcess.start(target.folder(), port, 0, List.of());
     try {
       server.awaitReady();
@@ -153,16 +154,16 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private static BackupRun.Made run(BackupPlace backups, ApiClient client)
+  private static BackupRun.Result run(BackupLocation backups, ApiClient client)
       throws IOException, InterruptedException {
     return new BackupRun(
-            new RunningSource(client),
+            new RestBackupSource(client),
             backups,
             (files, bytes) -> Terminal.progress("  copied " + size(files, bytes)))
         .run();
   }
 
-  private static int list(BackupPlace backups) throws IOException {
+  private static int list(BackupLocation backups) throws IOException {
     for (String id : backups.ids()) {
       Backup backup = backups.read(id);
       System.out.printf("%s  %s%n", id, size(backup.files().size(), backup.bytes()));
@@ -170,20 +171,24 @@ final class BackupCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static int check(BackupPlace backups) throws IOException {
-    Set<String> whole = new HashSet<>();
-    boolean good = true;
+  private static int check(BackupLocation backups) throws IOException {
+    Set<String> verified = new HashSet<>();
+    boolean intact = true;
     for (String id : backups.ids()) {
-      List<String> damaged = backups.check(backups.read(id), whole);
+      List<String> damaged = backups.check(backups.read(id), verified);
       System.out.printf("%s  %s%n", id, damaged.isEmpty() ? "whole" : "damaged");
       damaged.forEach(file -> System.out.println("  " + file));
-      good &= damaged.isEmpty();
+      intact &= damaged.isEmpty();
     }
-    return good ? 0 : 1;
+    return intact ? 0 : 1;
   }
 
   static String size(long files, long bytes) {
     return String.format(
-        Locale.ROOT, "%,d %s, %s", files, files == 1 ? "file" : "files", Progress.bytes(bytes));
+        Locale.ROOT,
+        "%,d %s, %s",
+        files,
+        files == 1 ? "file" : "files",
+        ProgressFormatter.bytes(bytes));
   }
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
       "A Table's data is retained unless its deletionPolicy is Delete."
     })
 final class DeleteCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
 
   @Parameters(
       index = "0",
@@ -27,11 +27,11 @@ final class DeleteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JsonNode answer =
+    JsonNode response =
         target
             .client()
             .delete("/api/v1/resources/" + ApiClient.encode(kind) + "/" + ApiClient.encode(name));
-    System.out.println(answer.path("message").asText(kind + "/" + name + " deleted"));
+    System.out.println(response.path("message").asText(kind + "/" + name + " deleted"));
     return 0;
   }
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
             + "applying anything.",
     footer = {"", "  ./weir diff -f examples/flights", "  ./weir diff -f dashboard.yaml"})
 final class DiffCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
 
   @Option(
       names = {"-f", "--filename"},
@@ -30,14 +30,14 @@ final class DiffCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     ApiClient client = target.client();
-    boolean right = true;
+    boolean valid = true;
     for (Path path : paths) {
       for (Path file : YamlFiles.under(path)) {
         // ApplyPreview is a separate class so that other commands start without loading the
         // resource parser.
-        right &= ApplyPreview.tell(client, file.getFileName().toString(), Files.readString(file));
+        valid &= ApplyPreview.print(client, file.getFileName().toString(), Files.readString(file));
       }
     }
-    return right ? 0 : 1;
+    return valid ? 0 : 1;
   }
 }

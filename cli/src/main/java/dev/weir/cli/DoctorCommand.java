@@ -1,7 +1,7 @@
 package dev.weir.cli;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.DataDirectory;
 import dev.weir.datadir.ProcessRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,10 +19,10 @@ import picocli.CommandLine.Spec;
     name = "doctor",
     description = "Check Weir's prerequisites on this machine and suggest fixes.")
 final class DoctorCommand implements Callable<Integer> {
-  private static final long DISK_BYTES_WANTED = 2_000_000_000L;
-  private static final long MEMORY_BYTES_WANTED = 2_000_000_000L;
+  private static final long DISK_BYTES_MIN = 2_000_000_000L;
+  private static final long MEMORY_BYTES_MIN = 2_000_000_000L;
 
-  @Mixin OwnPlace target;
+  @Mixin LocalServerOptions target;
   @Spec CommandSpec spec;
 
   @Option(names = "--port", defaultValue = "7400", description = "HTTP port to check.")
@@ -32,7 +32,7 @@ final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    DataFolder folder = target.folder();
+    DataDirectory folder = target.folder();
     Optional<ProcessRecord> running = ProcessRecord.read(folder);
     report(
         "JDK",
@@ -48,14 +48,14 @@ final class DoctorCommand implements Callable<Integer> {
     long free = Files.getFileStore(nearestExisting(folder.root())).getUsableSpace();
     report(
         "disk",
-        free >= DISK_BYTES_WANTED,
-        Progress.bytes(free) + " free",
+        free >= DISK_BYTES_MIN,
+        ProgressFormatter.bytes(free) + " free",
         "Free some space, or use --data on another disk.");
     long memory = memoryBytes();
     report(
         "memory",
-        memory >= MEMORY_BYTES_WANTED,
-        Progress.bytes(memory),
+        memory >= MEMORY_BYTES_MIN,
+        ProgressFormatter.bytes(memory),
         "Provide at least 2 GB of memory.");
     if (running.isPresent()) {
       ProcessRecord process = running.get();
@@ -72,7 +72,7 @@ final class DoctorCommand implements Callable<Integer> {
     return healthy ? 0 : 1;
   }
 
-  private void checkFolder(DataFolder folder, Optional<ProcessRecord> running) {
+  private void checkFolder(DataDirectory folder, Optional<ProcessRecord> running) {
     try {
       if (Files.exists(folder.root())) {
         folder.prepare();
@@ -92,15 +92,15 @@ final class DoctorCommand implements Callable<Integer> {
   private void checkPort(int number, String purpose) {
     report(
         "port " + number,
-        Ports.isFree(number),
+        LoopbackPorts.isFree(number),
         "for " + purpose,
         "Another process is using the port. Choose another with --port P.");
   }
 
-  private void report(String what, boolean good, String detail, String remedy) {
-    System.out.printf("%s %-12s %s%n", good ? "✓" : "✗", what, detail);
-    if (!good) {
-      System.out.printf("  %-12s → %s%n", "", Suggestions.adapt(remedy, spec.commandLine()));
+  private void report(String check, boolean passed, String detail, String remedy) {
+    System.out.printf("%s %-12s %s%n", passed ? "✓" : "✗", check, detail);
+    if (!passed) {
+      System.out.printf("  %-12s → %s%n", "", CommandSuggestions.adapt(remedy, spec.commandLine()));
       healthy = false;
     }
   }

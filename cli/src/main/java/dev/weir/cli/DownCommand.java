@@ -2,7 +2,7 @@ package dev.weir.cli;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.datadir.FolderLock;
+import dev.weir.datadir.DataDirectoryLock;
 import dev.weir.datadir.ProcessRecord;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -16,15 +16,15 @@ import picocli.CommandLine.Mixin;
     name = "down",
     description = "Stop the Weir server that runs on the data directory. No data is lost.")
 final class DownCommand implements Callable<Integer> {
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int STOP_TIMEOUT_SECONDS = 60;
 
-  @Mixin OwnPlace target;
+  @Mixin LocalServerOptions target;
 
   @Override
   public Integer call() throws Exception {
     Optional<ProcessRecord> running = ProcessRecord.read(target.folder());
     // After a power failure, the recorded PID may belong to another process.
-    if (running.isEmpty() || !FolderLock.isTaken(target.folder())) {
+    if (running.isEmpty() || !DataDirectoryLock.isHeld(target.folder())) {
       System.out.println("Weir is not running on " + target.folder().root() + ".");
       return 0;
     }
@@ -32,11 +32,11 @@ final class DownCommand implements Callable<Integer> {
     if (process != null) {
       process.destroy();
       try {
-        process.onExit().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        process.onExit().get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       } catch (TimeoutException e) {
         throw new WeirException(
             ErrorCode.UNAVAILABLE,
-            "Process " + process.pid() + " did not stop within " + PATIENCE_SECONDS + " s.",
+            "Process " + process.pid() + " did not stop within " + STOP_TIMEOUT_SECONDS + " s.",
             "See the log in "
                 + target.folder().logs()
                 + ". You can run kill -9 "

@@ -28,7 +28,7 @@ final class GetCommand implements Callable<Integer> {
     json
   }
 
-  @Mixin Target target;
+  @Mixin ServerOptions target;
   @Spec CommandSpec spec;
 
   @Parameters(
@@ -61,15 +61,17 @@ final class GetCommand implements Callable<Integer> {
       client.copy(path, "application/yaml", System.out);
       return 0;
     }
-    JsonNode answer = client.get(path);
+    JsonNode response = client.get(path);
     if (output == Output.json) {
-      byte[] pretty = answer.toPrettyString().getBytes(StandardCharsets.UTF_8);
+      byte[] pretty = response.toPrettyString().getBytes(StandardCharsets.UTF_8);
       System.out.write(pretty, 0, pretty.length);
       System.out.println();
       return 0;
     }
     printTable(
-        answer.has("items") ? answer.path("items") : ApiClient.JSON.createArrayNode().add(answer));
+        response.has("items")
+            ? response.path("items")
+            : ApiClient.JSON.createArrayNode().add(response));
     return 0;
   }
 
@@ -88,7 +90,7 @@ final class GetCommand implements Callable<Integer> {
     }
     System.out.print(
         rows.isEmpty()
-            ? Suggestions.adapt(
+            ? CommandSuggestions.adapt(
                 "No resources. Apply some with ./weir apply -f PATH.\n", spec.commandLine())
             : TextTable.render(columns, rows));
   }

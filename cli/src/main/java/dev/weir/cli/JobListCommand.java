@@ -22,7 +22,7 @@ final class JobListCommand implements Callable<Integer> {
     cancelled
   }
 
-  @Mixin Target target;
+  @Mixin ServerOptions target;
 
   @Option(
       names = "--state",
@@ -50,9 +50,9 @@ final class JobListCommand implements Callable<Integer> {
           .add(job.path("id").asText())
           .add(job.path("subject").asText())
           .add(job.path("principal").asText())
-          .add(JobText.state(job))
-          .add(JobText.time(job.path("createdEpochMillis")))
-          .add(JobText.message(job));
+          .add(JobFormatter.state(job))
+          .add(JobFormatter.time(job.path("createdEpochMillis")))
+          .add(JobFormatter.message(job));
     }
     System.out.print(rows.isEmpty() ? "No jobs.\n" : TextTable.render(columns, rows));
     return 0;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     description = "Print the rows of a statement that was run with --async.",
     footer = {"", "  ./weir jobs result ID --format csv > rows.csv"})
 final class JobResultCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
 
   @Parameters(paramLabel = "ID", description = "Job ID, as printed by jobs ls.")
   String id;

@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 /** {@code weir jobs retry}. */
 @Command(name = "retry", description = "Retry a failed or cancelled job.")
 final class JobRetryCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
 
   @Parameters(paramLabel = "ID", description = "Job ID, as printed by jobs ls.")
   String id;
@@ -17,7 +17,8 @@ final class JobRetryCommand implements Callable<Integer> {
   public Integer call() {
     String path = "/api/v1/jobs/" + ApiClient.encode(id);
     System.out.print(
-        JobText.describe(target.client().post(path + "/retry", ApiClient.JSON.createObjectNode())));
+        JobFormatter.describe(
+            target.client().post(path + "/retry", ApiClient.JSON.createObjectNode())));
     return 0;
   }
 }

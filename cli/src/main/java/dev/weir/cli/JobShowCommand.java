@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 /** {@code weir jobs show}. */
 @Command(name = "show", description = "Show the details of a job.")
 final class JobShowCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
 
   @Parameters(paramLabel = "ID", description = "Job ID, as printed by jobs ls.")
   String id;
@@ -16,7 +16,7 @@ final class JobShowCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String path = "/api/v1/jobs/" + ApiClient.encode(id);
-    System.out.print(JobText.describe(target.client().get(path)));
+    System.out.print(JobFormatter.describe(target.client().get(path)));
     return 0;
   }
 }

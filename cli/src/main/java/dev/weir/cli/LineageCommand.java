@@ -25,7 +25,7 @@ final class LineageCommand implements Callable<Integer> {
     json
   }
 
-  @Mixin Target target;
+  @Mixin ServerOptions target;
 
   @Parameters(
       paramLabel = "TABLE",
@@ -55,7 +55,7 @@ final class LineageCommand implements Callable<Integer> {
     both.set("lineage", lineage);
     both.set("readers", readers);
     byte[] text =
-        (format == Format.json ? both + "\n" : LineageText.of(lineage, readers))
+        (format == Format.json ? both + "\n" : LineageFormatter.of(lineage, readers))
             .getBytes(StandardCharsets.UTF_8);
     System.out.write(text, 0, text.length);
     System.out.flush();

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
       "  ./weir load prices prices.csv --decimal comma --date-format dmy"
     })
 final class LoadCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
   @Spec CommandSpec command;
 
   @Parameters(
@@ -67,12 +67,12 @@ final class LoadCommand implements Callable<Integer> {
     long bytes = files.stream().mapToLong(file -> file.toFile().length()).sum();
     boolean single = files.size() == 1;
     String name = single ? files.getFirst().getFileName().toString() : files.size() + " files";
-    Terminal.progress("  sending " + name + ", " + Progress.bytes(bytes));
+    Terminal.progress("  sending " + name + ", " + ProgressFormatter.bytes(bytes));
     JsonNode submitted =
         single
             ? client.postFile(path("name=" + ApiClient.encode(name)), files.getFirst())
             : client.postTar(path("archive=tar"), files);
-    JsonNode status = QueryWait.await(client, submitted.path("id").asText());
+    JsonNode status = QueryWaiter.await(client, submitted.path("id").asText());
     JsonNode error = status.path("error");
     if (!error.isMissingNode() && !error.isNull()) {
       throw ApiClient.failure(error);
@@ -87,14 +87,14 @@ final class LoadCommand implements Callable<Integer> {
         Locale.ROOT,
         "%s: %s, %s in %.1f s%n",
         name,
-        Progress.rows(row.path(0).asLong()),
-        Progress.bytes(bytes),
+        ProgressFormatter.rows(row.path(0).asLong()),
+        ProgressFormatter.bytes(bytes),
         seconds);
-    tell(row.path(1).asLong(), row.path(2).asText(), row.path(3).asText(), status);
+    printWarnings(row.path(1).asLong(), row.path(2).asText(), row.path(3).asText(), status);
   }
 
   /** Prints the rejected row count and the server's warnings, if there are any. */
-  private static void tell(long rejected, String report, String notes, JsonNode status) {
+  private static void printWarnings(long rejected, String report, String notes, JsonNode status) {
     if (rejected > 0) {
       System.out.printf(
           Locale.ROOT,

@@ -3,10 +3,10 @@ package dev.weir.cli;
 import dev.weir.config.ServerSettings;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.datadir.DataFolder;
-import dev.weir.datadir.LocalStore;
+import dev.weir.datadir.DataDirectory;
+import dev.weir.datadir.StandaloneObjectStore;
 import dev.weir.datadir.backup.Backup;
-import dev.weir.datadir.backup.BackupPlace;
+import dev.weir.datadir.backup.BackupLocation;
 import dev.weir.datadir.backup.RestoreRun;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.StorageFailures;
@@ -37,11 +37,11 @@ import picocli.CommandLine.Spec;
           + "WEIR_STORAGE_BUCKET, as with ./weir up."
     })
 final class RestoreCommand implements Callable<Integer> {
-  @Mixin Place target;
+  @Mixin DataDirectoryOption target;
   @Spec CommandSpec spec;
 
   @Parameters(paramLabel = "PLACE", description = "Backup location, as passed to ./weir backup.")
-  String place;
+  String location;
 
   @Option(
       names = "--backup",
@@ -54,46 +54,47 @@ final class RestoreCommand implements Callable<Integer> {
     try {
       return run();
     } catch (IOException e) {
-      throw StorageFailures.toWeirException("restoring from " + place, e);
+      throw StorageFailures.toWeirException("restoring from " + location, e);
     }
   }
 
   private int run() throws IOException {
-    DataFolder folder = target.folder();
+    DataDirectory folder = target.folder();
     requireEmpty(folder);
-    try (BackupPlace backups = BackupPlace.open(place, System.getenv(), false)) {
+    try (BackupLocation backups = BackupLocation.open(location, System.getenv(), false)) {
       Backup backup = id == null ? newest(backups) : backups.read(id);
       Files.createDirectories(folder.root());
-      try (ObjectStore objects = LocalStore.open(folder, ServerSettings.ofProcess().bucket())) {
+      try (ObjectStore objects =
+          StandaloneObjectStore.open(folder, ServerSettings.ofProcess().bucket())) {
         new RestoreRun(backups, backup, folder, objects)
             .run(
                 (files, bytes) ->
                     Terminal.progress("  restored " + BackupCommand.size(files, bytes)));
       } catch (IOException | RuntimeException failure) {
-        empty(folder);
+        deletePartialRestore(folder);
         throw failure;
       }
       Terminal.endProgress();
       System.out.printf(
           "Restored backup %s into %s: %s.%n",
           backup.id(), folder.root(), BackupCommand.size(backup.files().size(), backup.bytes()));
-      System.out.println(Suggestions.adapt("Start it: ./weir up", spec.commandLine()));
+      System.out.println(CommandSuggestions.adapt("Start it: ./weir up", spec.commandLine()));
       return 0;
     }
   }
 
-  private Backup newest(BackupPlace backups) throws IOException {
+  private Backup newest(BackupLocation backups) throws IOException {
     return backups
         .newest()
         .orElseThrow(
             () ->
                 new WeirException(
                     ErrorCode.RESOURCE_NOT_FOUND,
-                    "There is no complete backup in " + place + ".",
+                    "There is no complete backup in " + location + ".",
                     "Specify the location that was passed to ./weir backup."));
   }
 
-  private static void requireEmpty(DataFolder folder) throws IOException {
+  private static void requireEmpty(DataDirectory folder) throws IOException {
     if (!Files.exists(folder.root())) {
       return;
     }
@@ -108,7 +109,7 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   /** Deletes a partial restore. The directory was empty beforehand, so no other data is lost. */
-  private static void empty(DataFolder folder) throws IOException {
+  private static void deletePartialRestore(DataDirectory folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder.root())) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Submits an export job for a query and downloads the resulting file. */
 final class ResultExport {
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
 
   private final ApiClient client;
   private final Path file;
@@ -32,7 +32,7 @@ final class ResultExport {
     ObjectNode body = ApiClient.JSON.createObjectNode();
     body.put("sql", sql);
     body.put("format", format.name());
-    body.put("name", name.substring(0, name.length() - format.ending().length() - 1));
+    body.put("name", name.substring(0, name.length() - format.extension().length() - 1));
     body.put("namespace", namespace);
     body.put("cluster", cluster);
     JsonNode job = await(client.post("/api/v1/exports", body));
@@ -47,13 +47,13 @@ final class ResultExport {
     System.err.printf(
         "%s: %s, %s%n",
         file,
-        Progress.rows(job.at("/file/rows").asLong()),
-        Progress.bytes(job.at("/file/bytes").asLong()));
+        ProgressFormatter.rows(job.at("/file/rows").asLong()),
+        ProgressFormatter.bytes(job.at("/file/bytes").asLong()));
   }
 
   private static ExportFormat format(String name) {
     return Arrays.stream(ExportFormat.values())
-        .filter(each -> name.toLowerCase(Locale.ROOT).endsWith("." + each.ending()))
+        .filter(each -> name.toLowerCase(Locale.ROOT).endsWith("." + each.extension()))
         .findFirst()
         .orElseThrow(
             () ->
@@ -70,8 +70,9 @@ final class ResultExport {
     Runtime.getRuntime().addShutdownHook(canceller);
     JsonNode job = submitted;
     while (job.path("state").asText().matches("QUEUED|RUNNING")) {
-      Terminal.progress(JobText.state(job) + " · " + JobText.message(job) + " · Ctrl-C cancels");
-      Thread.sleep(LOOK_MILLIS);
+      Terminal.progress(
+          JobFormatter.state(job) + " · " + JobFormatter.message(job) + " · Ctrl-C cancels");
+      Thread.sleep(POLL_MILLIS);
       job = client.get(path);
     }
     Terminal.endProgress();

@@ -43,12 +43,13 @@ enum ResultFormat {
           (first, page) -> {
             if (first) {
               List<String> names = new ArrayList<>();
-              page.path("columns").forEach(column -> names.add(Csv.field(column.path("name"))));
+              page.path("columns")
+                  .forEach(column -> names.add(CsvFields.field(column.path("name"))));
               writer.write(String.join(",", names) + "\n");
             }
             for (JsonNode row : page.path("rows")) {
               List<String> fields = new ArrayList<>();
-              row.forEach(value -> fields.add(Csv.field(value)));
+              row.forEach(value -> fields.add(CsvFields.field(value)));
               writer.write(String.join(",", fields) + "\n");
             }
           });
@@ -69,7 +70,7 @@ enum ResultFormat {
           client,
           id,
           (first, page) -> {
-            List<String> names = UniqueNames.of(page.path("columns"));
+            List<String> names = UniqueColumnNames.of(page.path("columns"));
             for (JsonNode row : page.path("rows")) {
               var object = ApiClient.JSON.createObjectNode();
               for (int i = 0; i < row.size(); i++) {
@@ -110,8 +111,8 @@ enum ResultFormat {
       JsonNode page = page(client, id, offset, PAGE_ROWS);
       sink.accept(offset == 0, page);
       offset += page.path("rows").size();
-      boolean unread = System.out.checkError(); // the pipe's reader, such as head, has exited
-      if (unread || page.path("rows").isEmpty() || offset >= page.path("rowCount").asLong()) {
+      boolean pipeClosed = System.out.checkError(); // the pipe's reader, such as head, has exited
+      if (pipeClosed || page.path("rows").isEmpty() || offset >= page.path("rowCount").asLong()) {
         return;
       }
     }

@@ -26,7 +26,7 @@ final class RowsDifference {
    * The relative tolerance for numbers, which absorbs differences in floating-point summation
    * order.
    */
-  private static final double NOISE = 1e-9;
+  private static final double RELATIVE_TOLERANCE = 1e-9;
 
   private static final MathContext SHOWN = new MathContext(6);
   private static final JsonNode ABSENT = TextNode.valueOf("–");
@@ -50,21 +50,22 @@ final class RowsDifference {
    *
    * @param old the chart's current result, with {@code columns} and {@code rows}
    * @param now the result after the change
-   * @param named the candidate key columns; the shortest unique prefix is used
-   * @param drawn the columns that the chart displays; empty to compare all
+   * @param keyCandidates the candidate key columns; the shortest unique prefix is used
+   * @param displayed the columns that the chart displays; empty to compare all
    */
-  static String text(JsonNode old, JsonNode now, List<String> named, List<String> drawn) {
+  static String text(
+      JsonNode old, JsonNode now, List<String> keyCandidates, List<String> displayed) {
     RowsDifference difference = new RowsDifference(old, now);
-    return difference.text(difference.keys(named), drawn);
+    return difference.text(difference.keys(keyCandidates), displayed);
   }
 
   /**
    * Returns the shortest prefix of the columns that uniquely identifies each row, or an empty list
    * if there is none.
    */
-  private List<String> keys(List<String> named) {
-    return IntStream.rangeClosed(1, named.size())
-        .mapToObj(count -> named.subList(0, count))
+  private List<String> keys(List<String> keyCandidates) {
+    return IntStream.rangeClosed(1, keyCandidates.size())
+        .mapToObj(count -> keyCandidates.subList(0, count))
         .filter(
             keys ->
                 byKey(old, before, keys).size() == old.path("rows").size()
@@ -73,9 +74,9 @@ final class RowsDifference {
         .orElse(List.of());
   }
 
-  private String text(List<String> keys, List<String> drawn) {
-    Set<String> columns = new LinkedHashSet<>(drawn);
-    if (drawn.isEmpty()) {
+  private String text(List<String> keys, List<String> displayed) {
+    Set<String> columns = new LinkedHashSet<>(displayed);
+    if (displayed.isEmpty()) {
       columns.addAll(before);
       columns.addAll(after);
     }
@@ -100,17 +101,17 @@ final class RowsDifference {
   }
 
   private String table(List<Pair> shown, List<String> keys, Set<String> columns) {
-    ArrayNode heads = ApiClient.JSON.createArrayNode();
+    ArrayNode headers = ApiClient.JSON.createArrayNode();
     for (String key : keys) {
-      heads.addObject().put("name", key).put("type", type(key));
+      headers.addObject().put("name", key).put("type", type(key));
     }
     List<String> compared =
         columns.stream()
             .filter(column -> shown.stream().anyMatch(pair -> differs(pair, column)))
             .toList();
     for (String column : compared) {
-      heads.addObject().put("name", column).put("type", type(column));
-      heads.addObject().put("name", column + " (new)").put("type", type(column));
+      headers.addObject().put("name", column).put("type", type(column));
+      headers.addObject().put("name", column + " (new)").put("type", type(column));
     }
     ArrayNode rows = ApiClient.JSON.createArrayNode();
     for (Pair pair : shown) {
@@ -126,19 +127,19 @@ final class RowsDifference {
         row.add(rounded(cell(pair.now(), after.indexOf(column))));
       }
     }
-    return TextTable.render(heads, rows);
+    return TextTable.render(headers, rows);
   }
 
-  private static List<String> names(JsonNode answer) {
+  private static List<String> names(JsonNode result) {
     List<String> names = new ArrayList<>();
-    answer.path("columns").forEach(column -> names.add(column.path("name").asText()));
+    result.path("columns").forEach(column -> names.add(column.path("name").asText()));
     return names;
   }
 
   private static Map<String, JsonNode> byKey(
-      JsonNode answer, List<String> names, List<String> keys) {
+      JsonNode result, List<String> names, List<String> keys) {
     Map<String, JsonNode> found = new LinkedHashMap<>();
-    for (JsonNode row : answer.path("rows")) {
+    for (JsonNode row : result.path("rows")) {
       StringBuilder name = new StringBuilder();
       keys.forEach(key -> name.append(cell(row, names.indexOf(key))).append('\n'));
       found.put(name.toString(), row);
@@ -165,8 +166,8 @@ final class RowsDifference {
     JsonNode a = cell(pair.old(), before.indexOf(column));
     JsonNode b = cell(pair.now(), after.indexOf(column));
     if (a.isNumber() && b.isNumber()) {
-      double most = Math.max(Math.abs(a.asDouble()), Math.abs(b.asDouble()));
-      return Math.abs(a.asDouble() - b.asDouble()) > NOISE * most;
+      double magnitude = Math.max(Math.abs(a.asDouble()), Math.abs(b.asDouble()));
+      return Math.abs(a.asDouble() - b.asDouble()) > RELATIVE_TOLERANCE * magnitude;
     }
     return !a.equals(b);
   }
@@ -185,10 +186,10 @@ final class RowsDifference {
   }
 
   private String type(String column) {
-    for (JsonNode answer : List.of(now, old)) {
-      for (JsonNode one : answer.path("columns")) {
-        if (one.path("name").asText().equals(column)) {
-          return one.path("type").asText();
+    for (JsonNode result : List.of(now, old)) {
+      for (JsonNode candidate : result.path("columns")) {
+        if (candidate.path("name").asText().equals(column)) {
+          return candidate.path("type").asText();
         }
       }
     }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
         "Rebuild the search index from the metadata DB and the catalog. Search stays "
             + "available.")
 final class SearchRebuildCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
 
   @Override
   public Integer call() {

@@ -2,7 +2,7 @@ package dev.weir.cli;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.DataDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,20 +19,20 @@ final class ServerProcess {
   private static final int LOG_LINES_SHOWN = 15;
 
   private final Process process;
-  private final DataFolder folder;
+  private final DataDirectory folder;
   private final int port;
 
-  private ServerProcess(Process process, DataFolder folder, int port) {
+  private ServerProcess(Process process, DataDirectory folder, int port) {
     this.process = process;
     this.folder = folder;
     this.port = port;
   }
 
   /** Starts the server without waiting for it to become ready. */
-  static ServerProcess start(DataFolder folder, int httpPort, int flightPort, List<Path> apply) {
+  static ServerProcess start(DataDirectory folder, int httpPort, int flightPort, List<Path> apply) {
     try {
       Files.createDirectories(folder.logs());
-      List<String> command = ServerCommand.line(folder.root(), httpPort, flightPort, apply);
+      List<String> command = ServerCommandLine.line(folder.root(), httpPort, flightPort, apply);
       ProcessBuilder builder = new ProcessBuilder(command);
       builder.redirectErrorStream(true);
       builder.redirectOutput(
@@ -69,19 +69,21 @@ final class ServerProcess {
     Terminal.endProgress();
   }
 
-  private WeirException notStarted(String what) {
+  private WeirException notStarted(String message) {
     Path log = folder.logs().resolve("weir.log");
-    String end = "";
+    String tail = "";
     try {
       List<String> lines = Files.readAllLines(log);
-      end =
+      tail =
           lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()).stream()
               .collect(Collectors.joining("\n    ", "\n    ", ""));
     } catch (IOException unreadable) {
-      end = "\n    (the log cannot be read: " + unreadable.getMessage() + ")";
+      tail = "\n    (the log cannot be read: " + unreadable.getMessage() + ")";
     }
     return new WeirException(
-        ErrorCode.UNAVAILABLE, what + " Last lines of " + log + ":" + end, "Run ./weir doctor.");
+        ErrorCode.UNAVAILABLE,
+        message + " Last lines of " + log + ":" + tail,
+        "Run ./weir doctor.");
   }
 
   /** Waits for the server to exit, and stops it on Ctrl-C. */
@@ -110,9 +112,9 @@ final class ServerProcess {
    * {@code WEIR_AOT=off} disables this.
    */
   void trainInBackground() throws IOException {
-    boolean wanted = !"off".equals(System.getenv("WEIR_AOT"));
-    if (wanted && ServerCommand.canMakeAotCache()) {
-      new ProcessBuilder(ServerCommand.trainingLine())
+    boolean enabled = !"off".equals(System.getenv("WEIR_AOT"));
+    if (enabled && ServerCommandLine.canMakeAotCache()) {
+      new ProcessBuilder(ServerCommandLine.trainingLine())
           .redirectErrorStream(true)
           .redirectOutput(folder.logs().resolve("aot.log").toFile())
           .start();

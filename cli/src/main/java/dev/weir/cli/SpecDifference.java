@@ -54,7 +54,7 @@ final class SpecDifference {
       names.forEach(
           name -> compare(path + "[" + name + "]", before.get(name), after.get(name), lines));
     } else if (!old.equals(now)) {
-      int same = sameStart(old, now);
+      int same = omittedPrefixLength(old, now);
       lines.add(path + ":" + value(old, same) + " →" + value(now, same));
     }
   }
@@ -75,7 +75,7 @@ final class SpecDifference {
   }
 
   /** Returns the number of leading characters to omit because two long values share them. */
-  private static int sameStart(JsonNode old, JsonNode now) {
+  private static int omittedPrefixLength(JsonNode old, JsonNode now) {
     String a = oneLine(old);
     String b = oneLine(now);
     int same = 0;

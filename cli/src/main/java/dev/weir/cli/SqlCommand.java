@@ -8,7 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.script.SqlScript;
 import dev.weir.contracts.script.SqlScript.Statement;
-import dev.weir.contracts.script.StatementText;
+import dev.weir.contracts.script.StatementSource;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
       "Run statements and print their results.",
       "Separate statements with semicolons. They run in order until one fails."
     },
-    preprocessor = SqlCommand.CommentsFirst.class,
+    preprocessor = SqlCommand.LeadingCommentPreprocessor.class,
     footer = {
       "",
       "Multiple results are printed in sequence:",
@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
 final class SqlCommand implements Callable<Integer> {
   private static final String STANDARD_INPUT = "-";
 
-  @Mixin Target target;
+  @Mixin ServerOptions target;
   @Spec CommandSpec spec;
 
   @Parameters(
@@ -158,7 +158,7 @@ final class SqlCommand implements Callable<Integer> {
 
   /** Runs a statement to completion and returns its status. Applies USE CLUSTER. */
   private JsonNode execute(ApiClient client, String sql) {
-    JsonNode status = QueryWait.await(client, submit(client, sql, false));
+    JsonNode status = QueryWaiter.await(client, submit(client, sql, false));
     JsonNode error = status.path("error");
     if (!error.isMissingNode() && !error.isNull()) {
       throw ApiClient.failure(error);
@@ -187,7 +187,7 @@ final class SqlCommand implements Callable<Integer> {
       }
     }
     System.err.println(
-        Suggestions.adapt(
+        CommandSuggestions.adapt(
             "Check the jobs with ./weir jobs ls, and print a job's rows with ./weir "
                 + "jobs result ID.",
             spec.commandLine()));
@@ -197,18 +197,19 @@ final class SqlCommand implements Callable<Integer> {
   private WeirException inScript(
       WeirException failure, String script, List<Statement> statements, int failed) {
     Statement statement = statements.get(failed);
-    StatementText whole = new StatementText(script);
-    SourcePosition place = failure.position();
-    if (place != null) {
-      int offset = new StatementText(statement.sql()).offset(place);
-      place = whole.position(statement.offset() + offset, place.length());
+    StatementSource scriptText = new StatementSource(script);
+    SourcePosition position = failure.position();
+    if (position != null) {
+      int offset = new StatementSource(statement.sql()).offset(position);
+      position = scriptText.position(statement.offset() + offset, position.length());
     }
     if (statements.size() == 1) {
       return new WeirException(
-          failure.code(), failure.getMessage(), failure.hint(), place, failure);
+          failure.code(), failure.getMessage(), failure.hint(), position, failure);
     }
     SourcePosition start =
-        whole.position(statement.offset(), statement.sql().lines().findFirst().orElse("").length());
+        scriptText.position(
+            statement.offset(), statement.sql().lines().findFirst().orElse("").length());
     String stopped =
         "Statement %d of %d, at line %d%s, failed. %s"
             .formatted(
@@ -226,7 +227,7 @@ final class SqlCommand implements Callable<Integer> {
         failure.code(),
         failure.getMessage(),
         failure.hint() == null ? stopped : failure.hint() + "\n  " + stopped,
-        place == null ? start : place,
+        position == null ? start : position,
         failure);
   }
 
@@ -293,7 +294,7 @@ final class SqlCommand implements Callable<Integer> {
    * option. An argument that has a second line, or whitespace after the dashes, cannot be an
    * option. It is prefixed with a space, which does not change line numbers or errors.
    */
-  static final class CommentsFirst implements IParameterPreprocessor {
+  static final class LeadingCommentPreprocessor implements IParameterPreprocessor {
     @Override
     @SuppressWarnings("JdkObsolete") // picocli's interface requires Stack
     public boolean preprocess(

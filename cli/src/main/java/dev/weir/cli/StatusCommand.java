@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
     name = "status",
     description = "Show whether Weir is running and whether each of its components is ready.")
 final class StatusCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
   @Spec CommandSpec spec;
 
   @Override
@@ -22,15 +22,17 @@ final class StatusCommand implements Callable<Integer> {
     if (target.url == null && !printProcess()) {
       return 1;
     }
-    JsonNode parts = target.client().get("/api/v1/status");
-    for (JsonNode part : parts.path("parts")) {
+    JsonNode status = target.client().get("/api/v1/status");
+    for (JsonNode component : status.path("parts")) {
       System.out.printf(
           "%-19s %s%s%n",
-          part.path("name").asText(),
-          part.path("ready").asBoolean() ? "ready" : "not ready",
-          part.path("detail").asText("").isEmpty() ? "" : ", " + part.path("detail").asText());
+          component.path("name").asText(),
+          component.path("ready").asBoolean() ? "ready" : "not ready",
+          component.path("detail").asText("").isEmpty()
+              ? ""
+              : ", " + component.path("detail").asText());
     }
-    return parts.path("ready").asBoolean() ? 0 : 1;
+    return status.path("ready").asBoolean() ? 0 : 1;
   }
 
   /** Prints the endpoints of the server on the data directory. Returns false if none is running. */
@@ -38,7 +40,7 @@ final class StatusCommand implements Callable<Integer> {
     Optional<ProcessRecord> running = ProcessRecord.read(target.folder());
     if (running.isEmpty()) {
       System.out.println(
-          Suggestions.adapt(
+          CommandSuggestions.adapt(
               "Weir is not running on " + target.folder().root() + ". Start it with ./weir up.",
               spec.commandLine()));
       return false;

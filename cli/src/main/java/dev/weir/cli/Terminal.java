@@ -25,7 +25,9 @@ final class Terminal {
    */
   static void printFailure(WeirException failure, @Nullable String statement, CommandLine command) {
     System.err.println(
-        failure.code() + ": " + Suggestions.adapt(String.valueOf(failure.getMessage()), command));
+        failure.code()
+            + ": "
+            + CommandSuggestions.adapt(String.valueOf(failure.getMessage()), command));
     SourcePosition at = failure.position();
     if (at != null && statement != null) {
       String[] lines = statement.split("\n", -1);
@@ -38,7 +40,7 @@ final class Terminal {
       }
     }
     if (failure.hint() != null) {
-      System.err.println("  " + Suggestions.adapt(failure.hint(), command));
+      System.err.println("  " + CommandSuggestions.adapt(failure.hint(), command));
     }
   }
 

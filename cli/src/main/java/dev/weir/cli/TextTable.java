@@ -26,7 +26,7 @@ final class TextTable {
   /** Renders a table with values truncated to {@code widthMax} characters. */
   static String render(JsonNode columns, JsonNode rows, int widthMax) {
     int count = columns.size();
-    int widthKept = count == 1 || rows.size() == 1 ? Integer.MAX_VALUE : widthMax;
+    int cellWidthMax = count == 1 || rows.size() == 1 ? Integer.MAX_VALUE : widthMax;
     String[][] cells = new String[rows.size() + 1][count];
     int[] widths = new int[count];
     boolean[] numeric = new boolean[count];
@@ -39,7 +39,7 @@ final class TextTable {
         // as written.
         boolean keepsLines = rows.size() == 1 && c == count - 1;
         cells[r + 1][c] =
-            keepsLines ? text : cut(text.replace("\n", "⏎").replace("\t", " "), widthKept);
+            keepsLines ? text : truncate(text.replace("\n", "⏎").replace("\t", " "), cellWidthMax);
       }
       for (String[] row : cells) {
         widths[c] = Math.max(widths[c], width(row[c]));
@@ -79,7 +79,7 @@ final class TextTable {
     return value.isContainerNode() ? value.toString() : value.asText();
   }
 
-  private static String cut(String text, int width) {
+  private static String truncate(String text, int width) {
     return text.length() <= width ? text : text.substring(0, width - 1) + "…";
   }
 

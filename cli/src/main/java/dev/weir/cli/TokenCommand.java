@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
       "GET /api/v1/tokens lists tokens, DELETE /api/v1/tokens/ID revokes one."
     })
 final class TokenCommand implements Callable<Integer> {
-  @Mixin Target target;
+  @Mixin ServerOptions target;
   @Spec CommandSpec spec;
 
   @Option(names = "--user", paramLabel = "NAME", description = "Create a token for this user.")
@@ -37,7 +37,7 @@ final class TokenCommand implements Callable<Integer> {
   @Option(
       names = "--expires",
       paramLabel = "TIME",
-      converter = Lifetime.class,
+      converter = LifetimeConverter.class,
       description = "Token lifetime: a number followed by s, m, h, d or w (default: 30d).")
   @Nullable Duration expires;
 
@@ -56,15 +56,15 @@ final class TokenCommand implements Callable<Integer> {
     if (expires != null) {
       body.put("lifetimeSeconds", expires.toSeconds());
     }
-    JsonNode made = target.client().post("/api/v1/tokens", body);
+    JsonNode created = target.client().post("/api/v1/tokens", body);
     // Use standard error, so that standard output contains only the token.
     System.err.printf(
         "Created token %s for %s, valid until %s. It will not be shown again.%n",
-        made.path("id").asText(),
-        made.path("user").asText(),
-        Instant.ofEpochMilli(made.path("expiresEpochMillis").asLong()));
-    Terminal.printWarnings(made);
-    System.out.println(made.path("token").asText());
+        created.path("id").asText(),
+        created.path("user").asText(),
+        Instant.ofEpochMilli(created.path("expiresEpochMillis").asLong()));
+    Terminal.printWarnings(created);
+    System.out.println(created.path("token").asText());
     return 0;
   }
 }

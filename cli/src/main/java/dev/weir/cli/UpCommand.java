@@ -2,8 +2,8 @@ package dev.weir.cli;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.datadir.DataFolder;
-import dev.weir.datadir.FolderLock;
+import dev.weir.datadir.DataDirectory;
+import dev.weir.datadir.DataDirectoryLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,9 +26,9 @@ import picocli.CommandLine.Spec;
     })
 final class UpCommand implements Callable<Integer> {
   private static final int DEFAULT_PORT = 7400;
-  private static final int FLIGHT_PORT_DISTANCE = 10;
+  private static final int FLIGHT_PORT_OFFSET = 10;
 
-  @Mixin OwnPlace target;
+  @Mixin LocalServerOptions target;
   @Spec CommandSpec spec;
 
   @Option(
@@ -55,20 +55,19 @@ final class UpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     long started = System.nanoTime();
-    if (port < 1 || port > 65_535 - FLIGHT_PORT_DISTANCE) {
+    if (port < 1 || port > 65_535 - FLIGHT_PORT_OFFSET) {
       throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "--port must be from 1 to " + (65_535 - FLIGHT_PORT_DISTANCE) + ".");
+          ErrorCode.BAD_REQUEST, "--port must be from 1 to " + (65_535 - FLIGHT_PORT_OFFSET) + ".");
     }
     paths.forEach(YamlFiles::under);
-    DataFolder folder = target.folder();
+    DataDirectory folder = target.folder();
     folder.prepare();
-    try (FolderLock free = FolderLock.take(folder)) {
-      Ports.requireFree(port, "web, REST and Iceberg REST");
-      Ports.requireFree(port + FLIGHT_PORT_DISTANCE, "Flight SQL");
+    try (DataDirectoryLock free = DataDirectoryLock.acquire(folder)) {
+      LoopbackPorts.requireFree(port, "web, REST and Iceberg REST");
+      LoopbackPorts.requireFree(port + FLIGHT_PORT_OFFSET, "Flight SQL");
     }
     String token = folder.ensureAdminToken();
-    ServerProcess server = ServerProcess.start(folder, port, port + FLIGHT_PORT_DISTANCE, paths);
+    ServerProcess server = ServerProcess.start(folder, port, port + FLIGHT_PORT_OFFSET, paths);
     boolean allReady;
     try {
       server.awaitReady();
@@ -84,7 +83,7 @@ final class UpCommand implements Callable<Integer> {
     System.out.printf("  %s/login#token=%s%n%n", server.url(), token);
     System.out.printf(
         "Flight SQL: grpc://127.0.0.1:%d   Iceberg REST: %s/iceberg%n",
-        port + FLIGHT_PORT_DISTANCE, server.url());
+        port + FLIGHT_PORT_OFFSET, server.url());
     print("Try:        ./weir sql \"SHOW TABLES\"");
     print(detach ? "Stop:       ./weir down" : "Stop:       Ctrl-C");
     server.trainInBackground();
@@ -95,7 +94,7 @@ final class UpCommand implements Callable<Integer> {
   }
 
   private void print(String suggestion) {
-    System.out.println(Suggestions.adapt(suggestion, spec.commandLine()));
+    System.out.println(CommandSuggestions.adapt(suggestion, spec.commandLine()));
   }
 
   /**
@@ -108,12 +107,12 @@ final class UpCommand implements Callable<Integer> {
       for (Path file : YamlFiles.under(path)) {
         try {
           ApplyCommand.sendAll(client, List.of(file), false);
-        } catch (WeirException refused) {
-          Terminal.printFailure(refused, spec.commandLine());
+        } catch (WeirException rejected) {
+          Terminal.printFailure(rejected, spec.commandLine());
           accepted = false;
         }
       }
     }
-    return ResourceWait.untilSettled(client) && accepted;
+    return ResourceWaiter.untilSettled(client) && accepted;
   }
 }

@@ -63,7 +63,7 @@ public final class WeirCli {
 
   /** Runs a command, using the process's standard output and error, and returns its exit code. */
   public static int execute(String... args) {
-    CommandLine line = line();
+    CommandLine line = commandLine();
     if (args.length == 0) {
       line.usage(System.out);
       return 0;
@@ -72,13 +72,13 @@ public final class WeirCli {
   }
 
   /** Creates a fresh command line with all subcommands. */
-  static CommandLine line() {
+  static CommandLine commandLine() {
     CommandLine line = new CommandLine(new WeirCli());
     line.setExecutionExceptionHandler((failure, command, result) -> report(failure, command));
     line.setParameterExceptionHandler(WeirCli::explainUsage);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setUsageHelpWidth(HELP_WIDTH);
-    offerHelp(line);
+    addHelpOption(line);
     line.getCommandSpec()
         .version("weir " + WeirCli.class.getPackage().getImplementationVersion())
         .addOption(
@@ -93,14 +93,14 @@ public final class WeirCli {
    * Adds {@code --help} to every command, including nested subcommands, which the {@code help}
    * command does not support. Also adapts the examples so that they can be run as printed.
    */
-  private static void offerHelp(CommandLine line) {
+  private static void addHelpOption(CommandLine line) {
     CommandSpec command = line.getCommandSpec();
     String[] examples = command.usageMessage().footer();
     command
         .usageMessage()
         .footer(
             Arrays.stream(examples)
-                .map(example -> Suggestions.adapt(example, line))
+                .map(example -> CommandSuggestions.adapt(example, line))
                 .toArray(String[]::new));
     if (command.findOption("--help") == null) {
       command.addOption(
@@ -111,7 +111,7 @@ public final class WeirCli {
     }
     line.getSubcommands().values().stream()
         .filter(each -> !(each.getCommand() instanceof HelpCommand))
-        .forEach(WeirCli::offerHelp);
+        .forEach(WeirCli::addHelpOption);
   }
 
   private static int report(Exception failure, CommandLine command) {
@@ -130,7 +130,8 @@ public final class WeirCli {
     CommandLine.UnmatchedArgumentException.printSuggestions(failure, command.getErr());
     CommandSpec spec = command.getCommandSpec();
     System.err.println(
-        Suggestions.adapt("See: ./" + spec.qualifiedName() + " --help", spec.root().commandLine()));
+        CommandSuggestions.adapt(
+            "See: ./" + spec.qualifiedName() + " --help", spec.root().commandLine()));
     return 2;
   }
 }

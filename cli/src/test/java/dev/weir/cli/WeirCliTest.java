@@ -2,8 +2,8 @@ package dev.weir.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.datadir.DataFolder;
-import dev.weir.datadir.FolderLock;
+import dev.weir.datadir.DataDirectory;
+import dev.weir.datadir.DataDirectoryLock;
 import dev.weir.datadir.ProcessRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -58,9 +58,9 @@ class WeirCliTest {
 
   @Test
   void shouldNotKillAProcessThatReusesTheServerPid() throws Exception {
-    DataFolder data = DataFolder.at(folder.resolve("data"));
+    DataDirectory data = DataDirectory.at(folder.resolve("data"));
     data.prepare();
-    FolderLock.take(data).close();
+    DataDirectoryLock.acquire(data).close();
     Process other = new ProcessBuilder("sleep", "600").start();
     try {
       new ProcessRecord(other.pid(), 7400, 7410, 0).write(data);

@@ -6,9 +6,9 @@ package dev.weir.crds;
  */
 public final class Patterns {
   /** The name of a query, chart, filter or cell within a resource. */
-  public static final String PART_NAME = "^[a-z]([-a-z0-9]*[a-z0-9])?$";
+  public static final String ELEMENT_NAME = "^[a-z]([-a-z0-9]*[a-z0-9])?$";
 
-  public static final int PART_NAME_MAX = 63;
+  public static final int ELEMENT_NAME_MAX = 63;
 
   /** The name of a Kubernetes object. */
   public static final String OBJECT_NAME = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$";

@@ -25,7 +25,8 @@ final class NativeLibraries {
   private static final Pattern NATIVE = Pattern.compile(".*\\.(so|jnilib|dylib|dll)");
 
   /** Matches libraries for other C libraries and for other systems that use the .so suffix. */
-  private static final Pattern ELSEWHERE = Pattern.compile("(?i).*(musl|android|freebsd|sunos).*");
+  private static final Pattern OTHER_SYSTEMS =
+      Pattern.compile("(?i).*(musl|android|freebsd|sunos).*");
 
   /**
    * Architectures as library paths name them. Only a library that names another architecture is
@@ -41,7 +42,7 @@ final class NativeLibraries {
   static final String RULES = String.join(" ", X86_NAMES, ARM_NAMES, OTHER_NAMES);
 
   /** A library's file name in the jar, and the name under which the JVM loads it. */
-  private record Library(String carried, String loaded) {}
+  private record Library(String bundledName, String loadName) {}
 
   private static final List<Library> X86 =
       List.of(
@@ -80,19 +81,19 @@ final class NativeLibraries {
     }
     for (Path file : files) {
       String target = path + "/" + jars.relativize(file);
-      if (!file.toString().endsWith(".jar") || (level < 0 && !carries(file))) {
+      if (!file.toString().endsWith(".jar") || (level < 0 && !needsStripping(file))) {
         layer.copy(file, target);
         continue;
       }
       try (ZipFile jar = new ZipFile(file.toFile())) {
-        layer.file(target, LayerWriter.FILE_MODE, without(jar));
+        layer.file(target, LayerWriter.FILE_MODE, strip(jar));
         for (Library library : libraries) {
-          ZipEntry entry = jar.getEntry(library.carried());
+          ZipEntry entry = jar.getEntry(library.bundledName());
           if (entry != null) {
             try (InputStream content = jar.getInputStream(entry)) {
               layer.file(
-                  librariesPath + "/" + library.loaded(),
-                  LayerWriter.PROGRAM_MODE,
+                  librariesPath + "/" + library.loadName(),
+                  LayerWriter.EXECUTABLE_MODE,
                   entry.getSize(),
                   content);
             }
@@ -102,28 +103,28 @@ final class NativeLibraries {
     }
   }
 
-  private boolean carries(Path file) throws IOException {
+  private boolean needsStripping(Path file) throws IOException {
     try (ZipFile jar = new ZipFile(file.toFile())) {
-      return jar.stream().anyMatch(entry -> isLeftOut(entry.getName()));
+      return jar.stream().anyMatch(entry -> isExcluded(entry.getName()));
     }
   }
 
-  private boolean isLeftOut(String name) {
+  private boolean isExcluded(String name) {
     boolean usable =
         name.endsWith(".so")
             && !foreign.matcher(name).matches()
-            && !ELSEWHERE.matcher(name).matches();
+            && !OTHER_SYSTEMS.matcher(name).matches();
     return UNPACKED.matcher(name).matches() || (NATIVE.matcher(name).matches() && !usable);
   }
 
-  private byte[] without(ZipFile jar) throws IOException {
+  private byte[] strip(ZipFile jar) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipOutputStream copy = new ZipOutputStream(bytes)) {
       copy.setLevel(level);
       Enumeration<? extends ZipEntry> entries = jar.entries();
       while (entries.hasMoreElements()) {
         ZipEntry original = entries.nextElement();
-        if (!isLeftOut(original.getName())) {
+        if (!isExcluded(original.getName())) {
           ZipEntry entry = new ZipEntry(original.getName());
           // Copy the zip's local time, so that the output does not depend on the time zone.
           entry.setTimeLocal(original.getTimeLocal());

@@ -7,7 +7,7 @@ import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
 import dev.weir.e2e.cluster.local.LocalCluster;
 import dev.weir.e2e.cluster.local.LocalClusters;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -32,7 +32,7 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
     implements StartupCacheLayer.Training {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String KUBECONFIG = StartupCacheLayer.WORK + "/kubeconfig";
-  private static final int END_MINUTES = 3;
+  private static final int STOP_TIMEOUT_MINUTES = 3;
 
   @Override
   public void run(UnpackedImage image, String option) throws IOException {
@@ -45,11 +45,11 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
       new WeirRelease(project, binaries).installWithoutNodes(cluster.kubeconfig());
       image.add(cluster.kubeconfig(), KUBECONFIG);
       Path log = image.folder().resolve("operator.log");
-      Process operator = image.program(variables(option)).startDetached(log);
-      endWithThisProcess(operator, cluster);
+      Process operator = image.command(variables(option)).startDetached(log);
+      stopOnExit(operator, cluster);
       try {
-        use(cluster);
-        end(operator, log);
+        applyQuickstart(cluster);
+        stop(operator, log);
       } finally {
         operator.destroyForcibly();
       }
@@ -60,7 +60,7 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
    * Stops the operator and the cluster when this JVM exits. Both are detached and would survive an
    * interrupted training run.
    */
-  private static void endWithThisProcess(Process operator, LocalCluster cluster) {
+  private static void stopOnExit(Process operator, LocalCluster cluster) {
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(
@@ -90,7 +90,7 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
     }
   }
 
-  private void use(LocalCluster cluster) {
+  private void applyQuickstart(LocalCluster cluster) {
     await(cluster, "create", "--namespace=" + WeirRelease.NAMESPACE, "lease/weir-operator");
     await(
         cluster,
@@ -109,19 +109,19 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
             .toArray(String[]::new));
   }
 
-  private void kubectl(LocalCluster cluster, String... words) {
+  private void kubectl(LocalCluster cluster, String... arguments) {
     String unused =
-        Command.of(binaries.kubectl().toString())
-            .and(words)
+        HostCommand.of(binaries.kubectl().toString())
+            .and(arguments)
             .with("KUBECONFIG", cluster.kubeconfig().toString())
             .run("train the operator");
   }
 
   /** Stops the operator gracefully, which makes its JVM write the cache. */
-  private static void end(Process operator, Path log) throws IOException {
+  private static void stop(Process operator, Path log) throws IOException {
     operator.children().forEach(ProcessHandle::destroy);
     try {
-      if (operator.waitFor(END_MINUTES, TimeUnit.MINUTES)) {
+      if (operator.waitFor(STOP_TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
         return;
       }
     } catch (InterruptedException e) {

@@ -1,6 +1,6 @@
 package dev.weir.dist;
 
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -17,12 +17,13 @@ public final class ServerTraining {
    * @param minio the MinIO executable on the host
    * @param option the JVM options
    */
-  public static Command of(UnpackedImage image, Path minio, String option) {
-    Command.of("rm", "-rf", image.file(WORK).toString()).run("delete the previous training data");
-    image.writable(WORK);
-    image.writable(TLS);
+  public static HostCommand of(UnpackedImage image, Path minio, String option) {
+    HostCommand.of("rm", "-rf", image.file(WORK).toString())
+        .run("delete the previous training data");
+    image.createWritableDirectory(WORK);
+    image.createWritableDirectory(TLS);
     TrainingTls.write(image.file(TLS));
-    return image.program(
+    return image.command(
         minio,
         Map.of(
             "JDK_JAVA_OPTIONS",

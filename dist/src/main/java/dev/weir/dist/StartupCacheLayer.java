@@ -2,7 +2,7 @@ package dev.weir.dist;
 
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.InputHash;
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import dev.weir.e2e.cluster.image.Layer;
 import dev.weir.e2e.cluster.image.LayerWriter;
 import java.io.IOException;
@@ -21,7 +21,7 @@ public final class StartupCacheLayer {
   static final String WORK = "tmp/training";
 
   private static final String VERSION = "4";
-  private static final String MADE = WORK + "/weir.aot";
+  private static final String OUTPUT = WORK + "/weir.aot";
 
   /**
    * A fixed heap size. The default on a large host would change the object pointer format and make
@@ -44,7 +44,7 @@ public final class StartupCacheLayer {
   }
 
   /** Returns the cached layer for the image, running the training first if necessary. */
-  static Layer require(ClusterBinaries binaries, Image image, Training training) {
+  static Layer require(ClusterBinaries binaries, ContainerImage image, Training training) {
     InputHash hash = new InputHash().add(VERSION).addAll(image.entrypoint());
     image.layers().forEach(layer -> hash.add(layer.digest()));
     return Layer.require(
@@ -52,20 +52,20 @@ public final class StartupCacheLayer {
         "startup-cache",
         hash,
         layer -> {
-          binaries.progress().say("training the startup cache of " + image.reference());
+          binaries.progress().report("training the startup cache of " + image.reference());
           write(binaries, image, training, layer);
         });
   }
 
   private static void write(
-      ClusterBinaries binaries, Image image, Training training, LayerWriter layer)
+      ClusterBinaries binaries, ContainerImage image, Training training, LayerWriter layer)
       throws IOException {
     UnpackedImage unpacked =
         UnpackedImage.into(Files.createTempDirectory(binaries.cache().folder(), "image"), image);
     try {
-      unpacked.writable(WORK);
-      training.run(unpacked, "-XX:AOTCacheOutput=/" + MADE + HEAP);
-      layer.copy(unpacked.file(MADE), CACHE);
+      unpacked.createWritableDirectory(WORK);
+      training.run(unpacked, "-XX:AOTCacheOutput=/" + OUTPUT + HEAP);
+      layer.copy(unpacked.file(OUTPUT), CACHE);
     } finally {
       unpacked.delete();
     }

@@ -1,6 +1,6 @@
 package dev.weir.dist;
 
-import dev.weir.e2e.cluster.pki.CertificateAuthority;
+import dev.weir.e2e.cluster.pki.ClusterCa;
 import dev.weir.e2e.cluster.pki.Credential;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,15 +19,15 @@ final class TrainingTls {
    * Secret.
    */
   static void write(Path folder) {
-    CertificateAuthority authority = new CertificateAuthority("training");
-    Credential parts = authority.peer("CN=training", ADDRESS);
+    ClusterCa ca = new ClusterCa("training");
+    Credential credential = ca.peer("CN=training", ADDRESS);
     try {
-      Files.write(folder.resolve("tls.crt"), parts.certificatePem());
-      Files.write(folder.resolve("ca.crt"), authority.self().certificatePem());
+      Files.write(folder.resolve("tls.crt"), credential.certificatePem());
+      Files.write(folder.resolve("ca.crt"), ca.self().certificatePem());
       Files.writeString(
           folder.resolve("tls.key"),
           "-----BEGIN PRIVATE KEY-----\n"
-              + Base64.getMimeEncoder().encodeToString(parts.key().getEncoded())
+              + Base64.getMimeEncoder().encodeToString(credential.key().getEncoded())
               + "\n-----END PRIVATE KEY-----\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,8 +1,8 @@
 package dev.weir.dist;
 
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import dev.weir.e2e.cluster.image.Layer;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,7 +19,7 @@ import java.util.Objects;
  * @param image the image
  * @param folder the working directory; the image's root file system is in a subdirectory
  */
-public record UnpackedImage(Image image, Path folder) {
+public record UnpackedImage(ContainerImage image, Path folder) {
   /** The URL, including credentials, of a bucket in the process's isolated network. */
   static final String BUCKET = "http://training:only-for-training@127.0.0.1:9000/weir";
 
@@ -27,11 +27,11 @@ public record UnpackedImage(Image image, Path folder) {
   private static final String CONTAINER = "container.sh";
 
   /** Unpacks an image into an empty directory. */
-  public static UnpackedImage into(Path folder, Image image) throws IOException {
+  public static UnpackedImage into(Path folder, ContainerImage image) throws IOException {
     UnpackedImage unpacked = new UnpackedImage(image, folder);
     Files.createDirectory(unpacked.root());
     for (Layer layer : image.layers()) {
-      Command.of("tar", "--extract", "--file", layer.tar().toString())
+      HostCommand.of("tar", "--extract", "--file", layer.tar().toString())
           .and("--directory", unpacked.root().toString())
           .run("unpack a layer");
     }
@@ -50,9 +50,9 @@ public record UnpackedImage(Image image, Path folder) {
    * @param minio the MinIO executable on the host
    * @param variables additional environment variables
    */
-  public Command program(Path minio, Map<String, String> variables) {
-    return started(
-        Command.of("unshare", "--net"), List.of(script(ISOLATED), minio.toString()), variables);
+  public HostCommand command(Path minio, Map<String, String> variables) {
+    return buildCommand(
+        HostCommand.of("unshare", "--net"), List.of(script(ISOLATED), minio.toString()), variables);
   }
 
   /**
@@ -61,12 +61,13 @@ public record UnpackedImage(Image image, Path folder) {
    *
    * @param variables additional environment variables
    */
-  Command program(Map<String, String> variables) {
-    return started(Command.of("unshare"), List.of(script(CONTAINER)), variables);
+  HostCommand command(Map<String, String> variables) {
+    return buildCommand(HostCommand.of("unshare"), List.of(script(CONTAINER)), variables);
   }
 
-  private Command started(Command unshare, List<String> script, Map<String, String> variables) {
-    Command command =
+  private HostCommand buildCommand(
+      HostCommand unshare, List<String> script, Map<String, String> variables) {
+    HostCommand command =
         unshare
             .and("--mount", "--propagation", "private", "--pid", "--fork", "--kill-child=KILL")
             .and("--mount-proc", "bash")
@@ -86,9 +87,9 @@ public record UnpackedImage(Image image, Path folder) {
   }
 
   /** Creates a directory that is writable by the image's user. */
-  public void writable(String path) {
+  public void createWritableDirectory(String path) {
     try {
-      give(Files.createDirectories(file(path)));
+      chown(Files.createDirectories(file(path)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -96,16 +97,16 @@ public record UnpackedImage(Image image, Path folder) {
 
   /** Copies a file into the image and makes the image's user its owner. */
   void add(Path original, String path) throws IOException {
-    give(Files.copy(original, file(path)));
+    chown(Files.copy(original, file(path)));
   }
 
-  private void give(Path file) {
-    Command.of("chown", image.user(), file.toString()).run("change the owner of " + file);
+  private void chown(Path file) {
+    HostCommand.of("chown", image.user(), file.toString()).run("change the owner of " + file);
   }
 
   /** Deletes the working directory. */
   public void delete() {
-    Command.of("rm", "-rf", "--one-file-system", folder.toString()).run("delete " + folder);
+    HostCommand.of("rm", "-rf", "--one-file-system", folder.toString()).run("delete " + folder);
   }
 
   private String script(String name) {

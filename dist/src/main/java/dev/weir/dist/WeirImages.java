@@ -5,7 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.InputHash;
 import dev.weir.e2e.cluster.image.BaseImages;
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import dev.weir.e2e.cluster.image.Layer;
 import dev.weir.e2e.cluster.image.LayerWriter;
 import java.io.BufferedInputStream;
@@ -46,39 +46,39 @@ public final class WeirImages {
   private static final String POSTGRES_ARCHIVE = "/postgres-linux-x86_64.txz";
   private static final int MODE_BITS = 0777;
 
-  private final Path clone;
+  private final Path projectRoot;
   private final ClusterBinaries binaries;
   private final BaseImages base;
   private final boolean trained;
 
   /**
-   * @param clone the repository root; the server and the operator must already be built
+   * @param projectRoot the repository root; the server and the operator must already be built
    */
-  public WeirImages(Path clone, ClusterBinaries binaries) {
-    this(clone, binaries, true);
+  public WeirImages(Path projectRoot, ClusterBinaries binaries) {
+    this(projectRoot, binaries, true);
   }
 
   /**
    * @param trained whether to include the JVM's AOT cache, as released images do. Creating it takes
    *     minutes per build.
    */
-  public WeirImages(Path clone, ClusterBinaries binaries, boolean trained) {
-    this.clone = clone;
+  public WeirImages(Path projectRoot, ClusterBinaries binaries, boolean trained) {
+    this.projectRoot = projectRoot;
     this.binaries = binaries;
     this.trained = trained;
     this.base = new BaseImages(binaries);
   }
 
-  public List<Image> all() {
+  public List<ContainerImage> all() {
     return List.of(server(), operator(), minio(), postgres(), redis());
   }
 
   /** Returns the image that every data plane pod runs. */
-  public Image server() {
-    Path start = clone.resolve("dist/src/main/image/weir-server");
-    Image image =
+  public ContainerImage server() {
+    Path start = projectRoot.resolve("dist/src/main/image/weir-server");
+    ContainerImage image =
         application(SERVER, "server")
-            .over(
+            .withLayer(
                 SERVER,
                 Layer.require(
                     binaries.cache(),
@@ -87,11 +87,11 @@ public final class WeirImages {
                     writer ->
                         writer.file(
                             "opt/weir/bin/weir-server",
-                            LayerWriter.PROGRAM_MODE,
+                            LayerWriter.EXECUTABLE_MODE,
                             Files.readAllBytes(start))));
-    Image complete = image.startedBy("/opt/weir/bin/weir-server");
+    ContainerImage complete = image.withEntrypoint("/opt/weir/bin/weir-server");
     return trained
-        ? complete.over(
+        ? complete.withLayer(
             SERVER,
             StartupCacheLayer.require(
                 binaries,
@@ -103,15 +103,16 @@ public final class WeirImages {
         : complete;
   }
 
-  public Image operator() {
-    Image untrained = application(OPERATOR, "operator").startedBy(startOperator(List.of()));
+  public ContainerImage operator() {
+    ContainerImage untrained =
+        application(OPERATOR, "operator").withEntrypoint(operatorCommand(List.of()));
     return trained
         ? untrained
-            .over(
+            .withLayer(
                 OPERATOR,
                 StartupCacheLayer.require(
-                    binaries, untrained, new OperatorTraining(clone, binaries)))
-            .startedBy(startOperator(List.of("-XX:AOTCache=/" + StartupCacheLayer.CACHE)))
+                    binaries, untrained, new OperatorTraining(projectRoot, binaries)))
+            .withEntrypoint(operatorCommand(List.of("-XX:AOTCache=/" + StartupCacheLayer.CACHE)))
         : untrained;
   }
 
@@ -120,7 +121,7 @@ public final class WeirImages {
    * options apart from the cache option. If the cache does not match, the operator silently starts
    * without it.
    */
-  private static String[] startOperator(List<String> cache) {
+  private static String[] operatorCommand(List<String> cache) {
     return Stream.of(
             List.of("java"),
             cache,
@@ -142,8 +143,8 @@ public final class WeirImages {
   /**
    * Builds an application image. Dependencies go in a lower layer because they change less often.
    */
-  private Image application(String reference, String module) {
-    Path app = clone.resolve(module).resolve("target").resolve("quarkus-app");
+  private ContainerImage application(String reference, String module) {
+    Path app = projectRoot.resolve(module).resolve("target").resolve("quarkus-app");
     Path libraries = app.resolve("lib");
     if (!Files.isDirectory(libraries)) {
       throw new WeirException(
@@ -170,30 +171,30 @@ public final class WeirImages {
                 .addFolder(app.resolve("app"))
                 .addFile(app.resolve("quarkus-run.jar")),
             writer -> {
-              for (String part : List.of("app", "quarkus")) {
-                writer.tree(app.resolve(part), APP + "/" + part);
+              for (String directory : List.of("app", "quarkus")) {
+                writer.tree(app.resolve(directory), APP + "/" + directory);
               }
               writer.copy(app.resolve("quarkus-run.jar"), APP + "/quarkus-run.jar");
             });
-    return base.java().over(reference, below).over(reference, above);
+    return base.java().withLayer(reference, below).withLayer(reference, above);
   }
 
   /** Returns a MinIO image that accepts the same arguments as the official image. */
-  public Image minio() {
-    Path program = binaries.minio();
+  public ContainerImage minio() {
+    Path executable = binaries.minio();
     Layer layer =
         Layer.require(
             binaries.cache(),
             "minio",
-            new InputHash().add(program.getParent().getFileName().toString()),
-            writer -> writer.copy(program, "usr/bin/minio"));
-    return base.java().over(MINIO, layer).startedBy("/usr/bin/minio");
+            new InputHash().add(executable.getParent().getFileName().toString()),
+            writer -> writer.copy(executable, "usr/bin/minio"));
+    return base.java().withLayer(MINIO, layer).withEntrypoint("/usr/bin/minio");
   }
 
   /**
    * Returns a PostgreSQL image that accepts the same environment variables as the official image.
    */
-  public Image postgres() {
+  public ContainerImage postgres() {
     byte[] script = resource("postgres.sh");
     Layer layer =
         Layer.require(
@@ -202,13 +203,13 @@ public final class WeirImages {
             new InputHash().add("18.4.0").add(new String(script, StandardCharsets.UTF_8)),
             writer -> {
               unpackPostgres(writer);
-              writer.file("opt/postgres/start", LayerWriter.PROGRAM_MODE, script);
+              writer.file("opt/postgres/start", LayerWriter.EXECUTABLE_MODE, script);
             });
-    return base.java().over(POSTGRES, layer).startedBy("/opt/postgres/start");
+    return base.java().withLayer(POSTGRES, layer).withEntrypoint("/opt/postgres/start");
   }
 
   /** Returns a Redis image that accepts the same arguments as the official image. */
-  public Image redis() {
+  public ContainerImage redis() {
     return base.ofPackages(REDIS, "redis", List.of("redis-server"));
   }
 

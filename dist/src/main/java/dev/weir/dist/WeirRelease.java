@@ -2,7 +2,7 @@ package dev.weir.dist;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,11 +13,11 @@ public final class WeirRelease {
   /** The operator's namespace. */
   public static final String NAMESPACE = "weir-system";
 
-  private final Path clone;
+  private final Path projectRoot;
   private final ClusterBinaries binaries;
 
-  public WeirRelease(Path clone, ClusterBinaries binaries) {
-    this.clone = clone;
+  public WeirRelease(Path projectRoot, ClusterBinaries binaries) {
+    this.projectRoot = projectRoot;
     this.binaries = binaries;
   }
 
@@ -38,11 +38,11 @@ public final class WeirRelease {
     String unused = helm(kubeconfig, List.of("webhook.enabled=false")).run("install Weir's CRDs");
   }
 
-  private Command helm(Path kubeconfig, List<String> settings) {
+  private HostCommand helm(Path kubeconfig, List<String> settings) {
     Path home = kubeconfig.resolveSibling("helm");
-    Command helm =
-        Command.of(binaries.helm().toString())
-            .and("install", "weir", clone.resolve("charts").resolve("weir").toString())
+    HostCommand helm =
+        HostCommand.of(binaries.helm().toString())
+            .and("install", "weir", projectRoot.resolve("charts").resolve("weir").toString())
             .and("--namespace=" + NAMESPACE, "--create-namespace")
             .with("HELM_CACHE_HOME", home.resolve("cache").toString())
             .with("HELM_CONFIG_HOME", home.resolve("config").toString())

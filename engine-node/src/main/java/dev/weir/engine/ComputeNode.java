@@ -1,17 +1,17 @@
 package dev.weir.engine;
 
-import dev.weir.contracts.component.PartToken;
-import dev.weir.contracts.config.CacheStrategy;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.engine.analyzer.resolve.NoRelations;
+import dev.weir.engine.analyzer.resolve.RejectingRelationSource;
 import dev.weir.engine.cache.warm.TableWarmer;
-import dev.weir.engine.gateway.remote.ComputeDoor;
-import dev.weir.engine.gateway.remote.NodeDisks;
-import dev.weir.engine.gateway.remote.OwnTables;
-import dev.weir.engine.gateway.remote.ParsedQueries;
+import dev.weir.engine.gateway.remote.ComputeServer;
+import dev.weir.engine.gateway.remote.ParsedQueryCache;
+import dev.weir.engine.gateway.remote.PeerCacheClient;
+import dev.weir.engine.gateway.remote.TableAffinity;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
 import org.apache.iceberg.io.FileIO;
@@ -19,16 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that executes queries on behalf of gateways. */
 public final class ComputeNode implements AutoCloseable {
-  private final NodeDisks disks;
-  private final EngineParts parts;
-  private final ComputeDoor door;
+  private final PeerCacheClient peerCaches;
+  private final EngineComponents components;
+  private final ComputeServer server;
   private final @Nullable TableWarmer warmer;
 
   private ComputeNode(
-      NodeDisks disks, EngineParts parts, ComputeDoor door, @Nullable TableWarmer warmer) {
-    this.disks = disks;
-    this.parts = parts;
-    this.door = door;
+      PeerCacheClient peerCaches,
+      EngineComponents components,
+      ComputeServer server,
+      @Nullable TableWarmer warmer) {
+    this.peerCaches = peerCaches;
+    this.components = components;
+    this.server = server;
     this.warmer = warmer;
   }
 
@@ -41,11 +44,11 @@ public final class ComputeNode implements AutoCloseable {
    * @param token the warehouse's internal token
    * @param metrics registry for the node's metrics
    */
-  public record Surroundings(
+  public record Dependencies(
       ObjectStore store,
       FileIO io,
       MetaServiceBlockingStub meta,
-      PartToken token,
+      ComponentToken token,
       CollectorRegistry metrics) {}
 
   /**
@@ -55,33 +58,36 @@ public final class ComputeNode implements AutoCloseable {
    * @throws WeirException DATA_FOLDER_UNUSABLE, PORT_IN_USE
    */
   public static ComputeNode start(
-      EngineConfig config, ComputeConfig compute, Surroundings surroundings) {
-    NodeDisks disks = new NodeDisks(surroundings.token(), compute.tls());
-    EngineParts parts =
-        EngineParts.start(
+      EngineConfig config, ComputeConfig compute, Dependencies dependencies) {
+    PeerCacheClient peerCaches = new PeerCacheClient(dependencies.token(), compute.tls());
+    EngineComponents components =
+        EngineComponents.start(
             config,
-            surroundings.store(),
-            surroundings.io(),
-            NoRelations.INSTANCE,
-            disks,
-            surroundings.metrics());
+            dependencies.store(),
+            dependencies.io(),
+            RejectingRelationSource.INSTANCE,
+            peerCaches,
+            dependencies.metrics());
     try {
-      ParsedQueries queries =
-          new ParsedQueries(parts.parser(), config.caches().statementBytesMax());
-      ComputeDoor door =
-          ComputeDoor.open(
+      ParsedQueryCache queries =
+          new ParsedQueryCache(components.parser(), config.caches().statementBytesMax());
+      ComputeServer server =
+          ComputeServer.open(
               config,
               compute,
               queries::parse,
-              parts.sessions(),
-              parts.newRunner(),
-              parts::readFile,
-              surroundings.meta(),
-              surroundings.token());
+              components.sessions(),
+              components.newRunner(),
+              components::readFile,
+              dependencies.meta(),
+              dependencies.token());
       return new ComputeNode(
-          disks, parts, door, warmer(config, compute, surroundings, parts, door));
+          peerCaches,
+          components,
+          server,
+          warmer(config, compute, dependencies, components, server));
     } catch (RuntimeException e) {
-      parts.close();
+      components.close();
       throw e;
     }
   }
@@ -89,28 +95,28 @@ public final class ComputeNode implements AutoCloseable {
   private static @Nullable TableWarmer warmer(
       EngineConfig config,
       ComputeConfig compute,
-      Surroundings surroundings,
-      EngineParts parts,
-      ComputeDoor door) {
-    if (compute.cache() == CacheStrategy.LOAD_ON_DEMAND) {
+      Dependencies dependencies,
+      EngineComponents components,
+      ComputeServer server) {
+    if (compute.cache() == FileCacheStrategy.LOAD_ON_DEMAND) {
       return null;
     }
-    String address = compute.address() + ":" + door.port();
+    String address = compute.address() + ":" + server.port();
     return TableWarmer.start(
-        surroundings.meta(),
-        parts.load(),
+        dependencies.meta(),
+        components.load(),
         compute.cache(),
-        new OwnTables(surroundings.meta(), config.cluster(), address));
+        new TableAffinity(dependencies.meta(), config.cluster(), address));
   }
 
   /** Returns the port that the node listens on. */
   public int port() {
-    return door.port();
+    return server.port();
   }
 
   /** Returns the number of queries that the node has accepted and not yet finished. */
   public int running() {
-    return door.running();
+    return server.running();
   }
 
   /**
@@ -122,8 +128,8 @@ public final class ComputeNode implements AutoCloseable {
     if (warmer != null) {
       warmer.close();
     }
-    door.close();
-    parts.close();
-    disks.close();
+    server.close();
+    components.close();
+    peerCaches.close();
   }
 }

@@ -25,9 +25,9 @@ final class EngineBuild {
   static String name() {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      Path own = fileOf(EngineBuild.class);
-      if (Files.isRegularFile(own)) {
-        digest.update(Files.readAllBytes(own));
+      Path engineJar = fileOf(EngineBuild.class);
+      if (Files.isRegularFile(engineJar)) {
+        digest.update(Files.readAllBytes(engineJar));
       }
       digest.update(fileOf(DuckDBDriver.class).getFileName().toString().getBytes(UTF_8));
       return HexFormat.of().formatHex(digest.digest(), 0, NAME_BYTES);

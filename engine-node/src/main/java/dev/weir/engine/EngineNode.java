@@ -7,7 +7,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.resolve.MetaClient;
-import dev.weir.engine.cache.file.Neighbours;
+import dev.weir.engine.cache.file.PeerCaches;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.gateway.ClusterDefinitions;
 import dev.weir.engine.gateway.Clusters;
@@ -16,7 +16,7 @@ import dev.weir.engine.gateway.EngineMetrics;
 import dev.weir.engine.gateway.SqlGateway;
 import dev.weir.engine.gateway.StandaloneClusters;
 import dev.weir.engine.result.ResultStore;
-import dev.weir.engine.result.SharedResults;
+import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
@@ -29,14 +29,17 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that acts as both gateway and compute node: the engine behind the SQL endpoints. */
 public final class EngineNode implements AutoCloseable {
-  private final EngineParts parts;
+  private final EngineComponents components;
   private final ResultStore results;
-  private final @Nullable SharedResults shared;
+  private final @Nullable SharedResultCache shared;
   private final SqlGateway gateway;
 
   private EngineNode(
-      EngineParts parts, ResultStore results, @Nullable SharedResults shared, SqlGateway gateway) {
-    this.parts = parts;
+      EngineComponents components,
+      ResultStore results,
+      @Nullable SharedResultCache shared,
+      SqlGateway gateway) {
+    this.components = components;
     this.results = results;
     this.shared = shared;
     this.gateway = gateway;
@@ -52,7 +55,7 @@ public final class EngineNode implements AutoCloseable {
    * @param finished receives each statement when it finishes; must not block
    * @param metrics registry for the node's metrics
    */
-  public record Surroundings(
+  public record Dependencies(
       ObjectStore store,
       FileIO io,
       MetaServiceBlockingStub meta,
@@ -65,60 +68,63 @@ public final class EngineNode implements AutoCloseable {
    *
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
-  public static EngineNode start(EngineConfig config, Surroundings surroundings) {
-    EngineParts parts = startParts(config, surroundings);
+  public static EngineNode start(EngineConfig config, Dependencies dependencies) {
+    EngineComponents components = startComponents(config, dependencies);
     ClusterDefinitions definitions =
         new ClusterDefinitions(
-            config, new WarehouseSettingsCache(surroundings.meta()), name -> false);
+            config, new WarehouseSettingsCache(dependencies.meta()), name -> false);
     return start(
         config,
-        surroundings,
-        parts,
-        new StandaloneClusters(config, definitions, parts.newRunner()));
+        dependencies,
+        components,
+        new StandaloneClusters(config, definitions, components.newRunner()));
   }
 
-  static EngineParts startParts(EngineConfig config, Surroundings surroundings) {
-    return EngineParts.start(
+  static EngineComponents startComponents(EngineConfig config, Dependencies dependencies) {
+    return EngineComponents.start(
         config,
-        surroundings.store(),
-        surroundings.io(),
-        new MetaClient(surroundings.meta()),
-        Neighbours.NONE,
-        surroundings.metrics());
+        dependencies.store(),
+        dependencies.io(),
+        new MetaClient(dependencies.meta()),
+        PeerCaches.NONE,
+        dependencies.metrics());
   }
 
   /**
-   * Like {@link #start(EngineConfig, Surroundings)}, but the node takes ownership of the given
+   * Like {@link #start(EngineConfig, Dependencies)}, but the node takes ownership of the given
    * components and clusters and closes them.
    */
   static EngineNode start(
-      EngineConfig config, Surroundings surroundings, EngineParts parts, Clusters clusters) {
-    ResultStore results = parts.openResults();
+      EngineConfig config,
+      Dependencies dependencies,
+      EngineComponents components,
+      Clusters clusters) {
+    ResultStore results = components.openResults();
     long sharedBytesMax = config.caches().sharedResultBytesMax();
-    SharedResults shared =
+    SharedResultCache shared =
         sharedBytesMax <= 0
             ? null
-            : SharedResults.open(
-                surroundings.store(),
+            : SharedResultCache.open(
+                dependencies.store(),
                 results,
-                parts.allocator(),
+                components.allocator(),
                 sharedBytesMax,
                 EngineBuild.name());
-    CommandRunner commands = surroundings.commands().apply(parts.sessions());
-    parts.sessions().refreshColumnsWith(commands::refreshColumns);
+    CommandRunner commands = dependencies.commands().apply(components.sessions());
+    components.sessions().refreshColumnsWith(commands::refreshColumns);
     SqlGateway gateway =
         SqlGateway.start(
             config,
-            parts.parser(),
-            parts.sessions(),
+            components.parser(),
+            components.sessions(),
             clusters,
             commands,
             results,
             shared,
-            surroundings.finished(),
-            new EngineMetrics(surroundings.metrics()),
-            parts.allocator());
-    return new EngineNode(parts, results, shared, gateway);
+            dependencies.finished(),
+            new EngineMetrics(dependencies.metrics()),
+            components.allocator());
+    return new EngineNode(components, results, shared, gateway);
   }
 
   /** Returns the API through which other components of the process submit statements. */
@@ -137,12 +143,12 @@ public final class EngineNode implements AutoCloseable {
 
   /** Returns the factory of SQL sessions for internal use. */
   public SessionOpener sessions() {
-    return parts.sessions();
+    return components.sessions();
   }
 
   /** Returns the allocator of all of the node's Arrow buffers. */
   public BufferAllocator allocator() {
-    return parts.allocator();
+    return components.allocator();
   }
 
   /** Stops running queries and releases all resources. */
@@ -153,6 +159,6 @@ public final class EngineNode implements AutoCloseable {
       shared.close();
     }
     results.close();
-    parts.close();
+    components.close();
   }
 }

@@ -5,7 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.gateway.ClusterDefinitions;
-import dev.weir.engine.gateway.Demand;
+import dev.weir.engine.gateway.DemandSnapshot;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.gateway.EngineMetrics;
 import dev.weir.engine.gateway.remote.NodeAccess;
@@ -41,16 +41,17 @@ public final class GatewayNode implements AutoCloseable {
    */
   public static GatewayNode start(
       EngineConfig config,
-      EngineNode.Surroundings surroundings,
+      EngineNode.Dependencies dependencies,
       NodeAccess access,
       Predicate<String> clusters) {
-    EngineParts parts = EngineNode.startParts(config, surroundings);
+    EngineComponents components = EngineNode.startComponents(config, dependencies);
     ClusterDefinitions definitions =
-        new ClusterDefinitions(config, new WarehouseSettingsCache(surroundings.meta()), clusters);
+        new ClusterDefinitions(config, new WarehouseSettingsCache(dependencies.meta()), clusters);
     RemoteClusters remote =
-        new RemoteClusters(config, surroundings.meta(), access, definitions, parts.allocator());
-    EngineNode node = EngineNode.start(config, surroundings, parts, remote);
-    EngineMetrics.watchClusters(surroundings.metrics(), node.sqlGateway()::demand);
+        new RemoteClusters(
+            config, dependencies.meta(), access, definitions, components.allocator());
+    EngineNode node = EngineNode.start(config, dependencies, components, remote);
+    EngineMetrics.watchClusters(dependencies.metrics(), node.sqlGateway()::demand);
     return new GatewayNode(node, new ClusterWatch(remote::all));
   }
 
@@ -82,7 +83,7 @@ public final class GatewayNode implements AutoCloseable {
   }
 
   /** Returns the current demand on each cluster, which drives autoscaling. */
-  public List<Demand> demand() {
+  public List<DemandSnapshot> demand() {
     return node.sqlGateway().demand();
   }
 

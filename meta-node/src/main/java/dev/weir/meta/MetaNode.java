@@ -7,27 +7,27 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.catalog.CatalogContext;
 import dev.weir.meta.catalog.MetadataCache;
-import dev.weir.meta.catalog.MovedRelations;
-import dev.weir.meta.catalog.NamedFiles;
-import dev.weir.meta.catalog.Purges;
+import dev.weir.meta.catalog.ReferencedFiles;
+import dev.weir.meta.catalog.RelationRelocator;
+import dev.weir.meta.catalog.TablePurger;
 import dev.weir.meta.catalog.WeirCatalog;
 import dev.weir.meta.raft.RaftNode;
 import dev.weir.meta.raft.RaftStatus;
 import dev.weir.meta.rest.IcebergRestRouter;
+import dev.weir.meta.service.ComputeNodeStore;
 import dev.weir.meta.service.MetaServiceEndpoint;
-import dev.weir.meta.service.NodeStore;
 import dev.weir.meta.service.PrincipalStore;
-import dev.weir.meta.service.Resolver;
+import dev.weir.meta.service.RelationLookup;
 import dev.weir.meta.service.RoleStore;
 import dev.weir.meta.service.SettingsStore;
-import dev.weir.meta.service.StateCopy;
+import dev.weir.meta.service.StateBackup;
 import dev.weir.meta.service.TenantStore;
 import dev.weir.meta.service.TokenStore;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.ObjectStore;
-import dev.weir.storage.iceberg.MovedTables;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import dev.weir.storage.iceberg.TableFolder;
+import dev.weir.storage.iceberg.TableRelocator;
 import io.grpc.ManagedChannel;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -52,11 +52,11 @@ public final class MetaNode implements AutoCloseable {
   private final FileIO io;
   private final RaftNode raft;
   private final MetadataCache metadata;
-  private final Purges purges;
+  private final TablePurger purges;
   private final TenantStore tenants;
   private final MetaServiceEndpoint service;
   private final IcebergRestRouter rest;
-  private final MetaDoors doors;
+  private final MetaGrpcServers servers;
   private final TenantBootstrap bootstrap;
 
   private MetaNode(MetaConfig config, ObjectStore store, RaftNode raft, Clock clock) {
@@ -65,21 +65,21 @@ public final class MetaNode implements AutoCloseable {
     this.io = new ObjectStoreFileIO(store);
     this.raft = raft;
     this.metadata = new MetadataCache(io);
-    this.purges = Purges.start(raft, io);
+    this.purges = TablePurger.start(raft, io);
     this.tenants = new TenantStore(raft, clock);
     AccessDirectory directory = new AccessDirectory(raft, raft.store(), clock);
     this.service =
         new MetaServiceEndpoint(
             directory,
-            new Resolver(raft, directory),
+            new RelationLookup(raft, directory),
             new PrincipalStore(raft, directory),
             new TokenStore(raft, clock),
             new RoleStore(raft),
-            new NodeStore(raft, clock),
+            new ComputeNodeStore(raft, clock),
             new SettingsStore(raft),
             raft);
     this.rest = new IcebergRestRouter(raft, directory, this::context);
-    this.doors = MetaDoors.open(config, service);
+    this.servers = MetaGrpcServers.open(config, service);
     this.bootstrap = TenantBootstrap.start(tenants, config);
   }
 
@@ -98,7 +98,7 @@ public final class MetaNode implements AutoCloseable {
 
   /** Like {@link #start(MetaConfig, ObjectStore)}, with a custom clock for expiry checks. */
   public static MetaNode start(MetaConfig config, ObjectStore store, Clock clock) {
-    MetaConfigCheck.require(config);
+    MetaConfigValidator.require(config);
     RaftNode raft = RaftNode.start(config);
     try {
       restore(config, raft);
@@ -111,13 +111,13 @@ public final class MetaNode implements AutoCloseable {
 
   /** Loads the state from a restored backup, if there is one. */
   private static void restore(MetaConfig config, RaftNode raft) {
-    Path copy = copyFile(config.dataFolder());
-    if (!config.alone() || !Files.exists(copy)) {
+    Path copy = restoredStateFile(config.dataFolder());
+    if (!config.isSingleNode() || !Files.exists(copy)) {
       return;
     }
     try {
       try (InputStream state = new BufferedInputStream(Files.newInputStream(copy))) {
-        StateCopy.restore(raft, state);
+        StateBackup.restore(raft, state);
       }
       Files.delete(copy);
     } catch (IOException e) {
@@ -134,39 +134,40 @@ public final class MetaNode implements AutoCloseable {
    *
    * @param dataFolder the node's data directory
    */
-  public static Path copyFile(Path dataFolder) {
+  public static Path restoredStateFile(Path dataFolder) {
     return dataFolder.resolve("restored.state");
   }
 
   /**
    * A point-in-time backup of the catalog, with the files that its tables and views reference.
    *
-   * @param state the serialized state, to be written to {@link #copyFile}
+   * @param state the serialized state, to be written to {@link #restoredStateFile}
    * @param folder key prefix of all tables, without a leading or trailing slash
    * @param keys object store keys of the referenced files; some may not exist
    * @param incomplete the locations of tables that reference files elsewhere, which are omitted
    */
-  public record Copy(byte[] state, String folder, List<String> keys, Set<String> incomplete) {}
+  public record CatalogBackup(
+      byte[] state, String folder, List<String> keys, Set<String> incomplete) {}
 
   /** Backs up the catalog. The next commit may delete files that the backup references. */
-  public Copy copy() {
+  public CatalogBackup backUp() {
     List<RelationRecord> relations = new ArrayList<>();
     byte[] state =
         raft.read(
             view -> {
-              relations.addAll(NamedFiles.relations(view, config.bootstrap().tenant()));
-              return StateCopy.of(view);
+              relations.addAll(ReferencedFiles.relations(view, config.bootstrap().tenant()));
+              return StateBackup.of(view);
             });
     String folder = store.locationOf(config.warehouseFolder()) + "/";
     Set<String> incomplete = new TreeSet<>();
     // A registered table may reference files outside the warehouse. Skip them, since Weir never
     // reads them.
     List<String> keys =
-        NamedFiles.of(relations, io, incomplete::add).stream()
-            .filter(location -> TableFolder.holds(folder, location))
+        ReferencedFiles.of(relations, io, incomplete::add).stream()
+            .filter(location -> TableFolder.contains(folder, location))
             .map(store::keyOf)
             .toList();
-    return new Copy(state, config.warehouseFolder(), keys, incomplete);
+    return new CatalogBackup(state, config.warehouseFolder(), keys, incomplete);
   }
 
   /**
@@ -193,12 +194,12 @@ public final class MetaNode implements AutoCloseable {
 
   /** Returns an in-process channel to MetaService. It is closed with the node. */
   public ManagedChannel inProcessChannel() {
-    return doors.inProcessChannel();
+    return servers.inProcessChannel();
   }
 
   /** Returns the port of MetaService, or empty if it has no network listener. */
   public Optional<Integer> grpcPort() {
-    return doors.port();
+    return servers.port();
   }
 
   /**
@@ -220,14 +221,14 @@ public final class MetaNode implements AutoCloseable {
    *
    * @return the number of relocated tables and views
    */
-  public int bringMovedTables(MovedTables.PositionDeletes positions) {
+  public int relocateMovedTables(TableRelocator.PositionDeletes positions) {
     int moved =
-        MovedRelations.bring(
+        RelationRelocator.relocate(
             raft,
             config.bootstrap().tenant(),
-            new MovedTables(store, config.warehouseFolder(), positions));
+            new TableRelocator(store, config.warehouseFolder(), positions));
     if (moved > 0) {
-      purges.lookAgain();
+      purges.rescan();
     }
     return moved;
   }
@@ -250,8 +251,8 @@ public final class MetaNode implements AutoCloseable {
   public void close() {
     bootstrap.close();
     purges.close();
-    boolean unused = raft.handOver();
-    doors.close();
+    boolean unused = raft.transferLeadership();
+    servers.close();
     raft.close();
   }
 }

@@ -24,7 +24,7 @@ final class TenantBootstrap implements AutoCloseable {
   }
 
   static TenantBootstrap start(TenantStore tenants, MetaConfig config) {
-    if (config.alone()) {
+    if (config.isSingleNode()) {
       return new TenantBootstrap(tenants.create(config.bootstrap()).orElse(null));
     }
     TenantBootstrap waiting = new TenantBootstrap(null);

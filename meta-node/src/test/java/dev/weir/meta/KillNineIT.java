@@ -45,8 +45,8 @@ class KillNineIT {
       List<String> versions = acknowledged.stream().map(version -> "v" + version).toList();
       assertThat(properties).containsKeys(versions.toArray(String[]::new));
       // Each process run can leave at most one commit that was applied but not acknowledged.
-      long there = properties.keySet().stream().filter(key -> key.startsWith("v")).count();
-      assertThat(there).isBetween((long) versions.size(), (long) versions.size() + kills);
+      long stored = properties.keySet().stream().filter(key -> key.startsWith("v")).count();
+      assertThat(stored).isBetween((long) versions.size(), (long) versions.size() + kills);
     }
   }
 

@@ -35,21 +35,21 @@ public final class TestingMeta implements AutoCloseable {
 
   public static TestingMeta start(Path folder, Clock clock, MetaConfig.Listen listen) {
     FolderObjectStore store = openStore(folder);
-    MetaConfig laptop =
+    MetaConfig standalone =
         MetaConfig.single(folder.resolve("meta"), MetaConfig.Bootstrap.standard(TOKEN));
     MetaConfig config =
         new MetaConfig(
-            laptop.self(),
+            standalone.self(),
             null,
-            laptop.founders(),
-            laptop.dataFolder(),
-            laptop.warehouseFolder(),
+            standalone.founders(),
+            standalone.dataFolder(),
+            standalone.warehouseFolder(),
             listen,
-            laptop.snapshotEveryEntries(),
-            laptop.writeTimeoutMillis(),
-            laptop.readTimeoutMillis(),
-            laptop.diskReserveBytes(),
-            laptop.bootstrap());
+            standalone.snapshotEveryEntries(),
+            standalone.writeTimeoutMillis(),
+            standalone.readTimeoutMillis(),
+            standalone.diskReserveBytes(),
+            standalone.bootstrap());
     return new TestingMeta(folder, store, MetaNode.start(config, store, clock));
   }
 

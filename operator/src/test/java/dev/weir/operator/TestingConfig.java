@@ -9,7 +9,7 @@ public final class TestingConfig {
   private TestingConfig() {}
 
   /** Returns a configuration without leader election. */
-  public static OperatorConfig alone() {
+  public static OperatorConfig withoutLeaderElection() {
     return new OperatorConfig(
         "registry.example.com/weir",
         "1.2.3",

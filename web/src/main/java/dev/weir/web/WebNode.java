@@ -2,7 +2,7 @@ package dev.weir.web;
 
 import dev.weir.content.ContentCache;
 import dev.weir.content.ContentWriter;
-import dev.weir.content.dashboard.DashboardLibrary;
+import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
@@ -17,8 +17,8 @@ import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentVersionRepository;
 import dev.weir.database.DerivationRepository;
+import dev.weir.database.FavoriteAndVisitRepository;
 import dev.weir.database.GuestTokenRepository;
-import dev.weir.database.MarkRepository;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.NotebookCommentRepository;
 import dev.weir.database.SessionRepository;
@@ -29,24 +29,24 @@ import dev.weir.queue.Coordination;
 import dev.weir.web.audit.AuditService;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.catalog.CatalogService;
-import dev.weir.web.catalog.MetaCalls;
+import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.catalog.TableService;
 import dev.weir.web.console.ClusterService;
 import dev.weir.web.console.ConsoleService;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.content.ContentIndex;
-import dev.weir.web.content.ContentShelf;
+import dev.weir.web.content.ContentStore;
 import dev.weir.web.content.VisitLog;
-import dev.weir.web.dashboard.DashboardFiles;
+import dev.weir.web.dashboard.DashboardDownloads;
 import dev.weir.web.dashboard.Dashboards;
-import dev.weir.web.dashboard.Thumbnails;
+import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.home.HomeService;
 import dev.weir.web.job.JobService;
 import dev.weir.web.lineage.LineageService;
-import dev.weir.web.lineage.ReaderService;
 import dev.weir.web.lineage.RemovalService;
-import dev.weir.web.lineage.UseCollector;
+import dev.weir.web.lineage.TableReaderService;
+import dev.weir.web.lineage.TableUseCollector;
 import dev.weir.web.notebook.NotebookService;
 import dev.weir.web.notebook.Notebooks;
 import dev.weir.web.report.Reports;
@@ -69,13 +69,13 @@ public final class WebNode implements AutoCloseable {
   private final Dashboards dashboards;
   private final NotebookService notebooks;
   private final Reports reports;
-  private final Thumbnails thumbnails;
-  private final DashboardFiles dashboardFiles;
+  private final ThumbnailService thumbnails;
+  private final DashboardDownloads dashboardFiles;
   private final CatalogService catalog;
   private final TableService tables;
-  private final UseCollector uses;
+  private final TableUseCollector uses;
   private final LineageService lineage;
-  private final ReaderService readers;
+  private final TableReaderService readers;
   private final RemovalService removals;
   private final HomeService home;
   private final SearchService search;
@@ -100,17 +100,17 @@ public final class WebNode implements AutoCloseable {
     AuditLog audit = ports.audit();
     this.auditService = new AuditService(audit);
     ContentRepository repository = new ContentRepository(database);
-    MarkRepository marks = new MarkRepository(database);
+    FavoriteAndVisitRepository marks = new FavoriteAndVisitRepository(database);
     ContentHealth health = new ContentHealth(guard);
     VisitLog visits = new VisitLog(marks, audit, clock);
-    ContentShelf.Parts parts =
-        new ContentShelf.Parts(
+    ContentStore.Dependencies contentDependencies =
+        new ContentStore.Dependencies(
             new ContentWriter(repository, audit, users, clock),
             new ContentVersionRepository(database),
             marks,
             visits,
             health);
-    MetaCalls meta = new MetaCalls(ports.meta());
+    MetaServiceInvoker meta = new MetaServiceInvoker(ports.meta());
     this.catalog = new CatalogService(meta, ports.catalog());
     ContentCache<LoadedDashboard> dashboardCache =
         new ContentCache<>(
@@ -128,13 +128,14 @@ public final class WebNode implements AutoCloseable {
             config.contentRecheckMillis());
     ContentIndex index = new ContentIndex(dashboardCache, notebookCache);
     this.dashboards =
-        Dashboards.create(ports.gateway(), catalog, config.publicUrl(), dashboardCache, parts);
+        Dashboards.create(
+            ports.gateway(), catalog, config.publicUrl(), dashboardCache, contentDependencies);
     this.notebooks =
         Notebooks.create(
             ports.gateway(),
             config.publicUrl(),
             notebookCache,
-            parts,
+            contentDependencies,
             database,
             guard,
             coordination,
@@ -144,21 +145,21 @@ public final class WebNode implements AutoCloseable {
             ports.gateway(),
             dashboards.reports(),
             Notebooks.reports(ports.gateway(), notebookCache),
-            parts,
+            contentDependencies,
             database,
             coordination.jobs(),
             guard,
             config.contentRecheckMillis());
     this.thumbnails =
         dashboards.thumbnails(
-            new DashboardLibrary(dashboardCache),
+            new DashboardLoader(dashboardCache),
             catalog,
             guard,
             reports.reader(),
             reports.writer());
     this.dashboardFiles =
-        new DashboardFiles(
-            new DashboardLibrary(dashboardCache),
+        new DashboardDownloads(
+            new DashboardLoader(dashboardCache),
             ports.gateway(),
             reports.reader(),
             reports.writer());
@@ -170,15 +171,16 @@ public final class WebNode implements AutoCloseable {
     ConsoleRepository consoles = new ConsoleRepository(database);
     this.console = new ConsoleService(consoles, audit, clock);
     TableUseRepository tableUses = new TableUseRepository(database);
-    this.uses = new UseCollector(ports.gateway(), tableUses);
+    this.uses = new TableUseCollector(ports.gateway(), tableUses);
     this.lineage = new LineageService(catalog, new DerivationRepository(database), uses);
     this.readers =
-        new ReaderService(catalog, tableUses, repository, consoles, ports.gateway(), uses, clock);
+        new TableReaderService(
+            catalog, tableUses, repository, consoles, ports.gateway(), uses, clock);
     this.removals = new RemovalService(tables, repository, ports.gateway());
     this.guests =
         new GuestService(
             new GuestTokenRepository(database),
-            new DashboardLibrary(dashboardCache),
+            new DashboardLoader(dashboardCache),
             users,
             audit,
             config.publicUrl(),
@@ -237,11 +239,11 @@ public final class WebNode implements AutoCloseable {
     return reports;
   }
 
-  public Thumbnails thumbnails() {
+  public ThumbnailService thumbnails() {
     return thumbnails;
   }
 
-  public DashboardFiles dashboardFiles() {
+  public DashboardDownloads dashboardFiles() {
     return dashboardFiles;
   }
 
@@ -258,7 +260,7 @@ public final class WebNode implements AutoCloseable {
   }
 
   /** Returns the service that reports which users and objects read a table. */
-  public ReaderService readers() {
+  public TableReaderService readers() {
     return readers;
   }
 
@@ -312,6 +314,6 @@ public final class WebNode implements AutoCloseable {
     uses.close();
     search.close();
     thumbnails.close();
-    notebooks.together().close();
+    notebooks.collaboration().close();
   }
 }

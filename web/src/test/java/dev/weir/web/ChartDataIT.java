@@ -12,7 +12,7 @@ import dev.weir.web.api.FilterOption;
 import dev.weir.web.api.FilterOptions;
 import dev.weir.web.rows.EncodedRows;
 import dev.weir.web.testing.TestingDashboards;
-import dev.weir.web.testing.TestingWarehouse;
+import dev.weir.web.testing.TestingWebWarehouse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,7 +29,7 @@ class ChartDataIT {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   @TempDir Path folder;
-  private final TestingWarehouse warehouse = new TestingWarehouse();
+  private final TestingWebWarehouse warehouse = new TestingWebWarehouse();
   private WebNode node;
 
   @BeforeEach

@@ -8,11 +8,11 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.web.api.ColumnDescription;
 import dev.weir.web.api.DescriptionRequest;
 import dev.weir.web.api.SearchHit;
-import dev.weir.web.api.TableAnswer;
 import dev.weir.web.api.TableColumn;
+import dev.weir.web.api.TableResponse;
 import dev.weir.web.api.TextPart;
 import dev.weir.web.testing.TestingDashboards;
-import dev.weir.web.testing.TestingWarehouse;
+import dev.weir.web.testing.TestingWebWarehouse;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DescribedTablesIT {
   @TempDir Path folder;
-  private final TestingWarehouse warehouse = new TestingWarehouse();
+  private final TestingWebWarehouse warehouse = new TestingWebWarehouse();
   private WebNode node;
 
   @BeforeEach
@@ -48,7 +48,7 @@ class DescribedTablesIT {
   @Test
   void shouldStoreTableDescriptionsInIceberg() {
     // When
-    TableAnswer described =
+    TableResponse described =
         describe(
             "What flew.",
             "ops",
@@ -80,7 +80,7 @@ class DescribedTablesIT {
         .containsExactly("default.flights.delay");
 
     // When some fields are cleared
-    TableAnswer less =
+    TableResponse less =
         describe(
             null, "", List.of(), Map.of("delay", new ColumnDescription("", List.of("measure"))));
 
@@ -116,8 +116,8 @@ class DescribedTablesIT {
                     : describe(i == 4 ? "said 4" : null, i == 5 ? "said 5" : null, null, null));
 
     // Then
-    assertThat(outcomes).allMatch(TableAnswer.class::isInstance);
-    TableAnswer table = node.tables().read(warehouse.ada(), "default", "flights");
+    assertThat(outcomes).allMatch(TableResponse.class::isInstance);
+    TableResponse table = node.tables().read(warehouse.ada(), "default", "flights");
     assertThat(table.columns())
         .extracting(TableColumn::doc)
         .containsExactly("said 0", "said 1", "said 2", "said 3");
@@ -130,7 +130,7 @@ class DescribedTablesIT {
     // Given a description managed by a Table resource
     Table table = warehouse.catalog().loadTable(TableIdentifier.of("default", "flights"));
     table.updateProperties().set("weir.managed", "resource,0,1").set("comment", "Of Git.").commit();
-    TableAnswer before = node.tables().read(warehouse.ada(), "default", "flights");
+    TableResponse before = node.tables().read(warehouse.ada(), "default", "flights");
     assertThat(before.docManaged()).isTrue();
     assertThat(before.columns())
         .extracting(TableColumn::docManaged)
@@ -205,7 +205,7 @@ class DescribedTablesIT {
     node.removals().drop(warehouse.ada(), "default", "flights", column, false);
   }
 
-  private TableAnswer describe(
+  private TableResponse describe(
       @Nullable String doc,
       @Nullable String owner,
       @Nullable List<String> tags,

@@ -13,19 +13,19 @@ import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.database.ContentKind;
-import dev.weir.web.api.DashboardAnswer;
+import dev.weir.web.api.DashboardResponse;
 import dev.weir.web.api.HitKind;
-import dev.weir.web.api.HomeAnswer;
+import dev.weir.web.api.HomeResponse;
 import dev.weir.web.api.SearchHit;
 import dev.weir.web.api.SessionRequest;
-import dev.weir.web.api.TableAnswer;
+import dev.weir.web.api.TableResponse;
 import dev.weir.web.api.TextPart;
-import dev.weir.web.api.VersionAnswer;
+import dev.weir.web.api.VersionResponse;
 import dev.weir.web.dashboard.DashboardService;
 import dev.weir.web.rows.EncodedRows;
 import dev.weir.web.session.OpenedSession;
 import dev.weir.web.testing.TestingDashboards;
-import dev.weir.web.testing.TestingWarehouse;
+import dev.weir.web.testing.TestingWebWarehouse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ class WebNodeIT {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   @TempDir Path folder;
-  private final TestingWarehouse warehouse = new TestingWarehouse();
+  private final TestingWebWarehouse warehouse = new TestingWebWarehouse();
   private WebNode node;
 
   @BeforeEach
@@ -63,14 +63,14 @@ class WebNodeIT {
   @Test
   void shouldPersistADashboardAcrossARestart() {
     // Given
-    DashboardAnswer stored = put("On time", OptionalLong.empty());
+    DashboardResponse stored = put("On time", OptionalLong.empty());
 
     // When
     node.close();
     start();
 
     // Then
-    DashboardAnswer found = dashboards().read(warehouse.ada(), "on-time");
+    DashboardResponse found = dashboards().read(warehouse.ada(), "on-time");
     assertThat(found).isEqualTo(stored);
     assertThat(found.version()).isEqualTo(1);
     JsonNode resource = found.resource();
@@ -95,11 +95,11 @@ class WebNodeIT {
   @Test
   void shouldSkipTheWriteWhenADashboardIsUnchanged() {
     // Given
-    DashboardAnswer first = put("On time", OptionalLong.empty());
+    DashboardResponse first = put("On time", OptionalLong.empty());
 
     // When
-    DashboardAnswer second = put("On time", OptionalLong.empty());
-    DashboardAnswer changed = put("On time, renamed", OptionalLong.empty());
+    DashboardResponse second = put("On time", OptionalLong.empty());
+    DashboardResponse changed = put("On time, renamed", OptionalLong.empty());
 
     // Then
     assertThat(second).isEqualTo(first);
@@ -117,12 +117,12 @@ class WebNodeIT {
 
     // Then
     assertThat(dashboards().listVersions(warehouse.ada(), "on-time"))
-        .extracting(VersionAnswer::version, VersionAnswer::savedBy)
+        .extracting(VersionResponse::version, VersionResponse::savedBy)
         .containsExactly(tuple(2L, "ada"), tuple(1L, "ada"));
 
     // When
     String before = dashboards().readVersion(warehouse.ada(), "on-time", 1).toString();
-    DashboardAnswer restored =
+    DashboardResponse restored =
         dashboards().put(warehouse.ada(), "on-time", before, OptionalLong.of(2));
 
     // Then
@@ -138,7 +138,7 @@ class WebNodeIT {
   @Test
   void shouldListAllProblemsAndRetainTheStoredVersion() {
     // Given
-    DashboardAnswer old = put("On time", OptionalLong.empty());
+    DashboardResponse old = put("On time", OptionalLong.empty());
 
     // When
     assertThatThrownBy(
@@ -185,7 +185,7 @@ class WebNodeIT {
   @Test
   void shouldValidateInADryRunWithoutStoring() {
     // Given
-    DashboardAnswer old = put("On time", OptionalLong.empty());
+    DashboardResponse old = put("On time", OptionalLong.empty());
     String gone = TestingDashboards.onTime("Later").replace("FROM flights", "FROM arrivals");
     String notebook = TestingDashboards.notebook("Why late");
 
@@ -256,7 +256,7 @@ class WebNodeIT {
     List<Object> outcomes = race(8, i -> put("Writer " + i, OptionalLong.of(1)));
 
     // Then
-    assertThat(outcomes).filteredOn(DashboardAnswer.class::isInstance).hasSize(1);
+    assertThat(outcomes).filteredOn(DashboardResponse.class::isInstance).hasSize(1);
     assertThat(outcomes)
         .filteredOn(WeirException.class::isInstance)
         .hasSize(7)
@@ -270,7 +270,7 @@ class WebNodeIT {
     List<Object> outcomes = race(6, i -> put("Writer " + i, OptionalLong.empty()));
 
     // Then
-    assertThat(outcomes).allMatch(DashboardAnswer.class::isInstance);
+    assertThat(outcomes).allMatch(DashboardResponse.class::isInstance);
     assertThat(dashboards().read(warehouse.ada(), "on-time").version()).isEqualTo(6);
   }
 
@@ -319,7 +319,7 @@ class WebNodeIT {
     assertThatThrownBy(() -> chart("days", null)).isInstanceOf(WeirException.class);
 
     // When
-    HomeAnswer home = node.home().read(warehouse.ada());
+    HomeResponse home = node.home().read(warehouse.ada());
 
     // Then
     assertThat(home.attention())
@@ -342,7 +342,7 @@ class WebNodeIT {
     node.home().addFavourite(warehouse.bob(), "table", "default.flights");
 
     // Then
-    HomeAnswer home = node.home().read(warehouse.bob());
+    HomeResponse home = node.home().read(warehouse.bob());
     assertThat(home.firstVisit()).isFalse();
     assertThat(home.tables()).isEqualTo(1);
     assertThat(home.recent())
@@ -366,8 +366,8 @@ class WebNodeIT {
     put("On time", OptionalLong.empty());
 
     // When
-    TableAnswer full = node.tables().read(warehouse.ada(), "default", "flights");
-    TableAnswer narrowed = node.tables().read(warehouse.bob(), "default", "flights");
+    TableResponse full = node.tables().read(warehouse.ada(), "default", "flights");
+    TableResponse narrowed = node.tables().read(warehouse.bob(), "default", "flights");
 
     // Then
     assertThat(full.primaryKey()).containsExactly("id");
@@ -509,7 +509,7 @@ class WebNodeIT {
   @Test
   void shouldBindASessionToItsToken() {
     // Given
-    OpenedSession opened = node.sessions().open(new SessionRequest(TestingWarehouse.BOB));
+    OpenedSession opened = node.sessions().open(new SessionRequest(TestingWebWarehouse.BOB));
     node.close();
     start();
 
@@ -517,7 +517,7 @@ class WebNodeIT {
     assertThat(node.sessions().find(opened.secret()).principal()).isEqualTo("bob");
 
     // When the token is revoked and the session is no longer cached
-    warehouse.revoke(TestingWarehouse.BOB);
+    warehouse.revoke(TestingWebWarehouse.BOB);
     node.close();
     start();
 
@@ -526,13 +526,13 @@ class WebNodeIT {
     assertCode(ErrorCode.UNAUTHENTICATED, () -> node.sessions().find("x"));
     assertCode(
         ErrorCode.UNAUTHENTICATED,
-        () -> node.sessions().open(new SessionRequest(TestingWarehouse.BOB)));
+        () -> node.sessions().open(new SessionRequest(TestingWebWarehouse.BOB)));
   }
 
   @Test
   void shouldEndASessionImmediately() {
     // Given
-    OpenedSession opened = node.sessions().open(new SessionRequest(TestingWarehouse.ADA));
+    OpenedSession opened = node.sessions().open(new SessionRequest(TestingWebWarehouse.ADA));
     assertThat(node.sessions().find(opened.secret()).admin()).isTrue();
 
     // When
@@ -546,7 +546,7 @@ class WebNodeIT {
     return node.dashboards().service();
   }
 
-  private DashboardAnswer put(String title, OptionalLong version) {
+  private DashboardResponse put(String title, OptionalLong version) {
     return dashboards().put(warehouse.ada(), "on-time", TestingDashboards.onTime(title), version);
   }
 

@@ -5,17 +5,17 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
 import dev.weir.storage.ObjectStore;
-import dev.weir.storage.result.KeptResults;
+import dev.weir.storage.result.JobResultStore;
 import dev.weir.worker.export.ExportRunner;
-import dev.weir.worker.maintenance.UpkeepPlanner;
-import dev.weir.worker.maintenance.UpkeepRunner;
+import dev.weir.worker.maintenance.MaintenancePlanner;
+import dev.weir.worker.maintenance.MaintenanceRunner;
 import dev.weir.worker.maintenance.VacuumRunner;
-import dev.weir.worker.notebook.CellRuns;
+import dev.weir.worker.notebook.CellJobPublisher;
 import dev.weir.worker.notebook.NotebookRunner;
 import dev.weir.worker.query.QueryRunner;
 import dev.weir.worker.report.ReportRunner;
+import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobMetrics;
-import dev.weir.worker.run.Owners;
 import dev.weir.worker.run.Worker;
 import dev.weir.worker.schedule.Scheduler;
 import io.prometheus.client.CollectorRegistry;
@@ -55,7 +55,7 @@ public final class WorkerNode implements AutoCloseable {
       MetaServiceBlockingStub meta,
       Supplier<ObjectStore> store,
       Supplier<Catalog> catalog,
-      ReportRunner.Parts reports) {}
+      ReportRunner.Dependencies reports) {}
 
   /**
    * Starts the worker and the scheduler.
@@ -65,36 +65,37 @@ public final class WorkerNode implements AutoCloseable {
    */
   public static WorkerNode start(String name, int jobsMax, Ports ports, CollectorRegistry metrics) {
     InstantSource clock = InstantSource.system();
-    Owners owners = new Owners(ports.meta());
+    JobAuthorResolver authors = new JobAuthorResolver(ports.meta());
     Worker worker =
         new Worker(
             ports.coordination().jobs(),
             List.of(
-                new NotebookRunner(ports.database(), ports.gateway(), owners, clock),
+                new NotebookRunner(ports.database(), ports.gateway(), authors, clock),
                 new QueryRunner(
                     ports.gateway(),
-                    owners,
-                    () -> new KeptResults(ports.store().get()),
-                    new CellRuns(ports.database(), ports.coordination().topics())),
+                    authors,
+                    () -> new JobResultStore(ports.store().get()),
+                    new CellJobPublisher(ports.database(), ports.coordination().topics())),
                 new ExportRunner(
-                    ports.gateway(), owners, () -> new KeptResults(ports.store().get())),
+                    ports.gateway(), authors, () -> new JobResultStore(ports.store().get())),
                 new ReportRunner(
                     ports.database(),
                     ports.gateway(),
-                    owners,
+                    authors,
                     ports.reports(),
                     ports.store(),
                     clock),
-                new UpkeepRunner(ports.gateway(), owners, ports.catalog()),
-                new VacuumRunner(ports.gateway(), owners)),
+                new MaintenanceRunner(ports.gateway(), authors, ports.catalog()),
+                new VacuumRunner(ports.gateway(), authors)),
             name,
             jobsMax,
             new JobMetrics(metrics, ports.coordination().jobs()),
             ports.database()::requireAvailable);
-    UpkeepPlanner upkeep =
-        new UpkeepPlanner(ports.meta(), ports.catalog(), ports.coordination().jobs());
+    MaintenancePlanner maintenance =
+        new MaintenancePlanner(ports.meta(), ports.catalog(), ports.coordination().jobs());
     return new WorkerNode(
-        worker, new Scheduler(ports.database(), ports.coordination(), ports.meta(), upkeep, clock));
+        worker,
+        new Scheduler(ports.database(), ports.coordination(), ports.meta(), maintenance, clock));
   }
 
   @Override

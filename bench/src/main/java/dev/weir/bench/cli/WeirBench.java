@@ -1,21 +1,21 @@
 package dev.weir.bench.cli;
 
+import dev.weir.bench.BenchReport;
+import dev.weir.bench.BenchResult;
 import dev.weir.bench.BenchRun;
-import dev.weir.bench.Figure;
-import dev.weir.bench.Line;
-import dev.weir.bench.Report;
-import dev.weir.bench.measurement.BucketFigure;
-import dev.weir.bench.measurement.ChartsFigure;
-import dev.weir.bench.measurement.CloneFigure;
-import dev.weir.bench.measurement.LoadFigure;
-import dev.weir.bench.measurement.OutsideFigure;
-import dev.weir.bench.measurement.PageFigure;
-import dev.weir.bench.measurement.PeersFigure;
-import dev.weir.bench.measurement.PlanningFigure;
-import dev.weir.bench.measurement.RestartFigure;
-import dev.weir.bench.measurement.StreamFigure;
-import dev.weir.bench.measurement.TpcdsFigure;
-import dev.weir.bench.measurement.TpchFigure;
+import dev.weir.bench.Benchmark;
+import dev.weir.bench.measurement.BucketBenchmark;
+import dev.weir.bench.measurement.ChartsBenchmark;
+import dev.weir.bench.measurement.CloneBenchmark;
+import dev.weir.bench.measurement.ExternalJoinBenchmark;
+import dev.weir.bench.measurement.LoadBenchmark;
+import dev.weir.bench.measurement.PageBenchmark;
+import dev.weir.bench.measurement.PeersBenchmark;
+import dev.weir.bench.measurement.PlanningBenchmark;
+import dev.weir.bench.measurement.RestartBenchmark;
+import dev.weir.bench.measurement.StreamBenchmark;
+import dev.weir.bench.measurement.TpcdsBenchmark;
+import dev.weir.bench.measurement.TpchBenchmark;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -42,21 +42,21 @@ import picocli.CommandLine.Option;
       "  ./weir bench --quick            smoke test; the timings are meaningless"
     })
 public final class WeirBench implements Callable<Integer> {
-  private static final List<Figure> FIGURES =
+  private static final List<Benchmark> BENCHMARKS =
       List.of(
-          new LoadFigure(),
-          new StreamFigure(),
-          new TpchFigure(),
-          new TpcdsFigure(),
-          new PlanningFigure(),
-          new ChartsFigure(),
-          new RestartFigure(),
-          new PageFigure(),
-          new BucketFigure(),
-          new PeersFigure(),
-          new OutsideFigure(),
-          new CloneFigure(false),
-          new CloneFigure(true));
+          new LoadBenchmark(),
+          new StreamBenchmark(),
+          new TpchBenchmark(),
+          new TpcdsBenchmark(),
+          new PlanningBenchmark(),
+          new ChartsBenchmark(),
+          new RestartBenchmark(),
+          new PageBenchmark(),
+          new BucketBenchmark(),
+          new PeersBenchmark(),
+          new ExternalJoinBenchmark(),
+          new CloneBenchmark(false),
+          new CloneBenchmark(true));
 
   @Option(
       names = "--only",
@@ -80,7 +80,7 @@ public final class WeirBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Report report = new Report(new PrintStream(System.out, true, StandardCharsets.UTF_8));
+    BenchReport report = new BenchReport(new PrintStream(System.out, true, StandardCharsets.UTF_8));
     int failed = run(report);
     System.out.println();
     System.out.print(report.table());
@@ -88,14 +88,14 @@ public final class WeirBench implements Callable<Integer> {
         report.lines().stream()
             .anyMatch(
                 line ->
-                    line.what().contains("results equal to")
-                        && line.verdict() == Line.Verdict.MISSED);
+                    line.description().contains("results equal to")
+                        && line.verdict() == BenchResult.Verdict.MISSED);
     return failed > 0 || wrong ? 1 : 0;
   }
 
   /** Runs the selected benchmarks and returns how many failed. */
-  int run(Report report) throws Exception {
-    List<String> names = FIGURES.stream().map(Figure::name).toList();
+  int run(BenchReport report) throws Exception {
+    List<String> names = BENCHMARKS.stream().map(Benchmark::name).toList();
     for (String name : only) {
       if (!names.contains(name)) {
         throw new IllegalArgumentException(
@@ -104,26 +104,27 @@ public final class WeirBench implements Callable<Integer> {
     }
     int failed = 0;
     try (BenchRun run = new BenchRun(report, quick)) {
-      for (Figure figure : FIGURES) {
-        if (only.isEmpty() ? !figure.onlyOnRequest() : only.contains(figure.name())) {
-          report.progress("measuring " + figure.name());
-          failed += measure(figure, run);
+      for (Benchmark benchmark : BENCHMARKS) {
+        if (only.isEmpty() ? !benchmark.onlyOnRequest() : only.contains(benchmark.name())) {
+          report.progress("measuring " + benchmark.name());
+          failed += measure(benchmark, run);
         }
       }
     }
     return failed;
   }
 
-  private static int measure(Figure figure, BenchRun run) {
+  private static int measure(Benchmark benchmark, BenchRun run) {
     try {
-      figure.measure(run);
+      benchmark.measure(run);
       return 0;
     } catch (Exception failure) {
       String text = String.valueOf(failure.getMessage());
-      run.report().progress(figure.name() + " failed: " + text);
+      run.report().progress(benchmark.name() + " failed: " + text);
       run.report()
           .add(
-              Line.notMeasured(figure.name(), text.lines().findFirst().orElse("benchmark failed")));
+              BenchResult.notMeasured(
+                  benchmark.name(), text.lines().findFirst().orElse("benchmark failed")));
       return 1;
     }
   }

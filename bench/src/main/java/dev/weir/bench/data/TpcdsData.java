@@ -75,13 +75,13 @@ public final class TpcdsData {
    *
    * @param scaleFactor for example {@code 0.1}
    */
-  public static Path folder(Cache cache, String scaleFactor) throws IOException {
-    return cache.folder(
+  public static Path directory(DirectoryCache cache, String scaleFactor) throws IOException {
+    return cache.directory(
         "tpcds-sf" + scaleFactor,
         GENERATOR + " " + scaleFactor + SCRIPT,
         folder -> {
-          Path python = Venv.folder(cache, List.of(GENERATOR)).resolve("bin").resolve("python");
-          Tool.run(
+          Path python = Venv.directory(cache, List.of(GENERATOR)).resolve("bin").resolve("python");
+          ExternalCommand.run(
               folder, SECONDS_MAX, List.of(python.toString(), "-c", SCRIPT, scaleFactor, CUSTOMER));
         });
   }

@@ -34,8 +34,8 @@ public final class TpchData {
    *
    * @param scaleFactor for example {@code 1} or {@code 0.01}
    */
-  public static Path folder(Cache cache, String scaleFactor) throws IOException {
-    return cache.folder(
+  public static Path directory(DirectoryCache cache, String scaleFactor) throws IOException {
+    return cache.directory(
         "tpch-sf" + scaleFactor,
         GENERATOR + " " + scaleFactor,
         folder -> {
@@ -43,7 +43,7 @@ public final class TpchData {
           List<String> command = new ArrayList<>();
           command.add(generator.toString());
           command.addAll(List.of("parquet", "-s", scaleFactor, "-o", folder.toString()));
-          Tool.run(folder, SECONDS_MAX, command);
+          ExternalCommand.run(folder, SECONDS_MAX, command);
           for (String table : PRIMARY_KEYS.keySet()) {
             if (!Files.exists(folder.resolve(table + ".parquet"))) {
               throw new IOException("tpchgen-cli did not produce " + table + ".parquet");
@@ -52,7 +52,7 @@ public final class TpchData {
         });
   }
 
-  private static Path venv(Cache cache) throws IOException {
-    return Venv.folder(cache, List.of(GENERATOR));
+  private static Path venv(DirectoryCache cache) throws IOException {
+    return Venv.directory(cache, List.of(GENERATOR));
   }
 }

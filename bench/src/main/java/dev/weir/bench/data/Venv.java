@@ -18,21 +18,22 @@ public final class Venv {
    *
    * @param requirements packages as {@code NAME==VERSION}
    */
-  public static Path folder(Cache cache, List<String> requirements) throws IOException {
+  public static Path directory(DirectoryCache cache, List<String> requirements) throws IOException {
     Path marker =
-        cache.folder(
+        cache.directory(
             "venv",
             String.join("\n", requirements),
             folder -> Files.writeString(folder.resolve("requirements.txt"), join(requirements)));
     Path environment = marker.resolve("env");
     Path complete = marker.resolve("complete");
     if (!Files.exists(complete)) {
-      Cache.deleteTree(environment);
-      Tool.run(marker, SECONDS_MAX, List.of("python3", "-m", "venv", environment.toString()));
+      DirectoryCache.deleteTree(environment);
+      ExternalCommand.run(
+          marker, SECONDS_MAX, List.of("python3", "-m", "venv", environment.toString()));
       List<String> install = new ArrayList<>();
       install.add(environment.resolve("bin").resolve("python").toString());
       install.addAll(List.of("-m", "pip", "install", "--quiet", "-r", "requirements.txt"));
-      Tool.run(marker, SECONDS_MAX, install);
+      ExternalCommand.run(marker, SECONDS_MAX, install);
       Files.writeString(complete, "");
     }
     return environment;

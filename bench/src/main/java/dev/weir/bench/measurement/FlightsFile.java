@@ -1,7 +1,7 @@
 package dev.weir.bench.measurement;
 
 import dev.weir.bench.BenchRun;
-import dev.weir.bench.data.Cache;
+import dev.weir.bench.data.DirectoryCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ final class FlightsFile {
 
   private FlightsFile() {}
 
-  static Path find(Cache cache) throws IOException {
+  static Path find(DirectoryCache cache) throws IOException {
     String table = Files.readString(BenchRun.flightsExample().resolve("table.yaml"));
     Matcher source = SOURCE.matcher(table);
     if (!source.find()) {

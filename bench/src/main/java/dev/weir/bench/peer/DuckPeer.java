@@ -44,12 +44,12 @@ public final class DuckPeer implements AutoCloseable {
   }
 
   /** Creates or replaces a view over the files. */
-  public void view(String table, List<Path> files) throws SQLException {
+  public void createView(String table, List<Path> files) throws SQLException {
     run("CREATE OR REPLACE VIEW " + table + " AS " + rowsOf(files));
   }
 
   /** Creates a native DuckDB table with the rows of the files. */
-  public void table(String table, List<Path> files) throws SQLException {
+  public void createTable(String table, List<Path> files) throws SQLException {
     run("CREATE TABLE " + table + " AS " + rowsOf(files));
   }
 
@@ -78,10 +78,10 @@ public final class DuckPeer implements AutoCloseable {
   }
 
   /** Executes a query and returns its complete result. */
-  public Answer answer(String statement) throws SQLException, IOException {
-    Answer answer = new Answer();
-    execute(statement, answer::add);
-    return answer;
+  public MaterializedResult query(String statement) throws SQLException, IOException {
+    MaterializedResult result = new MaterializedResult();
+    execute(statement, result::add);
+    return result;
   }
 
   /** Returns the columns of a Parquet file as a CREATE TABLE column list. */

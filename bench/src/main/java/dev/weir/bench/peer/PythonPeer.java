@@ -2,7 +2,7 @@ package dev.weir.bench.peer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.bench.data.Cache;
+import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.data.Venv;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.BufferedReader;
@@ -36,17 +36,17 @@ public final class PythonPeer implements AutoCloseable {
    * @param seconds wall time from submission to the last row
    * @param cpuSeconds CPU time summed over all threads
    */
-  public record Took(double seconds, double cpuSeconds) {}
+  public record Timing(double seconds, double cpuSeconds) {}
 
   private final Process process;
-  private final Writer questions;
-  private final BufferedReader answers;
+  private final Writer requests;
+  private final BufferedReader responses;
   private final Path script;
 
   private PythonPeer(Process process, Path script) {
     this.process = process;
-    this.questions = process.outputWriter();
-    this.answers = process.inputReader();
+    this.requests = process.outputWriter();
+    this.responses = process.inputReader();
     this.script = script;
   }
 
@@ -56,13 +56,13 @@ public final class PythonPeer implements AutoCloseable {
    * @param engine a key of {@link #PACKAGES}
    * @param tables Parquet file by table name
    */
-  public static PythonPeer start(Cache cache, String engine, Map<String, Path> tables)
+  public static PythonPeer start(DirectoryCache cache, String engine, Map<String, Path> tables)
       throws IOException {
     Path script = Files.createTempFile("weir-bench-peers", ".py");
     try (InputStream text = PythonPeer.class.getResourceAsStream("/dev/weir/bench/peers.py")) {
       Files.write(script, text.readAllBytes());
     }
-    Path python = Venv.folder(cache, PACKAGES.get(engine)).resolve("bin").resolve("python");
+    Path python = Venv.directory(cache, PACKAGES.get(engine)).resolve("bin").resolve("python");
     List<String> command = new ArrayList<>(List.of(python.toString(), script.toString(), engine));
     tables.forEach((table, file) -> command.add(table + "=" + file));
     Process process =
@@ -73,17 +73,17 @@ public final class PythonPeer implements AutoCloseable {
   }
 
   /** Runs a query to completion. Returns null if the engine reports an error. */
-  public @Nullable Took run(String statement) throws IOException {
-    questions.write(JSON.writeValueAsString(statement) + "\n");
-    questions.flush();
-    JsonNode answer = read();
-    return answer.has("error")
+  public @Nullable Timing run(String statement) throws IOException {
+    requests.write(JSON.writeValueAsString(statement) + "\n");
+    requests.flush();
+    JsonNode response = read();
+    return response.has("error")
         ? null
-        : new Took(answer.path("seconds").asDouble(), answer.path("cpu").asDouble());
+        : new Timing(response.path("seconds").asDouble(), response.path("cpu").asDouble());
   }
 
   private JsonNode read() throws IOException {
-    String line = answers.readLine();
+    String line = responses.readLine();
     if (line == null) {
       throw new IOException("the peer engine's process has exited");
     }

@@ -48,12 +48,12 @@ public final class ChartConnection implements AutoCloseable {
     out.write(bytes);
     out.flush();
     String status = readLine();
-    byte[] answer = readBody();
+    byte[] response = readBody();
     if (!status.contains(" 200")) {
       throw new IOException(
-          path + " returned " + status + ": " + new String(answer, StandardCharsets.UTF_8));
+          path + " returned " + status + ": " + new String(response, StandardCharsets.UTF_8));
     }
-    return answer;
+    return response;
   }
 
   /** Returns whether the last response came from the result cache. */

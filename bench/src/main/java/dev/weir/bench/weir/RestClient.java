@@ -106,8 +106,8 @@ public final class RestClient implements AutoCloseable {
 
   private JsonNode send(String method, String path, String contentType, BodyPublisher body)
       throws IOException {
-    String answer = text(method, path, contentType, body);
-    return answer.isEmpty() ? JSON.nullNode() : JSON.readTree(answer);
+    String response = text(method, path, contentType, body);
+    return response.isEmpty() ? JSON.nullNode() : JSON.readTree(response);
   }
 
   private String text(String method, String path, String contentType, BodyPublisher body)
@@ -120,12 +120,18 @@ public final class RestClient implements AutoCloseable {
             .method(method, body)
             .build();
     try {
-      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
-      if (answer.statusCode() >= 400) {
+      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+      if (response.statusCode() >= 400) {
         throw new IOException(
-            method + " " + path + " returned HTTP " + answer.statusCode() + ": " + answer.body());
+            method
+                + " "
+                + path
+                + " returned HTTP "
+                + response.statusCode()
+                + ": "
+                + response.body());
       }
-      return answer.body();
+      return response.body();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", interrupted);

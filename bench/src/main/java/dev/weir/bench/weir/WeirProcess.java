@@ -2,7 +2,7 @@ package dev.weir.bench.weir;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.bench.data.Tool;
+import dev.weir.bench.data.ExternalCommand;
 import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +29,7 @@ public final class WeirProcess implements AutoCloseable {
   private static final long POLL_MILLIS = 10;
 
   /** Offset of the Flight SQL port from the HTTP port. */
-  private static final int FLIGHT_PORT_DISTANCE = 10;
+  private static final int FLIGHT_PORT_OFFSET = 10;
 
   /**
    * Disables the build and background AOT cache creation, which would compete with the benchmark
@@ -68,9 +68,9 @@ public final class WeirProcess implements AutoCloseable {
       command.addAll(List.of("-f", path.toString()));
     }
     try {
-      Tool.run(root(), UP_SECONDS_MAX, command, environment);
+      ExternalCommand.run(root(), UP_SECONDS_MAX, command, environment);
     } catch (IOException failure) {
-      IOException explained = new IOException(failure.getMessage() + logEnd(data), failure);
+      IOException explained = new IOException(failure.getMessage() + logTail(data), failure);
       // The server may be running even though a resource failed to become ready, so stop it.
       try {
         stop(data);
@@ -86,9 +86,9 @@ public final class WeirProcess implements AutoCloseable {
    * Restarts Weir on an existing data directory and sends requests as soon as it responds, before
    * {@code weir up} reports readiness.
    *
-   * @param firstAnswer request to retry until it succeeds
+   * @param firstRequest request to retry until it succeeds
    */
-  public static WeirProcess startAndAsk(Path data, FirstAnswer firstAnswer) throws IOException {
+  public static WeirProcess startAndPoll(Path data, FirstRequest firstRequest) throws IOException {
     int port = freePort();
     ProcessBuilder builder = new ProcessBuilder(upCommand(data, port)).directory(root().toFile());
     builder.environment().putAll(ENVIRONMENT);
@@ -99,12 +99,12 @@ public final class WeirProcess implements AutoCloseable {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(UP_SECONDS_MAX);
       while (true) {
         try {
-          firstAnswer.ask(port, token);
+          firstRequest.send(port, token);
           break;
         } catch (IOException notYet) {
           if (System.nanoTime() > end || (!up.isAlive() && up.exitValue() != 0)) {
             throw new IOException(
-                "Weir did not respond after the restart: " + notYet.getMessage() + logEnd(data),
+                "Weir did not respond after the restart: " + notYet.getMessage() + logTail(data),
                 notYet);
           }
           Thread.sleep(POLL_MILLIS);
@@ -119,9 +119,9 @@ public final class WeirProcess implements AutoCloseable {
   }
 
   /** A request that is retried until the server responds. */
-  public interface FirstAnswer {
+  public interface FirstRequest {
     /** Sends the request once. Throws if the server does not respond successfully. */
-    void ask(int httpPort, String token) throws IOException;
+    void send(int httpPort, String token) throws IOException;
   }
 
   /**
@@ -130,17 +130,17 @@ public final class WeirProcess implements AutoCloseable {
    *
    * @param data a data directory used only for this purpose
    */
-  public static void makeStartUpCache(Path data) throws IOException {
-    if (hasStartUpCache()) {
+  public static void createStartupCache(Path data) throws IOException {
+    if (hasStartupCache()) {
       return;
     }
     List<String> command = upCommand(data, freePort());
-    Tool.run(root(), UP_SECONDS_MAX, command, Map.of("WEIR_NO_BUILD", "1"));
+    ExternalCommand.run(root(), UP_SECONDS_MAX, command, Map.of("WEIR_NO_BUILD", "1"));
     stop(data);
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(CACHE_SECONDS_MAX);
-    while (!hasStartUpCache()) {
+    while (!hasStartupCache()) {
       if (System.nanoTime() > end) {
-        throw new IOException("timed out waiting for the JVM startup cache" + logEnd(data));
+        throw new IOException("timed out waiting for the JVM startup cache" + logTail(data));
       }
       try {
         Thread.sleep(1_000);
@@ -151,7 +151,7 @@ public final class WeirProcess implements AutoCloseable {
     }
   }
 
-  private static boolean hasStartUpCache() throws IOException {
+  private static boolean hasStartupCache() throws IOException {
     try (DirectoryStream<Path> caches =
         Files.newDirectoryStream(Path.of(System.getProperty("weir.app")), "weir-*.aot")) {
       return caches.iterator().hasNext();
@@ -225,7 +225,7 @@ public final class WeirProcess implements AutoCloseable {
 
   private static void stop(Path data) throws IOException {
     List<String> command = List.of(launcher(), "down", "--data", data.toString());
-    Tool.run(root(), DOWN_SECONDS_MAX, command, ENVIRONMENT);
+    ExternalCommand.run(root(), DOWN_SECONDS_MAX, command, ENVIRONMENT);
   }
 
   /** Returns the repository root. */
@@ -246,7 +246,7 @@ public final class WeirProcess implements AutoCloseable {
   public static int freePort() throws IOException {
     for (int attempt = 0; attempt < 100; attempt++) {
       int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
-      if (isFree(port) && isFree(port + FLIGHT_PORT_DISTANCE)) {
+      if (isFree(port) && isFree(port + FLIGHT_PORT_OFFSET)) {
         return port;
       }
     }
@@ -261,7 +261,7 @@ public final class WeirProcess implements AutoCloseable {
     }
   }
 
-  private static String logEnd(Path data) throws IOException {
+  private static String logTail(Path data) throws IOException {
     Path log = data.resolve("logs").resolve("weir.log");
     if (!Files.exists(log)) {
       return "";

@@ -2,8 +2,8 @@ package dev.weir.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.bench.Line;
-import dev.weir.bench.Report;
+import dev.weir.bench.BenchReport;
+import dev.weir.bench.BenchResult;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,36 +15,36 @@ import picocli.CommandLine;
 class BenchSmokeIT {
   @Test
   void shouldRunLoadStreamAndTpchBenchmarks() throws Exception {
-    Report report = measure("load,stream,tpch");
+    BenchReport report = measure("load,stream,tpch");
 
     assertThat(report.lines())
-        .extracting(Line::what)
+        .extracting(BenchResult::description)
         .anyMatch(what -> what.startsWith("loading flights"))
         .anyMatch(what -> what.contains("over Flight SQL"))
         .anyMatch(what -> what.startsWith("TPC-H SF0.01"));
-    assertAnswersAreEqual(report, 2);
+    assertResultsAreEqual(report, 2);
   }
 
   @Tag("long")
   @Test
   void shouldRunTpcdsPlanningAndChartBenchmarks() throws Exception {
-    Report report = measure("tpcds,planning,charts");
+    BenchReport report = measure("tpcds,planning,charts");
 
     assertThat(report.lines())
-        .extracting(Line::what)
+        .extracting(BenchResult::description)
         .anyMatch(what -> what.startsWith("chart endpoint, uncached"))
         .anyMatch(what -> what.startsWith("chart endpoint, cached"))
         .anyMatch(what -> what.startsWith("cached responses/s"))
         .anyMatch(what -> what.startsWith("planning a query"));
-    assertAnswersAreEqual(report, 1);
+    assertResultsAreEqual(report, 1);
   }
 
-  private static void assertAnswersAreEqual(Report report, int comparisons) {
+  private static void assertResultsAreEqual(BenchReport report, int comparisons) {
     assertThat(report.lines())
-        .filteredOn(line -> line.what().contains("results equal to"))
+        .filteredOn(line -> line.description().contains("results equal to"))
         .hasSize(comparisons)
-        .extracting(Line::verdict)
-        .containsOnly(Line.Verdict.MET);
+        .extracting(BenchResult::verdict)
+        .containsOnly(BenchResult.Verdict.MET);
   }
 
   /** Each of these benchmarks starts Weir several times. */
@@ -52,16 +52,16 @@ class BenchSmokeIT {
   @Test
   void shouldRunRestartAndBucketBenchmarks() throws Exception {
     assertThat(measure("restart,bucket").lines())
-        .extracting(Line::what)
+        .extracting(BenchResult::description)
         .anyMatch(what -> what.startsWith("restart to first"))
         .anyMatch(what -> what.startsWith("bucket, primary key lookup, default settings"));
   }
 
-  private static Report measure(String figures) throws Exception {
+  private static BenchReport measure(String benchmarks) throws Exception {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    Report report = new Report(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    BenchReport report = new BenchReport(new PrintStream(printed, true, StandardCharsets.UTF_8));
     WeirBench bench = new WeirBench();
-    new CommandLine(bench).parseArgs("--quick", "--only", figures);
+    new CommandLine(bench).parseArgs("--quick", "--only", benchmarks);
 
     int failed = bench.run(report);
 

@@ -19,9 +19,9 @@ class ChartConnectionTest {
   @BeforeEach
   void start() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/length", exchange -> answer(exchange, 200, false));
-    server.createContext("/chunked", exchange -> answer(exchange, 200, true));
-    server.createContext("/wrong", exchange -> answer(exchange, 422, false));
+    server.createContext("/length", exchange -> respond(exchange, 200, false));
+    server.createContext("/chunked", exchange -> respond(exchange, 200, true));
+    server.createContext("/wrong", exchange -> respond(exchange, 422, false));
     server.start();
   }
 
@@ -46,7 +46,7 @@ class ChartConnectionTest {
     }
   }
 
-  private static void answer(HttpExchange exchange, int status, boolean chunked)
+  private static void respond(HttpExchange exchange, int status, boolean chunked)
       throws IOException {
     byte[] body =
         (exchange.getRequestMethod()

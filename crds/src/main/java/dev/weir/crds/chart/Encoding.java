@@ -2,7 +2,7 @@ package dev.weir.crds.chart;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +47,8 @@ public record Encoding(
         List<String> values) {
 
   public Encoding {
-    y = Copies.of(y);
-    values = Copies.of(values);
+    y = SpecDefaults.copyOf(y);
+    values = SpecDefaults.copyOf(values);
   }
 
   /** An encoding that maps no columns, as for a table that shows all columns. */

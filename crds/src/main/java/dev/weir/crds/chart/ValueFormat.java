@@ -2,7 +2,7 @@ package dev.weir.crds.chart;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -30,6 +30,6 @@ public record ValueFormat(
         boolean compact) {
 
   public ValueFormat {
-    kind = Copies.orElse(kind, FormatKind.NUMBER);
+    kind = SpecDefaults.orElse(kind, FormatKind.NUMBER);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -36,8 +36,8 @@ public record Autoscaling(
         String suspendAfter) {
 
   public Autoscaling {
-    min = Copies.orElse(min, 0);
-    targetConcurrentQueries = Copies.orElse(targetConcurrentQueries, 4);
-    suspendAfter = Copies.orElse(suspendAfter, "10m");
+    min = SpecDefaults.orElse(min, 0);
+    targetConcurrentQueries = SpecDefaults.orElse(targetConcurrentQueries, 4);
+    suspendAfter = SpecDefaults.orElse(suspendAfter, "10m");
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
@@ -28,7 +28,7 @@ public record Cache(
         @Nullable String storageClassName) {
 
   public Cache {
-    size = Copies.orElse(size, "50Gi");
-    strategy = Copies.orElse(strategy, CacheStrategy.LOAD_ON_DEMAND);
+    size = SpecDefaults.orElse(size, "50Gi");
+    strategy = SpecDefaults.orElse(strategy, CacheStrategy.LOAD_ON_DEMAND);
   }
 }

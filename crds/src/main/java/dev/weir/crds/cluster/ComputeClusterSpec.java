@@ -2,7 +2,7 @@ package dev.weir.crds.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.pod.PodSettings;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Default;
@@ -58,10 +58,10 @@ public record ComputeClusterSpec(
         Map<String, String> trinoProperties) {
 
   public ComputeClusterSpec {
-    engine = Copies.orElse(engine, Engine.NATIVE);
-    node = Copies.orElse(node, PodSettings.DEFAULT);
-    cache = Copies.orElse(cache, new Cache(null, null, null));
-    limits = Copies.orElse(limits, new QueryLimits(null, null, null, null, null, null));
-    trinoProperties = Copies.of(trinoProperties);
+    engine = SpecDefaults.orElse(engine, Engine.NATIVE);
+    node = SpecDefaults.orElse(node, PodSettings.DEFAULT);
+    cache = SpecDefaults.orElse(cache, new Cache(null, null, null));
+    limits = SpecDefaults.orElse(limits, new QueryLimits(null, null, null, null, null, null));
+    trinoProperties = SpecDefaults.copyOf(trinoProperties);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
@@ -34,6 +34,6 @@ public record ComputeClusterStatus(
     implements WeirStatus {
 
   public ComputeClusterStatus {
-    conditions = Copies.of(conditions);
+    conditions = SpecDefaults.copyOf(conditions);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.cluster;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -51,8 +51,8 @@ public record QueryLimits(
         @Nullable Long resultRowsMax) {
 
   public QueryLimits {
-    queueMax = Copies.orElse(queueMax, 1000);
-    concurrentQueriesMax = Copies.orElse(concurrentQueriesMax, 8);
-    statementTimeout = Copies.orElse(statementTimeout, "10m");
+    queueMax = SpecDefaults.orElse(queueMax, 1000);
+    concurrentQueriesMax = SpecDefaults.orElse(concurrentQueriesMax, 8);
+    statementTimeout = SpecDefaults.orElse(statementTimeout, "10m");
   }
 }

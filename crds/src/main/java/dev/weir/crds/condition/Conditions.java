@@ -42,17 +42,17 @@ public final class Conditions {
   }
 
   /** Sets a condition to {@code True}. */
-  public Conditions holds(ConditionType type, Reason reason, String message) {
+  public Conditions setTrue(ConditionType type, Reason reason, String message) {
     return put(type, Condition.TRUE, reason, message);
   }
 
   /** Sets a condition to {@code False}. */
-  public Conditions fails(ConditionType type, Reason reason, String message) {
+  public Conditions setFalse(ConditionType type, Reason reason, String message) {
     return put(type, Condition.FALSE, reason, message);
   }
 
   /** Sets a condition to {@code Unknown}. */
-  public Conditions unknown(ConditionType type, Reason reason, String message) {
+  public Conditions setUnknown(ConditionType type, Reason reason, String message) {
     return put(type, Condition.UNKNOWN, reason, message);
   }
 
@@ -60,12 +60,12 @@ public final class Conditions {
    * Sets a condition to {@code True}, unless it is already stored for this generation. This
    * preserves an earlier finding while it cannot be verified again.
    */
-  public Conditions holdsUnlessKnown(ConditionType type, Reason reason, String message) {
+  public Conditions setTrueUnlessKnown(ConditionType type, Reason reason, String message) {
     boolean known =
         generation != null
             && before.stream()
                 .anyMatch(old -> old.type().equals(type.text()) && !isOlder(old, generation));
-    return known ? this : holds(type, reason, message);
+    return known ? this : setTrue(type, reason, message);
   }
 
   private Conditions put(ConditionType type, String status, Reason reason, String message) {

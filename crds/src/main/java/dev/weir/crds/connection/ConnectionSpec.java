@@ -2,7 +2,7 @@ package dev.weir.crds.connection;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -89,12 +89,12 @@ public record ConnectionSpec(
         Integer timeoutSeconds) {
 
   public ConnectionSpec {
-    properties = Copies.of(properties);
-    readOnly = Copies.orElse(readOnly, true);
-    connectionsMax = Copies.orElse(connectionsMax, 4);
-    requireTls = Copies.orElse(requireTls, true);
-    schemas = Copies.of(schemas);
-    rowsMax = Copies.orElse(rowsMax, 10_000_000L);
-    timeoutSeconds = Copies.orElse(timeoutSeconds, 300);
+    properties = SpecDefaults.copyOf(properties);
+    readOnly = SpecDefaults.orElse(readOnly, true);
+    connectionsMax = SpecDefaults.orElse(connectionsMax, 4);
+    requireTls = SpecDefaults.orElse(requireTls, true);
+    schemas = SpecDefaults.copyOf(schemas);
+    rowsMax = SpecDefaults.orElse(rowsMax, 10_000_000L);
+    timeoutSeconds = SpecDefaults.orElse(timeoutSeconds, 300);
   }
 }

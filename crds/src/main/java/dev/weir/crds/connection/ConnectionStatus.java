@@ -2,7 +2,7 @@ package dev.weir.crds.connection;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
 import java.util.List;
@@ -27,6 +27,6 @@ public record ConnectionStatus(
     implements WeirStatus {
 
   public ConnectionStatus {
-    conditions = Copies.of(conditions);
+    conditions = SpecDefaults.copyOf(conditions);
   }
 }

@@ -2,8 +2,8 @@ package dev.weir.crds.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.chart.ChartColumn;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.chart.Encoding;
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
     message = "a chart of type Text must not have query or sql")
 public record Chart(
     @Required
-        @Pattern(Patterns.PART_NAME)
-        @Size(min = 1, max = Patterns.PART_NAME_MAX)
+        @Pattern(Patterns.ELEMENT_NAME)
+        @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription("Name of the chart, unique within the dashboard.")
         String name,
     @Size(max = Patterns.TITLE_MAX)
@@ -42,8 +42,8 @@ public record Chart(
         @JsonPropertyDescription("Secondary text shown next to the title.")
         @Nullable String subtitle,
     @Required @JsonPropertyDescription("Type of visualization.") ChartType type,
-    @Pattern(Patterns.PART_NAME)
-        @Size(min = 1, max = Patterns.PART_NAME_MAX)
+    @Pattern(Patterns.ELEMENT_NAME)
+        @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription(
             "Name of the entry in `queries` that provides the chart's data. Mutually "
                 + "exclusive with `sql`.")
@@ -83,17 +83,17 @@ public record Chart(
         @Nullable CrossFilter crossFilter,
     @Size(max = 30)
         @JsonPropertyDescription("Names of dashboard filters that do not apply to this chart.")
-        List<@Size(min = 1, max = Patterns.PART_NAME_MAX) String> ignoreFilters,
+        List<@Size(min = 1, max = Patterns.ELEMENT_NAME_MAX) String> ignoreFilters,
     @Size(min = 1, max = 10000) @JsonPropertyDescription("Markdown content of a Text chart.")
         @Nullable String text,
-    @Pattern(Patterns.PART_NAME)
-        @Size(min = 1, max = Patterns.PART_NAME_MAX)
+    @Pattern(Patterns.ELEMENT_NAME)
+        @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription("Name of the tab that shows the chart. Defaults to the first tab.")
         @Nullable String tab) {
 
   public Chart {
-    encoding = Copies.orElse(encoding, Encoding.EMPTY);
-    columns = Copies.of(columns);
-    ignoreFilters = Copies.of(ignoreFilters);
+    encoding = SpecDefaults.orElse(encoding, Encoding.EMPTY);
+    columns = SpecDefaults.copyOf(columns);
+    ignoreFilters = SpecDefaults.copyOf(ignoreFilters);
   }
 }

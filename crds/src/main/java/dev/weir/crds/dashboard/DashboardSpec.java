@@ -2,8 +2,8 @@ package dev.weir.crds.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.sharing.ContentGrant;
 import io.fabric8.generator.annotation.Default;
@@ -89,13 +89,13 @@ public record DashboardSpec(
         List<ContentGrant> grants) {
 
   public DashboardSpec {
-    namespace = Copies.orElse(namespace, "default");
-    refresh = Copies.orElse(refresh, new Refresh(0));
-    queries = Copies.of(queries);
-    charts = Copies.of(charts);
-    filters = Copies.of(filters);
-    layout = Copies.of(layout);
-    tabs = Copies.of(tabs);
-    grants = Copies.of(grants);
+    namespace = SpecDefaults.orElse(namespace, "default");
+    refresh = SpecDefaults.orElse(refresh, new Refresh(0));
+    queries = SpecDefaults.copyOf(queries);
+    charts = SpecDefaults.copyOf(charts);
+    filters = SpecDefaults.copyOf(filters);
+    layout = SpecDefaults.copyOf(layout);
+    tabs = SpecDefaults.copyOf(tabs);
+    grants = SpecDefaults.copyOf(grants);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
 import java.util.List;
@@ -24,6 +24,6 @@ public record DashboardStatus(
     implements WeirStatus {
 
   public DashboardStatus {
-    conditions = Copies.of(conditions);
+    conditions = SpecDefaults.copyOf(conditions);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +24,6 @@ public record FilterDefault(
         @Nullable String max) {
 
   public FilterDefault {
-    values = Copies.of(values);
+    values = SpecDefaults.copyOf(values);
   }
 }

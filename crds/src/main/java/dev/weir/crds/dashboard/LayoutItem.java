@@ -17,8 +17,8 @@ import io.fabric8.generator.annotation.ValidationRule;
     message = "x + w must be at most 12, the number of grid columns")
 public record LayoutItem(
     @Required
-        @Pattern(Patterns.PART_NAME)
-        @Size(min = 1, max = Patterns.PART_NAME_MAX)
+        @Pattern(Patterns.ELEMENT_NAME)
+        @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription("Name of the chart.")
         String chart,
     @Required @Min(0) @Max(11) @JsonPropertyDescription("Leftmost grid column, from 0 to 11.")

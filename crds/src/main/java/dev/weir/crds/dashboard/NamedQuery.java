@@ -11,8 +11,8 @@ import io.fabric8.generator.annotation.Size;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record NamedQuery(
     @Required
-        @Pattern(Patterns.PART_NAME)
-        @Size(min = 1, max = Patterns.PART_NAME_MAX)
+        @Pattern(Patterns.ELEMENT_NAME)
+        @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription("Name of the query, unique within the dashboard.")
         String name,
     @Required

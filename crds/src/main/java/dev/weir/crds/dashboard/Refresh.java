@@ -2,7 +2,7 @@ package dev.weir.crds.dashboard;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -19,6 +19,6 @@ public record Refresh(
         Integer everySeconds) {
 
   public Refresh {
-    everySeconds = Copies.orElse(everySeconds, 0);
+    everySeconds = SpecDefaults.orElse(everySeconds, 0);
   }
 }

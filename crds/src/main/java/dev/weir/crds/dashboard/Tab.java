@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Tab(
     @Required
-        @Pattern(Patterns.PART_NAME)
-        @Size(min = 1, max = Patterns.PART_NAME_MAX)
+        @Pattern(Patterns.ELEMENT_NAME)
+        @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription("Name of the tab, unique within the dashboard.")
         String name,
     @Size(max = Patterns.TITLE_MAX)

@@ -98,13 +98,13 @@ public enum Kind {
 
   /** Finds a kind by its name, plural or short name, ignoring case. */
   public static Optional<Kind> find(String name) {
-    String wanted = name.toLowerCase(Locale.ROOT);
+    String lowerCaseName = name.toLowerCase(Locale.ROOT);
     return Arrays.stream(values())
         .filter(
             kind ->
-                kind.text().toLowerCase(Locale.ROOT).equals(wanted)
-                    || kind.plural().equals(wanted)
-                    || kind.shortNames().contains(wanted))
+                kind.text().toLowerCase(Locale.ROOT).equals(lowerCaseName)
+                    || kind.plural().equals(lowerCaseName)
+                    || kind.shortNames().contains(lowerCaseName))
         .findFirst();
   }
 }

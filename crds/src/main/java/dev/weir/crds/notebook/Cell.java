@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
             + "chart for Chart")
 public record Cell(
     @Required
-        @Pattern(Patterns.PART_NAME)
-        @Size(min = 1, max = Patterns.PART_NAME_MAX)
+        @Pattern(Patterns.ELEMENT_NAME)
+        @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription("Name of the cell, unique within the notebook.")
         String name,
     @Required @JsonPropertyDescription("Type of the cell's content.") CellType type,

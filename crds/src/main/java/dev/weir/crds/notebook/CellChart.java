@@ -2,8 +2,8 @@ package dev.weir.crds.notebook;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.chart.ChartColumn;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.chart.Encoding;
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
     message = "chart type Text is not allowed in a notebook; use a cell of type Text")
 public record CellChart(
     @Required
-        @Pattern(Patterns.PART_NAME)
-        @Size(min = 1, max = Patterns.PART_NAME_MAX)
+        @Pattern(Patterns.ELEMENT_NAME)
+        @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription("Name of the earlier Query cell that provides the chart's data.")
         String query,
     @Size(max = Patterns.TITLE_MAX) @JsonPropertyDescription("Optional title of the chart.")
@@ -62,8 +62,8 @@ public record CellChart(
         @Nullable Double threshold) {
 
   public CellChart {
-    encoding = Copies.orElse(encoding, Encoding.EMPTY);
-    columns = Copies.of(columns);
+    encoding = SpecDefaults.orElse(encoding, Encoding.EMPTY);
+    columns = SpecDefaults.copyOf(columns);
   }
 
   /** Converts this chart to a dashboard chart, so that both use the same renderer. */

@@ -79,7 +79,8 @@ public record CellStatement(
                                 StatementText.redirect(table.getValue(), renamed)))
                     .collect(Collectors.joining(", ")));
     List<Parameter> used = new ArrayList<>();
-    String sql = StatementText.replaceTokens(text, token -> place(token, spec.parameters(), used));
+    String sql =
+        StatementText.replaceTokens(text, token -> toPositional(token, spec.parameters(), used));
     List<@Nullable Object> parameters = new ArrayList<>();
     Map<String, @Nullable String> values = new LinkedHashMap<>();
     for (Parameter parameter : used) {
@@ -155,7 +156,7 @@ public record CellStatement(
       Map<String, String> reads) {
     for (String name : StatementText.tables(statement(reader))) {
       if (!definitions.containsKey(name)) {
-        findAbove(spec, reader, name)
+        findEarlierCell(spec, reader, name)
             .filter(cell -> !isTable.test(name))
             .ifPresent(
                 cell -> {
@@ -167,13 +168,13 @@ public record CellStatement(
     }
   }
 
-  private static Optional<Cell> findAbove(NotebookSpec spec, Cell reader, String name) {
-    String wanted = name.replace('_', '-');
+  private static Optional<Cell> findEarlierCell(NotebookSpec spec, Cell reader, String name) {
+    String cellName = name.replace('_', '-');
     for (Cell cell : spec.cells()) {
       if (cell.name().equals(reader.name())) {
         return Optional.empty();
       }
-      if (cell.name().equals(wanted) && !statement(cell).isBlank()) {
+      if (cell.name().equals(cellName) && !statement(cell).isBlank()) {
         return Optional.of(cell);
       }
     }
@@ -188,7 +189,8 @@ public record CellStatement(
    * Replaces a named parameter with its positional form, padded to the same length so that error
    * columns stay correct. Other tokens are returned unchanged.
    */
-  private static String place(String token, List<Parameter> parameters, List<Parameter> used) {
+  private static String toPositional(
+      String token, List<Parameter> parameters, List<Parameter> used) {
     Optional<Parameter> parameter =
         parameters.stream().filter(each -> token.equals("$" + each.name())).findFirst();
     if (parameter.isEmpty()) {
@@ -197,8 +199,8 @@ public record CellStatement(
     if (!used.contains(parameter.get())) {
       used.add(parameter.get());
     }
-    String place = "$" + (used.indexOf(parameter.get()) + 1);
-    return place + " ".repeat(Math.max(0, token.length() - place.length()));
+    String positional = "$" + (used.indexOf(parameter.get()) + 1);
+    return positional + " ".repeat(Math.max(0, token.length() - positional.length()));
   }
 
   /**

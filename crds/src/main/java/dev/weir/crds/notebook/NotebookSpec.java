@@ -2,8 +2,8 @@ package dev.weir.crds.notebook;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.crds.sharing.ContentGrant;
@@ -71,11 +71,11 @@ public record NotebookSpec(
   public static final int CELLS_MAX = 1_000;
 
   public NotebookSpec {
-    namespace = Copies.orElse(namespace, "default");
-    parameters = Copies.of(parameters);
-    after = Copies.of(after);
-    grants = Copies.of(grants);
-    cells = Copies.of(cells);
+    namespace = SpecDefaults.orElse(namespace, "default");
+    parameters = SpecDefaults.copyOf(parameters);
+    after = SpecDefaults.copyOf(after);
+    grants = SpecDefaults.copyOf(grants);
+    cells = SpecDefaults.copyOf(cells);
   }
 
   /** Returns whether a schedule or a table change triggers runs of the notebook. */

@@ -2,7 +2,7 @@ package dev.weir.crds.notebook;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
 import java.util.List;
@@ -30,6 +30,6 @@ public record NotebookStatus(
     implements WeirStatus {
 
   public NotebookStatus {
-    conditions = Copies.of(conditions);
+    conditions = SpecDefaults.copyOf(conditions);
   }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record Parameter(
     @Required
         @Pattern("^[a-z][a-z0-9_]*$")
-        @Size(min = 1, max = Patterns.PART_NAME_MAX)
+        @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription(
             "Name of the parameter, referenced in queries as `$name`. Lowercase letters, "
                 + "digits and `_`.")

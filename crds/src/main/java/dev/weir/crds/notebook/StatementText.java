@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class StatementText {
 
   /**
-   * Words that can follow a table without being its alias, in addition to {@link #BEHIND_TABLES}.
+   * Words that can follow a table without being its alias, in addition to {@link #AFTER_TABLES}.
    */
   private static final Pattern NO_ALIAS =
       Pattern.compile(
@@ -26,7 +26,7 @@ final class StatementText {
               + "|PIVOT|UNPIVOT|TABLESAMPLE|FETCH");
 
   private static final Set<String> BEFORE_TABLES = Set.of("FROM", "JOIN");
-  private static final Set<String> BEHIND_TABLES =
+  private static final Set<String> AFTER_TABLES =
       Set.of(
           "SELECT",
           "WHERE",
@@ -80,7 +80,7 @@ final class StatementText {
     List<Token> tokens = SqlLexer.tokenize(sql);
     for (int i = 0; i < tokens.size(); i++) {
       followWith(tokens.get(i));
-      take(tokens.get(i), i + 1 < tokens.size() ? tokens.get(i + 1).text() : ";");
+      scanToken(tokens.get(i), i + 1 < tokens.size() ? tokens.get(i + 1).text() : ";");
     }
   }
 
@@ -155,7 +155,7 @@ final class StatementText {
     }
   }
 
-  private void take(Token token, String following) {
+  private void scanToken(Token token, String following) {
     String upper = token.text().toUpperCase(Locale.ROOT);
     boolean table = next;
     next = false;
@@ -171,7 +171,7 @@ final class StatementText {
     } else if (BEFORE_TABLES.contains(upper)) {
       scope.among = true;
       next = true;
-    } else if (BEHIND_TABLES.contains(upper) || scope.with == With.BEFORE_NAME) {
+    } else if (AFTER_TABLES.contains(upper) || scope.with == With.BEFORE_NAME) {
       scope.among = false;
     } else if (table && token.isName() && !following.equals(".") && !following.equals("(")) {
       String name = name(token);
@@ -179,7 +179,7 @@ final class StatementText {
           && outer.stream().noneMatch(each -> each.names.contains(name))) {
         boolean aliased =
             !NO_ALIAS.matcher(following).matches()
-                && !BEHIND_TABLES.contains(following.toUpperCase(Locale.ROOT));
+                && !AFTER_TABLES.contains(following.toUpperCase(Locale.ROOT));
         references.add(new Reference(name, token, aliased));
       }
     }

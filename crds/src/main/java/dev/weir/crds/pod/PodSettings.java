@@ -2,7 +2,7 @@ package dev.weir.crds.pod;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +23,10 @@ public record PodSettings(
         @Nullable String priorityClassName) {
 
   public PodSettings {
-    nodeSelector = Copies.of(nodeSelector);
-    tolerations = Copies.of(tolerations);
-    labels = Copies.of(labels);
-    annotations = Copies.of(annotations);
+    nodeSelector = SpecDefaults.copyOf(nodeSelector);
+    tolerations = SpecDefaults.copyOf(tolerations);
+    labels = SpecDefaults.copyOf(labels);
+    annotations = SpecDefaults.copyOf(annotations);
   }
 
   /** Settings that leave everything at the Kubernetes defaults. */

@@ -2,7 +2,7 @@ package dev.weir.crds.pod;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -29,6 +29,6 @@ public record Toleration(
         @Nullable String effect) {
 
   public Toleration {
-    operator = Copies.orElse(operator, TolerationOperator.EQUAL);
+    operator = SpecDefaults.orElse(operator, TolerationOperator.EQUAL);
   }
 }

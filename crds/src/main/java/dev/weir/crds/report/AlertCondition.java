@@ -2,8 +2,8 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -32,6 +32,6 @@ public record AlertCondition(
         Boolean onlyOnChange) {
 
   public AlertCondition {
-    onlyOnChange = Copies.orElse(onlyOnChange, true);
+    onlyOnChange = SpecDefaults.orElse(onlyOnChange, true);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -23,6 +23,6 @@ public record MailRecipient(
         @Nullable String subject) {
 
   public MailRecipient {
-    to = Copies.of(to);
+    to = SpecDefaults.copyOf(to);
   }
 }

@@ -2,8 +2,8 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -30,6 +30,6 @@ public record ReportContent(
         Map<String, String> filters) {
 
   public ReportContent {
-    filters = Copies.of(filters);
+    filters = SpecDefaults.copyOf(filters);
   }
 }

@@ -2,8 +2,8 @@ package dev.weir.crds.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.schedule.Schedule;
 import io.fabric8.generator.annotation.Default;
@@ -70,9 +70,9 @@ public record ReportSpec(
         boolean suspend) {
 
   public ReportSpec {
-    namespace = Copies.orElse(namespace, "default");
-    after = Copies.of(after);
-    format = Copies.orElse(format, ReportFormat.PDF);
-    recipients = Copies.of(recipients);
+    namespace = SpecDefaults.orElse(namespace, "default");
+    after = SpecDefaults.copyOf(after);
+    format = SpecDefaults.orElse(format, ReportFormat.PDF);
+    recipients = SpecDefaults.copyOf(recipients);
   }
 }

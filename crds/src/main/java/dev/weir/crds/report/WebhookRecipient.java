@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.SecretKeyRef;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
@@ -35,7 +35,7 @@ public record WebhookRecipient(
         @Nullable SecretKeyRef urlSecretRef) {
 
   public WebhookRecipient {
-    type = Copies.orElse(type, WebhookType.JSON);
+    type = SpecDefaults.orElse(type, WebhookType.JSON);
   }
 
   /**

@@ -2,7 +2,7 @@ package dev.weir.crds.role;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -40,7 +40,7 @@ public record RoleGrant(
         Map<String, String> columnMasks) {
 
   public RoleGrant {
-    privileges = Copies.of(privileges);
-    columnMasks = Copies.of(columnMasks);
+    privileges = SpecDefaults.copyOf(privileges);
+    columnMasks = SpecDefaults.copyOf(columnMasks);
   }
 }

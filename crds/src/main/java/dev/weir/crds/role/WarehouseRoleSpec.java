@@ -2,8 +2,8 @@ package dev.weir.crds.role;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -37,7 +37,7 @@ public record WarehouseRoleSpec(
         List<RoleGrant> grants) {
 
   public WarehouseRoleSpec {
-    members = Copies.of(members);
-    grants = Copies.of(grants);
+    members = SpecDefaults.copyOf(members);
+    grants = SpecDefaults.copyOf(grants);
   }
 }

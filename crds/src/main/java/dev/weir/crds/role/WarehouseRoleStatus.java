@@ -2,7 +2,7 @@ package dev.weir.crds.role;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
 import java.util.List;
@@ -22,6 +22,6 @@ public record WarehouseRoleStatus(
     implements WeirStatus {
 
   public WarehouseRoleStatus {
-    conditions = Copies.of(conditions);
+    conditions = SpecDefaults.copyOf(conditions);
   }
 }

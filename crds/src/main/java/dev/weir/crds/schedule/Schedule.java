@@ -2,7 +2,7 @@ package dev.weir.crds.schedule;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -23,6 +23,6 @@ public record Schedule(
         String timeZone) {
 
   public Schedule {
-    timeZone = Copies.orElse(timeZone, "UTC");
+    timeZone = SpecDefaults.orElse(timeZone, "UTC");
   }
 }

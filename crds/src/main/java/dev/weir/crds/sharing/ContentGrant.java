@@ -2,8 +2,8 @@ package dev.weir.crds.sharing;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -22,6 +22,6 @@ public record ContentGrant(
         List<ContentPrivilege> privileges) {
 
   public ContentGrant {
-    privileges = Copies.of(privileges);
+    privileges = SpecDefaults.copyOf(privileges);
   }
 }

@@ -3,8 +3,8 @@ package dev.weir.crds.table;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -36,6 +36,6 @@ public record Column(
         @Nullable String initial) {
 
   public Column {
-    nullable = Copies.orElse(nullable, true);
+    nullable = SpecDefaults.orElse(nullable, true);
   }
 }

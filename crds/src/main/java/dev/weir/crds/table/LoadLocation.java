@@ -11,14 +11,14 @@ public sealed interface LoadLocation {
   /**
    * A location outside the warehouse's object store. The file must be fetched and then uploaded.
    */
-  sealed interface Outside extends LoadLocation {}
+  sealed interface External extends LoadLocation {}
 
   /**
    * A local file next to the resource definition. Available only in standalone mode.
    *
    * @param path relative to the directory of the file that defines the resource, and confined to it
    */
-  record LocalFile(String path) implements Outside {}
+  record LocalFile(String path) implements External {}
 
   /**
    * A file in a pinned npm package.
@@ -27,7 +27,7 @@ public sealed interface LoadLocation {
    * @param version an exact version
    * @param path the path inside the package
    */
-  record NpmFile(String packageName, String version, String path) implements Outside {}
+  record NpmFile(String packageName, String version, String path) implements External {}
 
   /**
    * An object in the warehouse's object store.
@@ -48,32 +48,32 @@ public sealed interface LoadLocation {
                   "npm:((?:@[a-z0-9._~-]+/)?[a-z0-9._~-]+)@([0-9]+\\.[0-9]+\\.[0-9]+[0-9A-Za-z.+-]*)/(.+)")
               .matcher(source);
       if (!npm.matches()) {
-        throw bad(source, "use npm:PACKAGE@VERSION/PATH with an exact version");
+        throw invalid(source, "use npm:PACKAGE@VERSION/PATH with an exact version");
       }
-      return new NpmFile(npm.group(1), npm.group(2), inside(source, npm.group(3)));
+      return new NpmFile(npm.group(1), npm.group(2), requireConfined(source, npm.group(3)));
     }
     if (source.startsWith("bucket:")) {
-      return new BucketObject(inside(source, source.substring("bucket:".length())));
+      return new BucketObject(requireConfined(source, source.substring("bucket:".length())));
     }
     if (source.matches("[A-Za-z][A-Za-z0-9+.-]*:.*")) {
-      throw bad(source, "use npm:PACKAGE@VERSION/PATH, bucket:KEY or a relative path");
+      throw invalid(source, "use npm:PACKAGE@VERSION/PATH, bucket:KEY or a relative path");
     }
-    return new LocalFile(inside(source, source));
+    return new LocalFile(requireConfined(source, source));
   }
 
-  private static String inside(String source, String path) {
-    for (String step : path.split("/", -1)) {
-      if (step.equals("..")) {
-        throw bad(source, "remove the .. segments from the path");
+  private static String requireConfined(String source, String path) {
+    for (String segment : path.split("/", -1)) {
+      if (segment.equals("..")) {
+        throw invalid(source, "remove the .. segments from the path");
       }
     }
     if (path.isEmpty() || path.startsWith("/") || path.indexOf('\\') >= 0) {
-      throw bad(source, "use a relative path with forward slashes");
+      throw invalid(source, "use a relative path with forward slashes");
     }
     return path;
   }
 
-  private static WeirException bad(String source, String hint) {
+  private static WeirException invalid(String source, String hint) {
     return new WeirException(
         ErrorCode.BAD_REQUEST, "\"" + source + "\" is not a valid load source", hint);
   }

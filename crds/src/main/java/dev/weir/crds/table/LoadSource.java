@@ -2,8 +2,8 @@ package dev.weir.crds.table;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -48,7 +48,7 @@ public record LoadSource(
         @Nullable String sha256) {
 
   public LoadSource {
-    columns = Copies.of(columns);
-    options = Copies.of(options);
+    columns = SpecDefaults.copyOf(columns);
+    options = SpecDefaults.copyOf(options);
   }
 }

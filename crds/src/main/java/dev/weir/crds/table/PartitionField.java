@@ -2,8 +2,8 @@ package dev.weir.crds.table;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -32,6 +32,6 @@ public record PartitionField(
         @Nullable Integer width) {
 
   public PartitionField {
-    transform = Copies.orElse(transform, PartitionTransform.IDENTITY);
+    transform = SpecDefaults.orElse(transform, PartitionTransform.IDENTITY);
   }
 }

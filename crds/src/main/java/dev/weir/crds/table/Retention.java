@@ -2,7 +2,7 @@ package dev.weir.crds.table;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -26,7 +26,7 @@ public record Retention(
         @Nullable RowRetention rows) {
 
   public Retention {
-    snapshotDays = Copies.orElse(snapshotDays, 7);
-    snapshotsMin = Copies.orElse(snapshotsMin, 10);
+    snapshotDays = SpecDefaults.orElse(snapshotDays, 7);
+    snapshotsMin = SpecDefaults.orElse(snapshotsMin, 10);
   }
 }

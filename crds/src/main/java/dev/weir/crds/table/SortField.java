@@ -2,8 +2,8 @@ package dev.weir.crds.table;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -19,6 +19,6 @@ public record SortField(
         SortDirection direction) {
 
   public SortField {
-    direction = Copies.orElse(direction, SortDirection.ASCENDING);
+    direction = SpecDefaults.orElse(direction, SortDirection.ASCENDING);
   }
 }

@@ -2,9 +2,9 @@ package dev.weir.crds.table;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.DeletionPolicy;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -99,15 +99,15 @@ public record TableSpec(
         List<LoadSource> load) {
 
   public TableSpec {
-    namespace = Copies.orElse(namespace, "default");
-    columns = Copies.of(columns);
-    primaryKey = Copies.of(primaryKey);
-    sortOrder = Copies.of(sortOrder);
-    partitioning = Copies.of(partitioning);
-    retention = Copies.orElse(retention, new Retention(null, null, null));
-    targetFileSizeBytes = Copies.orElse(targetFileSizeBytes, 500_000_000L);
-    rowGroupRows = Copies.orElse(rowGroupRows, 122_880);
-    deletionPolicy = Copies.orElse(deletionPolicy, DeletionPolicy.RETAIN);
-    load = Copies.of(load);
+    namespace = SpecDefaults.orElse(namespace, "default");
+    columns = SpecDefaults.copyOf(columns);
+    primaryKey = SpecDefaults.copyOf(primaryKey);
+    sortOrder = SpecDefaults.copyOf(sortOrder);
+    partitioning = SpecDefaults.copyOf(partitioning);
+    retention = SpecDefaults.orElse(retention, new Retention(null, null, null));
+    targetFileSizeBytes = SpecDefaults.orElse(targetFileSizeBytes, 500_000_000L);
+    rowGroupRows = SpecDefaults.orElse(rowGroupRows, 122_880);
+    deletionPolicy = SpecDefaults.orElse(deletionPolicy, DeletionPolicy.RETAIN);
+    load = SpecDefaults.copyOf(load);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.table;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
 import java.util.List;
@@ -30,8 +30,8 @@ public record TableStatus(
     implements WeirStatus {
 
   public TableStatus {
-    conditions = Copies.of(conditions);
-    loaded = Copies.of(loaded);
-    warnings = Copies.of(warnings);
+    conditions = SpecDefaults.copyOf(conditions);
+    loaded = SpecDefaults.copyOf(loaded);
+    warnings = SpecDefaults.copyOf(warnings);
   }
 }

@@ -90,13 +90,14 @@ final class CelRules {
         JsonNode known = schema.path("properties").get(field.getKey());
         if (known != null) {
           JsonNode before = old == null ? null : old.get(field.getKey());
-          walk(Paths.field(path, field.getKey()), field.getValue(), before, known, problems);
+          walk(
+              ResourcePaths.field(path, field.getKey()), field.getValue(), before, known, problems);
         }
       }
     } else if (value instanceof ArrayNode array) {
       for (int i = 0; i < array.size(); i++) {
         // Weir's lists are atomic, so an item cannot be correlated with an old item.
-        walk(Paths.item(path, i), array.get(i), null, schema.path("items"), problems);
+        walk(ResourcePaths.item(path, i), array.get(i), null, schema.path("items"), problems);
       }
     }
   }

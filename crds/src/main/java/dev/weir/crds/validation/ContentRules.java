@@ -14,8 +14,8 @@ import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.report.Report;
+import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
-import dev.weir.crds.schedule.Timetable;
 import dev.weir.crds.table.Table;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class ContentRules {
     List<String> tabs = spec.tabs().stream().map(Tab::name).toList();
     for (int i = 0; i < spec.charts().size(); i++) {
       Chart chart = spec.charts().get(i);
-      String path = Paths.item("spec.charts", i);
+      String path = ResourcePaths.item("spec.charts", i);
       checkEncoding(path, chart.type(), chart.encoding(), problems);
       if (chart.tab() != null && !tabs.contains(chart.tab())) {
         problems.add(
@@ -66,11 +66,13 @@ final class ContentRules {
       if (tabs.indexOf(tabs.get(i)) < i) {
         problems.add(
             Problem.of(
-                Paths.item("spec.tabs", i), "duplicate tab name \"" + tabs.get(i) + "\"", null));
+                ResourcePaths.item("spec.tabs", i),
+                "duplicate tab name \"" + tabs.get(i) + "\"",
+                null));
       }
     }
     for (int i = 0; i < spec.filters().size(); i++) {
-      checkFilter(Paths.item("spec.filters", i), spec.filters().get(i), problems);
+      checkFilter(ResourcePaths.item("spec.filters", i), spec.filters().get(i), problems);
     }
     return problems;
   }
@@ -97,9 +99,9 @@ final class ContentRules {
     }
     String field = "spec.schedule.timeZone";
     try {
-      ZoneId zone = Timetable.zone(schedule.timeZone());
+      ZoneId zone = CronSchedule.zone(schedule.timeZone());
       field = "spec.schedule.cron";
-      Timetable unused = Timetable.parse(schedule.cron(), zone);
+      CronSchedule unused = CronSchedule.parse(schedule.cron(), zone);
       return List.of();
     } catch (WeirException e) {
       return List.of(Problem.of(field, e.getMessage(), e.hint()));
@@ -116,12 +118,12 @@ final class ContentRules {
       if (!names.add(cell.name())) {
         problems.add(
             Problem.of(
-                Paths.item("spec.cells", i) + ".name",
+                ResourcePaths.item("spec.cells", i) + ".name",
                 "\"" + cell.name() + "\" is the name of an earlier cell",
                 "cells must have different names"));
       }
       if (cell.chart() != null) {
-        String path = Paths.item("spec.cells", i) + ".chart";
+        String path = ResourcePaths.item("spec.cells", i) + ".chart";
         checkEncoding(path, cell.chart().type(), cell.chart().encoding(), problems);
         if (!earlier.contains(cell.chart().query())) {
           problems.add(
@@ -142,9 +144,9 @@ final class ContentRules {
       String path, ChartType type, Encoding encoding, List<Problem> problems) {
     missing(type, encoding)
         .ifPresent(
-            what ->
+            fields ->
                 problems.add(
-                    Problem.of(path + ".encoding", "this chart type requires " + what, null)));
+                    Problem.of(path + ".encoding", "this chart type requires " + fields, null)));
   }
 
   private static Optional<String> missing(ChartType type, Encoding encoding) {
@@ -166,7 +168,7 @@ final class ContentRules {
     };
   }
 
-  private static Optional<String> need(boolean there, String what) {
-    return there ? Optional.empty() : Optional.of(what);
+  private static Optional<String> need(boolean present, String fields) {
+    return present ? Optional.empty() : Optional.of(fields);
   }
 }

@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  *     code
  */
 public record Problem(
-    @Nullable Place place, String path, String message, @Nullable String hint, ErrorCode code) {
+    @Nullable FileLocation place,
+    String path,
+    String message,
+    @Nullable String hint,
+    ErrorCode code) {
 
   /** Creates a problem with code INVALID_RESOURCE. */
-  public Problem(@Nullable Place place, String path, String message, @Nullable String hint) {
+  public Problem(@Nullable FileLocation place, String path, String message, @Nullable String hint) {
     this(place, path, message, hint, ErrorCode.INVALID_RESOURCE);
   }
 
@@ -29,7 +33,7 @@ public record Problem(
    * @param document 1-based document number
    * @param line 1-based line number; 0 if unknown
    */
-  public record Place(String source, int document, int line) {}
+  public record FileLocation(String source, int document, int line) {}
 
   /** Creates a problem without a file location. */
   public static Problem of(String path, String message, @Nullable String hint) {

@@ -81,7 +81,7 @@ final class SchemaChecker {
     JsonNode others = schema.path("additionalProperties");
     boolean open = schema.path("x-kubernetes-preserve-unknown-fields").asBoolean();
     for (Map.Entry<String, JsonNode> entry : object.properties()) {
-      String at = Paths.field(path, entry.getKey());
+      String at = ResourcePaths.field(path, entry.getKey());
       JsonNode known = properties.get(entry.getKey());
       if (known != null) {
         check(at, entry.getValue(), known);
@@ -91,21 +91,24 @@ final class SchemaChecker {
         unknown(at, entry.getKey(), properties);
       }
     }
-    complete(path, object, properties);
+    applyDefaults(path, object, properties);
     for (JsonNode name : schema.path("required")) {
       if (!object.has(name.textValue())) {
-        add(Paths.field(path, name.textValue()), "missing", descriptionOf(properties, name));
+        add(
+            ResourcePaths.field(path, name.textValue()),
+            "missing",
+            descriptionOf(properties, name));
       }
     }
   }
 
-  private void complete(String path, ObjectNode object, JsonNode properties) {
+  private void applyDefaults(String path, ObjectNode object, JsonNode properties) {
     for (Map.Entry<String, JsonNode> property : properties.properties()) {
       JsonNode initial = property.getValue().get("default");
       if (initial != null && !object.has(property.getKey())) {
         JsonNode copy = initial.deepCopy();
         object.set(property.getKey(), copy);
-        check(Paths.field(path, property.getKey()), copy, property.getValue());
+        check(ResourcePaths.field(path, property.getKey()), copy, property.getValue());
       }
     }
   }
@@ -114,7 +117,7 @@ final class SchemaChecker {
     checkSize(path, array.size(), schema, "minItems", "maxItems", "entries");
     JsonNode items = schema.path("items");
     for (int i = 0; i < array.size(); i++) {
-      check(Paths.item(path, i), array.get(i), items);
+      check(ResourcePaths.item(path, i), array.get(i), items);
     }
   }
 
@@ -134,8 +137,11 @@ final class SchemaChecker {
       Set<String> allowed = new TreeSet<>();
       schema.get("enum").forEach(value -> allowed.add(value.asText()));
       if (!allowed.contains(text)) {
-        Optional<String> meant = Suggestion.hint(text, allowed);
-        add(path, quote(text) + " is not one of " + String.join(", ", allowed), meant.orElse(null));
+        Optional<String> suggestion = Suggestion.hint(text, allowed);
+        add(
+            path,
+            quote(text) + " is not one of " + String.join(", ", allowed),
+            suggestion.orElse(null));
       }
     }
   }
@@ -151,12 +157,12 @@ final class SchemaChecker {
   }
 
   private void checkSize(
-      String path, int size, JsonNode schema, String min, String max, String what) {
+      String path, int size, JsonNode schema, String min, String max, String unit) {
     if (schema.has(min) && size < schema.get(min).asInt()) {
-      add(path, "fewer than " + schema.get(min).asInt() + " " + what, null);
+      add(path, "fewer than " + schema.get(min).asInt() + " " + unit, null);
     }
     if (schema.has(max) && size > schema.get(max).asInt()) {
-      add(path, size + " " + what + ", more than " + schema.get(max).asInt(), null);
+      add(path, size + " " + unit + ", more than " + schema.get(max).asInt(), null);
     }
   }
 
@@ -169,15 +175,15 @@ final class SchemaChecker {
     add(path, "unknown field", Suggestion.hint(name, known).orElse(others));
   }
 
-  private boolean require(String path, boolean holds, JsonNode value, String wanted) {
-    if (!holds) {
-      wrongType(path, value, wanted);
+  private boolean require(String path, boolean valid, JsonNode value, String expected) {
+    if (!valid) {
+      wrongType(path, value, expected);
     }
-    return holds;
+    return valid;
   }
 
-  private void wrongType(String path, JsonNode value, String wanted) {
-    String is =
+  private void wrongType(String path, JsonNode value, String expected) {
+    String actual =
         switch (value.getNodeType()) {
           case OBJECT -> "a map";
           case ARRAY -> "a list";
@@ -185,8 +191,11 @@ final class SchemaChecker {
           case NUMBER -> "the number " + value.asText();
           default -> "a string";
         };
-    boolean quotable = wanted.startsWith("a string") && value.isValueNode();
-    add(path, "is " + is + ", not " + wanted, quotable ? "enclose the value in quotes" : null);
+    boolean quotable = expected.startsWith("a string") && value.isValueNode();
+    add(
+        path,
+        "is " + actual + ", not " + expected,
+        quotable ? "enclose the value in quotes" : null);
   }
 
   private static @Nullable String descriptionOf(JsonNode properties, JsonNode name) {

@@ -24,7 +24,7 @@ final class TableRules {
       if (!names.add(column.name().toLowerCase(Locale.ROOT))) {
         problems.add(
             Problem.of(
-                Paths.item("spec.columns", i) + ".name",
+                ResourcePaths.item("spec.columns", i) + ".name",
                 "duplicate column name \""
                     + column.name()
                     + "\"; column names are case-insensitive",
@@ -33,7 +33,7 @@ final class TableRules {
     }
     List<String> columns = spec.columns().stream().map(Column::name).toList();
     for (int i = 0; i < spec.load().size(); i++) {
-      checkLoad(Paths.item("spec.load", i), spec.load().get(i), columns, problems);
+      checkLoad(ResourcePaths.item("spec.load", i), spec.load().get(i), columns, problems);
     }
     return problems;
   }

@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.SecretKeyRef;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
@@ -29,6 +29,6 @@ public record Auth(
         String sessionLifetime) {
 
   public Auth {
-    sessionLifetime = Copies.orElse(sessionLifetime, "12h");
+    sessionLifetime = SpecDefaults.orElse(sessionLifetime, "12h");
   }
 }

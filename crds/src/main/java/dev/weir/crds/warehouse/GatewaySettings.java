@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.pod.PodSettings;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -23,8 +23,8 @@ public record GatewaySettings(
         PodSettings pod) {
 
   public GatewaySettings {
-    replicas = Copies.orElse(replicas, 1);
-    resultCacheBytesMax = Copies.orElse(resultCacheBytesMax, 50_000_000L);
-    pod = Copies.orElse(pod, PodSettings.DEFAULT);
+    replicas = SpecDefaults.orElse(replicas, 1);
+    resultCacheBytesMax = SpecDefaults.orElse(resultCacheBytesMax, 50_000_000L);
+    pod = SpecDefaults.orElse(pod, PodSettings.DEFAULT);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -24,6 +24,6 @@ public record Image(
         List<ObjectRef> pullSecretRefs) {
 
   public Image {
-    pullSecretRefs = Copies.of(pullSecretRefs);
+    pullSecretRefs = SpecDefaults.copyOf(pullSecretRefs);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -30,6 +30,6 @@ public record Ingress(
         Map<String, String> annotations) {
 
   public Ingress {
-    annotations = Copies.of(annotations);
+    annotations = SpecDefaults.copyOf(annotations);
   }
 }

@@ -2,8 +2,8 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.Patterns;
+import dev.weir.crds.SpecDefaults;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -28,7 +28,7 @@ public record IssuerRef(
         String group) {
 
   public IssuerRef {
-    kind = Copies.orElse(kind, "Issuer");
-    group = Copies.orElse(group, "cert-manager.io");
+    kind = SpecDefaults.orElse(kind, "Issuer");
+    group = SpecDefaults.orElse(group, "cert-manager.io");
   }
 }

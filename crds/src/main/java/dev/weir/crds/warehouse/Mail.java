@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -28,7 +28,7 @@ public record Mail(
         @Nullable ObjectRef secretRef) {
 
   public Mail {
-    port = Copies.orElse(port, 587);
-    startTls = Copies.orElse(startTls, true);
+    port = SpecDefaults.orElse(port, 587);
+    startTls = SpecDefaults.orElse(startTls, true);
   }
 }

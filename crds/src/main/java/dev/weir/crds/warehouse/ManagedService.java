@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.pod.PodSettings;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
@@ -25,7 +25,7 @@ public record ManagedService(
         PodSettings pod) {
 
   public ManagedService {
-    size = Copies.orElse(size, "8Gi");
-    pod = Copies.orElse(pod, PodSettings.DEFAULT);
+    size = SpecDefaults.orElse(size, "8Gi");
+    pod = SpecDefaults.orElse(pod, PodSettings.DEFAULT);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.pod.PodSettings;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -36,8 +36,8 @@ public record MetaSettings(
         PodSettings pod) {
 
   public MetaSettings {
-    replicas = Copies.orElse(replicas, 1);
-    size = Copies.orElse(size, "10Gi");
-    pod = Copies.orElse(pod, PodSettings.DEFAULT);
+    replicas = SpecDefaults.orElse(replicas, 1);
+    size = SpecDefaults.orElse(size, "10Gi");
+    pod = SpecDefaults.orElse(pod, PodSettings.DEFAULT);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.SecretKeyRef;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
@@ -32,7 +32,7 @@ public record Oidc(
         String rolesClaim) {
 
   public Oidc {
-    scopes = Copies.of(scopes);
-    rolesClaim = Copies.orElse(rolesClaim, "groups");
+    scopes = SpecDefaults.copyOf(scopes);
+    rolesClaim = SpecDefaults.orElse(rolesClaim, "groups");
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
@@ -43,7 +43,7 @@ public record S3Storage(
         ObjectRef secretRef) {
 
   public S3Storage {
-    region = Copies.orElse(region, "us-east-1");
-    pathStyle = Copies.orElse(pathStyle, true);
+    region = SpecDefaults.orElse(region, "us-east-1");
+    pathStyle = SpecDefaults.orElse(pathStyle, true);
   }
 }

@@ -2,8 +2,8 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
 import dev.weir.crds.DeletionPolicy;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -82,7 +82,7 @@ public record WarehouseSpec(
     @JsonPropertyDescription(
             "Issuer of the certificates for TLS between components. If omitted, the "
                 + "operator manages its own CA. Immutable.")
-        @Nullable PartsTls tls,
+        @Nullable InternalTls tls,
     @JsonPropertyDescription("Authentication settings.") Auth auth,
     @JsonPropertyDescription("SMTP server for reports and alerts. If omitted, no email is sent.")
         @Nullable Mail mail,
@@ -101,11 +101,11 @@ public record WarehouseSpec(
         DeletionPolicy deletionPolicy) {
 
   public WarehouseSpec {
-    profile = Copies.orElse(profile, Profile.DEVELOPMENT);
-    meta = Copies.orElse(meta, new MetaSettings(null, null, null, null));
-    gateway = Copies.orElse(gateway, new GatewaySettings(null, null, null));
-    web = Copies.orElse(web, new WebSettings(null, null, null));
-    auth = Copies.orElse(auth, new Auth(null, null, null));
-    deletionPolicy = Copies.orElse(deletionPolicy, DeletionPolicy.RETAIN);
+    profile = SpecDefaults.orElse(profile, Profile.DEVELOPMENT);
+    meta = SpecDefaults.orElse(meta, new MetaSettings(null, null, null, null));
+    gateway = SpecDefaults.orElse(gateway, new GatewaySettings(null, null, null));
+    web = SpecDefaults.orElse(web, new WebSettings(null, null, null));
+    auth = SpecDefaults.orElse(auth, new Auth(null, null, null));
+    deletionPolicy = SpecDefaults.orElse(deletionPolicy, DeletionPolicy.RETAIN);
   }
 }

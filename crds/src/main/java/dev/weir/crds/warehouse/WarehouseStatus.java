@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
 import java.util.List;
@@ -21,7 +21,7 @@ public record WarehouseStatus(
     @JsonPropertyDescription("Flight SQL endpoint for JDBC and ADBC clients.")
         @Nullable String flightSqlUrl,
     @JsonPropertyDescription("URL of the Iceberg REST catalog.") @Nullable String catalogUrl,
-    @JsonPropertyDescription("Status of each component.") List<PartStatus> parts,
+    @JsonPropertyDescription("Status of each component.") List<WarehouseComponentStatus> parts,
     @JsonPropertyDescription("Number of tables.") @Nullable Integer tables,
     @JsonPropertyDescription("Total compressed size of the tables' data files, in bytes.")
         @Nullable Long bytes,
@@ -37,8 +37,8 @@ public record WarehouseStatus(
     implements WeirStatus {
 
   public WarehouseStatus {
-    conditions = Copies.of(conditions);
-    parts = Copies.of(parts);
-    disabledComponents = Copies.of(disabledComponents);
+    conditions = SpecDefaults.copyOf(conditions);
+    parts = SpecDefaults.copyOf(parts);
+    disabledComponents = SpecDefaults.copyOf(disabledComponents);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.pod.PodSettings;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -21,7 +21,7 @@ public record WebSettings(
         PodSettings pod) {
 
   public WebSettings {
-    replicas = Copies.orElse(replicas, 1);
-    pod = Copies.orElse(pod, PodSettings.DEFAULT);
+    replicas = SpecDefaults.orElse(replicas, 1);
+    pod = SpecDefaults.orElse(pod, PodSettings.DEFAULT);
   }
 }

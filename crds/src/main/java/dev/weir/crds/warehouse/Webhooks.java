@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -21,7 +21,7 @@ public record Webhooks(
         List<String> allow) {
 
   public Webhooks {
-    secretRefs = Copies.of(secretRefs);
-    allow = Copies.of(allow);
+    secretRefs = SpecDefaults.copyOf(secretRefs);
+    allow = SpecDefaults.copyOf(allow);
   }
 }

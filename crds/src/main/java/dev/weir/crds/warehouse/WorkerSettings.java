@@ -2,7 +2,7 @@ package dev.weir.crds.warehouse;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.weir.crds.Copies;
+import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.pod.PodSettings;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -26,8 +26,8 @@ public record WorkerSettings(
         PodSettings pod) {
 
   public WorkerSettings {
-    replicasMin = Copies.orElse(replicasMin, 1);
-    replicasMax = Copies.orElse(replicasMax, 3);
-    pod = Copies.orElse(pod, PodSettings.DEFAULT);
+    replicasMin = SpecDefaults.orElse(replicasMin, 1);
+    replicasMax = SpecDefaults.orElse(replicasMax, 3);
+    pod = SpecDefaults.orElse(pod, PodSettings.DEFAULT);
   }
 }

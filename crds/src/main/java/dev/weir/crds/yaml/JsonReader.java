@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.crds.validation.Paths;
 import dev.weir.crds.validation.Problem;
+import dev.weir.crds.validation.ResourcePaths;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -24,21 +24,21 @@ final class JsonReader {
       JsonFactory.builder()
           .streamReadConstraints(
               StreamReadConstraints.builder()
-                  .maxNestingDepth(Limits.DEPTH_MAX)
-                  .maxDocumentLength(Limits.TEXT_MAX)
-                  .maxStringLength(Limits.TEXT_MAX)
+                  .maxNestingDepth(ParserLimits.DEPTH_MAX)
+                  .maxDocumentLength(ParserLimits.TEXT_MAX)
+                  .maxStringLength(ParserLimits.TEXT_MAX)
                   .build())
           .build();
 
   private final String source;
-  private final Budget budget;
+  private final ParseBudget budget;
   private final List<Problem> problems = new ArrayList<>();
   private int document;
   private Map<String, Integer> lines = new HashMap<>();
 
   JsonReader(String source) {
     this.source = source;
-    this.budget = new Budget(source);
+    this.budget = new ParseBudget(source);
   }
 
   List<Problem> problems() {
@@ -50,12 +50,12 @@ final class JsonReader {
     try (JsonParser parser = FACTORY.createParser(text)) {
       while (parser.nextToken() != null) {
         document++;
-        if (document > Limits.DOCUMENTS_MAX) {
+        if (document > ParserLimits.DOCUMENTS_MAX) {
           throw new UnreadableTextException(
               new Problem(
                   place(0),
                   "",
-                  "the input has more than " + Limits.DOCUMENTS_MAX + " documents",
+                  "the input has more than " + ParserLimits.DOCUMENTS_MAX + " documents",
                   null));
         }
         lines = new HashMap<>();
@@ -71,8 +71,8 @@ final class JsonReader {
     return documents;
   }
 
-  private Problem.Place place(int line) {
-    return new Problem.Place(source, Math.max(1, document), line);
+  private Problem.FileLocation place(int line) {
+    return new Problem.FileLocation(source, Math.max(1, document), line);
   }
 
   private JsonNode convert(JsonParser parser, String path, int depth)
@@ -86,7 +86,7 @@ final class JsonReader {
       case START_ARRAY -> {
         ArrayNode array = json.arrayNode();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-          array.add(convert(parser, Paths.item(path, array.size()), depth + 1));
+          array.add(convert(parser, ResourcePaths.item(path, array.size()), depth + 1));
         }
         yield array;
       }
@@ -103,7 +103,7 @@ final class JsonReader {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
-      String at = Paths.field(path, name);
+      String at = ResourcePaths.field(path, name);
       int line = parser.currentTokenLocation().getLineNr();
       if (object.has(name)) {
         problems.add(

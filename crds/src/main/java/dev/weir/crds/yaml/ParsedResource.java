@@ -11,4 +11,4 @@ import dev.weir.crds.validation.Problem;
  * @param resource the resource with defaults applied
  * @param place the location of its first line
  */
-public record ParsedResource(Kind kind, WeirResource<?, ?> resource, Problem.Place place) {}
+public record ParsedResource(Kind kind, WeirResource<?, ?> resource, Problem.FileLocation place) {}

@@ -15,8 +15,8 @@ import java.util.Optional;
  */
 record RawDocument(String source, int number, JsonNode tree, Map<String, Integer> lines) {
 
-  Problem.Place place(String path) {
-    return new Problem.Place(source, number, line(path));
+  Problem.FileLocation place(String path) {
+    return new Problem.FileLocation(source, number, line(path));
   }
 
   /** Returns the line of the field, or of its nearest enclosing field. */

@@ -78,12 +78,12 @@ public final class ResourceParser {
 
   private static List<RawDocument> read(String source, String text, List<Problem> problems)
       throws UnreadableTextException {
-    if (text.length() > Limits.TEXT_MAX) {
+    if (text.length() > ParserLimits.TEXT_MAX) {
       throw new UnreadableTextException(
           new Problem(
-              new Problem.Place(source, 1, 0),
+              new Problem.FileLocation(source, 1, 0),
               "",
-              "the input has " + text.length() + " characters, more than " + Limits.TEXT_MAX,
+              "the input has " + text.length() + " characters, more than " + ParserLimits.TEXT_MAX,
               "split it into several files"));
     }
     if (text.stripLeading().startsWith("{")) {
@@ -99,20 +99,21 @@ public final class ResourceParser {
   }
 
   private static Optional<ParsedResource> convert(RawDocument document, List<Problem> problems) {
-    List<Problem> own = new ArrayList<>();
+    List<Problem> documentProblems = new ArrayList<>();
     Optional<ParsedResource> parsed = Optional.empty();
     if (document.tree() instanceof ObjectNode tree) {
-      Optional<Kind> kind = kindOf(tree, own);
+      Optional<Kind> kind = kindOf(tree, documentProblems);
       if (kind.isPresent()) {
-        own.addAll(ResourceValidator.validateTree(kind.get(), tree));
-        if (own.isEmpty()) {
-          parsed = bind(kind.get(), document, tree, own);
+        documentProblems.addAll(ResourceValidator.validateTree(kind.get(), tree));
+        if (documentProblems.isEmpty()) {
+          parsed = bind(kind.get(), document, tree, documentProblems);
         }
       }
     } else {
-      own.add(Problem.of("", "the document is a scalar or a list, not a resource", null));
+      documentProblems.add(
+          Problem.of("", "the document is a scalar or a list, not a resource", null));
     }
-    own.forEach(
+    documentProblems.forEach(
         problem ->
             problems.add(
                 new Problem(
@@ -128,15 +129,15 @@ public final class ResourceParser {
     String version = tree.path("apiVersion").asText("");
     String name = tree.path("kind").asText("");
     if (!version.equals(ApiGroup.API_VERSION)) {
-      String is = version.isEmpty() ? "missing" : "unknown version \"" + version + "\"";
-      problems.add(Problem.of("apiVersion", is, "use " + ApiGroup.API_VERSION));
+      String message = version.isEmpty() ? "missing" : "unknown version \"" + version + "\"";
+      problems.add(Problem.of("apiVersion", message, "use " + ApiGroup.API_VERSION));
     }
     Optional<Kind> kind =
         Arrays.stream(Kind.values()).filter(known -> known.text().equals(name)).findFirst();
     if (kind.isEmpty()) {
-      String is = name.isEmpty() ? "missing" : "unknown kind \"" + name + "\"";
+      String message = name.isEmpty() ? "missing" : "unknown kind \"" + name + "\"";
       String all = "valid kinds are " + String.join(", ", kinds);
-      problems.add(Problem.of("kind", is, Suggestion.hint(name, kinds).orElse(all)));
+      problems.add(Problem.of("kind", message, Suggestion.hint(name, kinds).orElse(all)));
     }
     return problems.isEmpty() ? kind : Optional.empty();
   }

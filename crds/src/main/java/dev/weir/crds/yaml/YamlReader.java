@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.crds.validation.Paths;
 import dev.weir.crds.validation.Problem;
+import dev.weir.crds.validation.ResourcePaths;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,14 +33,14 @@ import org.yaml.snakeyaml.nodes.Tag;
  */
 final class YamlReader {
   private final String source;
-  private final Budget budget;
+  private final ParseBudget budget;
   private final List<Problem> problems = new ArrayList<>();
   private int document;
   private Map<String, Integer> lines = new HashMap<>();
 
   YamlReader(String source) {
     this.source = source;
-    this.budget = new Budget(source);
+    this.budget = new ParseBudget(source);
   }
 
   /** Returns the non-fatal problems, such as duplicate keys. */
@@ -50,9 +50,9 @@ final class YamlReader {
 
   List<RawDocument> read(String text) throws UnreadableTextException {
     LoaderOptions options = new LoaderOptions();
-    options.setCodePointLimit(Limits.TEXT_MAX);
-    options.setNestingDepthLimit(Limits.DEPTH_MAX);
-    options.setMaxAliasesForCollections(Limits.DOCUMENTS_MAX);
+    options.setCodePointLimit(ParserLimits.TEXT_MAX);
+    options.setNestingDepthLimit(ParserLimits.DEPTH_MAX);
+    options.setMaxAliasesForCollections(ParserLimits.DOCUMENTS_MAX);
     List<RawDocument> documents = new ArrayList<>();
     Yaml yaml = new Yaml(new SafeConstructor(options));
     try {
@@ -77,12 +77,12 @@ final class YamlReader {
   }
 
   private void limitDocuments() throws UnreadableTextException {
-    if (document > Limits.DOCUMENTS_MAX) {
+    if (document > ParserLimits.DOCUMENTS_MAX) {
       throw new UnreadableTextException(
           problemAt(
               0,
               "",
-              "the input has more than " + Limits.DOCUMENTS_MAX + " documents",
+              "the input has more than " + ParserLimits.DOCUMENTS_MAX + " documents",
               "split the file"));
     }
   }
@@ -96,7 +96,7 @@ final class YamlReader {
       case SequenceNode list -> {
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         for (int i = 0; i < list.getValue().size(); i++) {
-          array.add(convert(list.getValue().get(i), Paths.item(path, i), depth + 1));
+          array.add(convert(list.getValue().get(i), ResourcePaths.item(path, i), depth + 1));
         }
         yield array;
       }
@@ -115,7 +115,7 @@ final class YamlReader {
         continue;
       }
       String name = key.getValue();
-      String at = Paths.field(path, name);
+      String at = ResourcePaths.field(path, name);
       if (key.getTag().equals(Tag.MERGE)) {
         problems.add(
             problemAt(
@@ -153,7 +153,8 @@ final class YamlReader {
   }
 
   private Problem problemAt(int line, String path, String message, @Nullable String hint) {
-    return new Problem(new Problem.Place(source, Math.max(1, document), line), path, message, hint);
+    return new Problem(
+        new Problem.FileLocation(source, Math.max(1, document), line), path, message, hint);
   }
 
   private static int lineOf(@Nullable Mark mark) {

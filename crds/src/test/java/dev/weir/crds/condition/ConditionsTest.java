@@ -16,17 +16,17 @@ class ConditionsTest {
     // Given
     List<Condition> before =
         new Conditions(List.of(), 1L, T0)
-            .fails(ConditionType.READY, Reason.LOADING, "1 file")
+            .setFalse(ConditionType.READY, Reason.LOADING, "1 file")
             .toList();
 
     // When
     List<Condition> same =
         new Conditions(before, 2L, T1)
-            .fails(ConditionType.READY, Reason.LOAD_FAILED, "no file")
+            .setFalse(ConditionType.READY, Reason.LOAD_FAILED, "no file")
             .toList();
     List<Condition> changed =
         new Conditions(same, 2L, T1)
-            .holds(ConditionType.READY, Reason.AS_SPECIFIED, "done")
+            .setTrue(ConditionType.READY, Reason.AS_SPECIFIED, "done")
             .toList();
 
     // Then
@@ -42,15 +42,19 @@ class ConditionsTest {
     // Given
     List<Condition> newer =
         new Conditions(List.of(), 5L, T0)
-            .holds(ConditionType.READY, Reason.AS_SPECIFIED, "new")
-            .fails(ConditionType.DEGRADED, Reason.REPLICAS_MISSING, "x")
+            .setTrue(ConditionType.READY, Reason.AS_SPECIFIED, "new")
+            .setFalse(ConditionType.DEGRADED, Reason.REPLICAS_MISSING, "x")
             .toList();
 
     // When
     List<Condition> late =
-        new Conditions(newer, 4L, T1).fails(ConditionType.READY, Reason.CONFLICT, "old").toList();
+        new Conditions(newer, 4L, T1)
+            .setFalse(ConditionType.READY, Reason.CONFLICT, "old")
+            .toList();
     List<Condition> next =
-        new Conditions(newer, 6L, T1).holds(ConditionType.READY, Reason.AS_SPECIFIED, "y").toList();
+        new Conditions(newer, 6L, T1)
+            .setTrue(ConditionType.READY, Reason.AS_SPECIFIED, "y")
+            .toList();
 
     // Then
     assertThat(late).extracting(Condition::message).containsExactly("new", "x");
@@ -61,9 +65,9 @@ class ConditionsTest {
   void shouldListConditionsInAFixedOrder() {
     List<Condition> list =
         new Conditions(List.of(), null, T0)
-            .holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "")
-            .unknown(ConditionType.ACCEPTED, Reason.PROGRESSING, "")
-            .holds(ConditionType.READY, Reason.AS_SPECIFIED, "")
+            .setTrue(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "")
+            .setUnknown(ConditionType.ACCEPTED, Reason.PROGRESSING, "")
+            .setTrue(ConditionType.READY, Reason.AS_SPECIFIED, "")
             .toList();
     assertThat(list)
         .extracting(Condition::type)

@@ -158,8 +158,8 @@ class CellStatementTest {
 
   @Test
   void shouldHandleLongStringLiterals() {
-    String letters = "'" + "x''".repeat(30_000) + "'";
+    String literal = "'" + "x''".repeat(30_000) + "'";
 
-    assertThat(last("SELECT " + letters).sql()).endsWith(letters);
+    assertThat(last("SELECT " + literal).sql()).endsWith(literal);
   }
 }

@@ -37,21 +37,21 @@ class SchemaShapeTest {
   @ParameterizedTest
   @EnumSource(Kind.class)
   void shouldDescribeEveryField(Kind kind) throws IOException {
-    List<String> silent = new ArrayList<>();
+    List<String> undescribed = new ArrayList<>();
     JsonNode properties = version(kind).at("/schema/openAPIV3Schema/properties");
-    collectSilent("spec", properties.path("spec"), silent);
-    collectSilent("status", properties.path("status"), silent);
-    assertThat(silent).isEmpty();
+    collectUndescribed("spec", properties.path("spec"), undescribed);
+    collectUndescribed("status", properties.path("status"), undescribed);
+    assertThat(undescribed).isEmpty();
   }
 
-  private static void collectSilent(String path, JsonNode schema, List<String> silent) {
+  private static void collectUndescribed(String path, JsonNode schema, List<String> undescribed) {
     for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
       String at = path + "." + field.getKey();
       if (field.getValue().path("description").asText().isBlank()) {
-        silent.add(at);
+        undescribed.add(at);
       }
-      collectSilent(at, field.getValue(), silent);
-      collectSilent(at + "[]", field.getValue().path("items"), silent);
+      collectUndescribed(at, field.getValue(), undescribed);
+      collectUndescribed(at + "[]", field.getValue().path("items"), undescribed);
     }
   }
 

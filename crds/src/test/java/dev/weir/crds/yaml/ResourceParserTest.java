@@ -166,10 +166,12 @@ class ResourceParserTest {
     assertProblem(bomb.toString(), "", "split");
     assertThat(ResourceParser.inspect("a", "[".repeat(5000)).problems()).hasSize(1);
     assertThat(ResourceParser.inspect("a", "{\"a\":".repeat(5000)).problems()).hasSize(1);
-    assertThat(ResourceParser.inspect("a", "x".repeat(Limits.TEXT_MAX + 1)).problems()).hasSize(1);
+    assertThat(ResourceParser.inspect("a", "x".repeat(ParserLimits.TEXT_MAX + 1)).problems())
+        .hasSize(1);
     assertThat(ResourceParser.inspect("a", "a: &a\n  b: *a\n").problems()).isNotEmpty();
     assertThat(
-            ResourceParser.inspect("a", "--- {a: 1}\n".repeat(Limits.DOCUMENTS_MAX + 1)).problems())
+            ResourceParser.inspect("a", "--- {a: 1}\n".repeat(ParserLimits.DOCUMENTS_MAX + 1))
+                .problems())
         .anySatisfy(problem -> assertThat(problem.message()).contains("documents"));
   }
 

@@ -25,7 +25,12 @@ import picocli.CommandLine.ScopeType;
       ""
     },
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {UpCommand.class, StatusCommand.class, DownCommand.class, HelpCommand.class},
+    subcommands = {
+      ClusterUpCommand.class,
+      ClusterStatusCommand.class,
+      ClusterDownCommand.class,
+      HelpCommand.class
+    },
     footer = {
       "",
       "  sudo ./weir cluster up                     a two-node cluster named weir",
@@ -57,10 +62,10 @@ public final class ClusterCommand {
 
   /** Runs a command and exits the JVM with its exit code. */
   public static void main(String[] args) {
-    Launched.exit(new ClusterCommand(), args.length == 0 ? new String[] {"help"} : args);
+    LaunchContext.exit(new ClusterCommand(), args.length == 0 ? new String[] {"help"} : args);
   }
 
   LocalClusters clusters() {
-    return new LocalClusters(Launched.root(), new Progress(System.out));
+    return new LocalClusters(LaunchContext.root(), new Progress(System.out));
   }
 }

@@ -1,7 +1,7 @@
 package dev.weir.dist.cli;
 
 import dev.weir.dist.WeirImages;
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import dev.weir.e2e.cluster.image.ImageArchive;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ public final class ImagesCommand implements Callable<Integer> {
       names = "--to",
       paramLabel = "DIR",
       description = "Output directory (default: target/images in the repository).")
-  Path folder = Launched.root().resolve("target").resolve("images");
+  Path folder = LaunchContext.root().resolve("target").resolve("images");
 
   @Option(
       names = "--repository",
@@ -46,12 +46,12 @@ public final class ImagesCommand implements Callable<Integer> {
 
   /** Runs the command and exits the JVM with its exit code. */
   public static void main(String[] args) {
-    Launched.exit(new ImagesCommand(), args);
+    LaunchContext.exit(new ImagesCommand(), args);
   }
 
   @Override
   public Integer call() throws IOException {
-    WeirImages images = new WeirImages(Launched.root(), Launched.binaries());
+    WeirImages images = new WeirImages(LaunchContext.root(), LaunchContext.binaries());
     Files.createDirectories(folder);
     write("weir-operator", images.operator());
     write("weir", images.server());
@@ -66,7 +66,7 @@ public final class ImagesCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void write(String name, Image image) throws IOException {
+  private void write(String name, ContainerImage image) throws IOException {
     String reference = repository + "/" + name + ":" + tag;
     Path file = folder.resolve(name + ".tar");
     ImageArchive.write(List.of(image.named(reference)), file);

@@ -1,6 +1,6 @@
 package dev.weir.dist.cli;
 
-import dev.weir.dist.LaptopArchive;
+import dev.weir.dist.StandaloneArchive;
 import dev.weir.e2e.cluster.build.BuildCache;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,16 +27,16 @@ public final class PackageCommand implements Callable<Integer> {
       names = "--output",
       paramLabel = "DIR",
       description = "Output directory (default: server/target in the repository).")
-  Path folder = Launched.root().resolve("server").resolve("target");
+  Path folder = LaunchContext.root().resolve("server").resolve("target");
 
   /** Runs the command and exits the JVM with its exit code. */
   public static void main(String[] args) {
-    Launched.exit(new PackageCommand(), args);
+    LaunchContext.exit(new PackageCommand(), args);
   }
 
   @Override
   public Integer call() throws IOException {
-    Path archive = new LaptopArchive(Launched.root(), BuildCache.ofUser()).write(folder);
+    Path archive = new StandaloneArchive(LaunchContext.root(), BuildCache.ofUser()).write(folder);
     String name = archive.getFileName().toString();
     System.out.printf(
         """

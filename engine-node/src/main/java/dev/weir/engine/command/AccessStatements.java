@@ -17,7 +17,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.MetaCalls;
+import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.NearestName;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.sql.SqlText;
@@ -32,10 +32,10 @@ import org.apache.iceberg.catalog.TableIdentifier;
  * Runs the statements that manage users, roles and privileges. Administrators only. Thread-safe.
  */
 final class AccessStatements {
-  private final MetaCalls meta;
+  private final MetaServiceCalls meta;
   private final TableAccess access;
 
-  AccessStatements(MetaCalls meta, TableAccess access) {
+  AccessStatements(MetaServiceCalls meta, TableAccess access) {
     this.meta = meta;
     this.access = access;
   }
@@ -55,19 +55,19 @@ final class AccessStatements {
 
   private CommandResult createRole(AccessCommand.CreateRole create, Caller caller) {
     Role role = Role.newBuilder().setTenant(caller.tenant()).setName(create.role()).build();
-    return created("role " + create.role(), create.ifNotExists(), stub -> stub.createRole(role));
+    return create("role " + create.role(), create.ifNotExists(), stub -> stub.createRole(role));
   }
 
   private CommandResult dropRole(AccessCommand.DropRole drop, Caller caller) {
     if (drop.ifExists()
         && roles(caller).stream().noneMatch(role -> role.getName().equals(drop.role()))) {
-      return Answers.status("role " + drop.role() + " does not exist");
+      return CommandResults.status("role " + drop.role() + " does not exist");
     }
     requireRole(drop.role(), caller);
     DeleteRoleRequest request =
         DeleteRoleRequest.newBuilder().setTenant(caller.tenant()).setName(drop.role()).build();
     meta.call(stub -> stub.deleteRole(request));
-    return Answers.status("role " + drop.role() + " dropped");
+    return CommandResults.status("role " + drop.role() + " dropped");
   }
 
   private CommandResult createUser(AccessCommand.CreateUser create, Caller caller) {
@@ -81,7 +81,7 @@ final class AccessStatements {
                     .setDisplayName(create.user())
                     .setAdmin(create.admin()))
             .build();
-    return created(
+    return create(
         "user " + create.user(), create.ifNotExists(), stub -> stub.putPrincipal(request));
   }
 
@@ -89,20 +89,23 @@ final class AccessStatements {
    * Creates a user or role. The meta service detects duplicates, so exactly one of two concurrent
    * attempts creates the object.
    */
-  private CommandResult created(
-      String what, boolean fineIfThere, Function<MetaServiceBlockingStub, ?> call) {
+  private CommandResult create(
+      String description, boolean ifNotExists, Function<MetaServiceBlockingStub, ?> call) {
     try {
       meta.call(call);
-      return Answers.status(what + " created");
+      return CommandResults.status(description + " created");
     } catch (WeirException failure) {
       if (failure.code() != ErrorCode.ALREADY_EXISTS) {
         throw failure;
       }
-      if (!fineIfThere) {
+      if (!ifNotExists) {
         throw new WeirException(
-            ErrorCode.ALREADY_EXISTS, what + " already exists", "Choose another name.", failure);
+            ErrorCode.ALREADY_EXISTS,
+            description + " already exists",
+            "Choose another name.",
+            failure);
       }
-      return Answers.status(what + " already exists");
+      return CommandResults.status(description + " already exists");
     }
   }
 
@@ -115,14 +118,14 @@ final class AccessStatements {
     }
     if (!users(caller).contains(drop.user())) {
       if (drop.ifExists()) {
-        return Answers.status("user " + drop.user() + " does not exist");
+        return CommandResults.status("user " + drop.user() + " does not exist");
       }
       requireUser(drop.user(), caller);
     }
     DeletePrincipalRequest request =
         DeletePrincipalRequest.newBuilder().setTenant(caller.tenant()).setName(drop.user()).build();
     meta.call(stub -> stub.deletePrincipal(request));
-    return Answers.status("user " + drop.user() + " dropped");
+    return CommandResults.status("user " + drop.user() + " dropped");
   }
 
   private CommandResult changeGrant(AccessCommand.ChangeGrant change, QueryContext context) {
@@ -135,7 +138,7 @@ final class AccessStatements {
             .build();
     ChangeRoleRequest.Builder request = changeOf(change.role(), context.caller());
     change(change.grant() ? request.addGrant(privileges) : request.addRevoke(privileges));
-    return Answers.status(
+    return CommandResults.status(
         (change.grant() ? "granted " : "revoked ")
             + list(change.privileges())
             + " on "
@@ -175,7 +178,7 @@ final class AccessStatements {
     } else {
       change(request.addRemoveMembers(change.user()));
     }
-    return Answers.status(
+    return CommandResults.status(
         change.user()
             + (change.grant() ? " has" : " no longer has")
             + " the role "
@@ -217,13 +220,16 @@ final class AccessStatements {
     }
   }
 
-  private static WeirException notFound(String what, String name, List<String> names) {
+  private static WeirException notFound(String description, String name, List<String> names) {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND,
-        what + " " + name + " does not exist",
+        description + " " + name + " does not exist",
         NearestName.of(name, names)
             .map(nearest -> "Did you mean " + nearest + "?")
-            .orElse("Run SHOW " + what.toUpperCase(Locale.ROOT) + "S to list the existing names."));
+            .orElse(
+                "Run SHOW "
+                    + description.toUpperCase(Locale.ROOT)
+                    + "S to list the existing names."));
   }
 
   private static String list(Set<Privilege> privileges) {

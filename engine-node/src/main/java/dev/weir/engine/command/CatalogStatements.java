@@ -8,11 +8,11 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.analyzer.command.SqlTypes;
+import dev.weir.engine.analyzer.command.IcebergTypeMapping;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.CatalogCalls;
-import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.NearestName;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableDefinition;
@@ -33,14 +33,17 @@ import org.apache.iceberg.types.Types;
 
 /** Runs DDL for namespaces and tables, and delegates view DDL to {@link ViewStatements}. */
 final class CatalogStatements {
-  private final Catalogs catalogs;
+  private final CatalogProvider catalogs;
   private final TableAccess access;
-  private final DataStatements data;
+  private final DataStatementExecutor data;
   private final ViewStatements views;
   private final DdlRetries retries = new DdlRetries();
 
   CatalogStatements(
-      Catalogs catalogs, TableAccess access, DataStatements data, ViewStatements views) {
+      CatalogProvider catalogs,
+      TableAccess access,
+      DataStatementExecutor data,
+      ViewStatements views) {
     this.catalogs = catalogs;
     this.access = access;
     this.data = data;
@@ -78,21 +81,21 @@ final class CatalogStatements {
   private CommandResult createNamespace(TableCommand.CreateNamespace create, QueryContext context) {
     Namespace namespace = create.namespace();
     access.requireCreate(namespace, context);
-    boolean there = catalogs.namespaces(context.caller()).namespaceExists(namespace);
-    if (there && create.ifNotExists()) {
-      return Answers.status("namespace " + namespace + " already exists");
+    boolean existing = catalogs.namespaces(context.caller()).namespaceExists(namespace);
+    if (existing && create.ifNotExists()) {
+      return CommandResults.status("namespace " + namespace + " already exists");
     }
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "create the namespace " + namespace,
         () -> catalogs.namespaces(context.caller()).createNamespace(namespace));
-    return Answers.status("namespace " + namespace + " created");
+    return CommandResults.status("namespace " + namespace + " created");
   }
 
   private CommandResult dropNamespace(TableCommand.DropNamespace drop, QueryContext context) {
     Namespace namespace = drop.namespace();
     TableAccess.requireAdmin(context.caller(), "DROP NAMESPACE");
     boolean dropped =
-        CatalogCalls.call(
+        IcebergCatalogCalls.call(
             "drop the namespace " + namespace,
             () -> catalogs.namespaces(context.caller()).dropNamespace(namespace));
     if (!dropped && !drop.ifExists()) {
@@ -101,50 +104,52 @@ final class CatalogStatements {
           "namespace " + namespace + " does not exist",
           "Run SHOW NAMESPACES to list the namespaces.");
     }
-    return Answers.status("namespace " + namespace + (dropped ? " dropped" : " does not exist"));
+    return CommandResults.status(
+        "namespace " + namespace + (dropped ? " dropped" : " does not exist"));
   }
 
   private CommandResult createTable(
       TableCommand.CreateTable create, QueryContext context, Progress progress) {
     TableIdentifier name = TableAccess.qualified(create.table(), context);
     TableDefinition definition = TableDefinition.declared(create.columns(), create.clauses());
-    Optional<Relation> there = access.find(name, context);
-    if (there.isPresent() && create.ifNotExists()) {
-      return Answers.status("table " + name + " already exists");
+    Optional<Relation> existing = access.find(name, context);
+    if (existing.isPresent() && create.ifNotExists()) {
+      return CommandResults.status("table " + name + " already exists");
     }
-    progress.makes(Derivation.ofNothing(name.toString()), List.of());
-    if (there.isPresent() && create.orReplace()) {
+    progress.reportLineage(Derivation.ofEmptyTable(name.toString()), List.of());
+    if (existing.isPresent() && create.orReplace()) {
       access.require(name, RelationKind.TABLE, Privilege.DROP, context);
-      data.creation().replace(TableAccess.identifier(there.get()), definition, context);
-      return Answers.status("table " + name + " replaced");
+      data.creation().replace(TableAccess.identifier(existing.get()), definition, context);
+      return CommandResults.status("table " + name + " replaced");
     }
-    requireAbsent(there, name);
+    requireAbsent(existing, name);
     data.creation().create(name, definition, context);
-    return Answers.status("table " + name + " created");
+    return CommandResults.status("table " + name + " created");
   }
 
   private CommandResult createTableAs(
       TableCommand.CreateTableAs create, QueryContext context, Progress progress)
       throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(create.table(), context);
-    Optional<Relation> there = access.find(name, context);
-    if (there.isPresent() && create.ifNotExists()) {
-      return Answers.status("table " + name + " already exists");
+    Optional<Relation> existing = access.find(name, context);
+    if (existing.isPresent() && create.ifNotExists()) {
+      return CommandResults.status("table " + name + " already exists");
     }
-    if (there.isPresent() && create.orReplace()) {
+    if (existing.isPresent() && create.orReplace()) {
       access.require(name, RelationKind.TABLE, Privilege.DROP, context);
     } else {
-      requireAbsent(there, name);
+      requireAbsent(existing, name);
     }
-    return Answers.count(data.createAs(create, there.isPresent(), context, progress).rows());
+    return CommandResults.count(
+        data.createAs(create, existing.isPresent(), context, progress).rows());
   }
 
-  static void requireAbsent(Optional<Relation> there, TableIdentifier name) {
-    if (there.isPresent()) {
-      boolean view = there.get().getKind() == RelationKind.VIEW;
+  static void requireAbsent(Optional<Relation> existing, TableIdentifier name) {
+    if (existing.isPresent()) {
+      boolean view = existing.get().getKind() == RelationKind.VIEW;
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          (view ? "view " : "table ") + TableAccess.identifier(there.get()) + " already exists",
+          (view ? "view " : "table ") + TableAccess.identifier(existing.get()) + " already exists",
           "Choose another name, or drop the existing table or view first.");
     }
   }
@@ -152,23 +157,23 @@ final class CatalogStatements {
   private CommandResult dropTable(TableCommand.DropRelation drop, QueryContext context) {
     TableIdentifier name = TableAccess.qualified(drop.name(), context);
     if (drop.ifExists() && access.find(name, context).isEmpty()) {
-      return Answers.status("table " + name + " does not exist");
+      return CommandResults.status("table " + name + " does not exist");
     }
     TableIdentifier exact = require(name, Privilege.DROP, context);
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "drop the table " + exact, () -> catalogs.tables(context.caller()).dropTable(exact, true));
-    return Answers.status("table " + exact + " dropped");
+    return CommandResults.status("table " + exact + " dropped");
   }
 
   private CommandResult addColumn(TableCommand.AddColumn add, QueryContext context) {
     TableIdentifier name = require(add.table(), Privilege.ALTER, context);
     Table table = load(name, context);
     String column = add.column().name();
-    boolean there = findColumn(table, column).isPresent();
-    if (there && add.ifNotExists()) {
-      return Answers.status("column " + column + " already exists");
+    boolean existing = findColumn(table, column).isPresent();
+    if (existing && add.ifNotExists()) {
+      return CommandResults.status("column " + column + " already exists");
     }
-    if (there) {
+    if (existing) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
           "the table already has a column " + column,
@@ -186,11 +191,11 @@ final class CatalogStatements {
           "the table already has the maximum of " + TableDefinition.COLUMNS_MAX + " columns",
           "Drop a column, or group related columns in a STRUCT.");
     }
-    Type type = SqlTypes.declared(column, add.column().type(), new AtomicInteger());
-    CatalogCalls.run(
+    Type type = IcebergTypeMapping.declared(column, add.column().type(), new AtomicInteger());
+    IcebergCatalogCalls.run(
         "add the column " + column,
         () -> table.updateSchema().addColumn(null, column, type, add.column().comment()).commit());
-    return Answers.status("column " + column + " added");
+    return CommandResults.status("column " + column + " added");
   }
 
   private CommandResult dropColumn(TableCommand.DropColumn drop, QueryContext context) {
@@ -198,7 +203,7 @@ final class CatalogStatements {
     Table table = load(name, context);
     Optional<Types.NestedField> column = findColumn(table, drop.column());
     if (column.isEmpty() && drop.ifExists()) {
-      return Answers.status("column " + drop.column() + " does not exist");
+      return CommandResults.status("column " + drop.column() + " does not exist");
     }
     Types.NestedField field = column.orElseThrow(() -> unknownColumn(table, drop.column()));
     boolean sorted =
@@ -212,10 +217,10 @@ final class CatalogStatements {
               + ": it is part of the primary key, the sort order or the partitioning",
           "Copy the table with a different key: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
     }
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "drop the column " + field.name(),
         () -> table.updateSchema().deleteColumn(field.name()).commit());
-    return Answers.status("column " + field.name() + " dropped");
+    return CommandResults.status("column " + field.name() + " dropped");
   }
 
   private CommandResult renameColumn(TableCommand.RenameColumn rename, QueryContext context) {
@@ -225,17 +230,17 @@ final class CatalogStatements {
         findColumn(table, rename.column())
             .orElseThrow(() -> unknownColumn(table, rename.column()))
             .name();
-    Optional<Types.NestedField> taken = findColumn(table, rename.newName());
-    if (taken.isPresent() && !taken.get().name().equals(old)) {
+    Optional<Types.NestedField> conflicting = findColumn(table, rename.newName());
+    if (conflicting.isPresent() && !conflicting.get().name().equals(old)) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          "the table already has a column " + taken.get().name(),
+          "the table already has a column " + conflicting.get().name(),
           "Choose another name.");
     }
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "rename the column " + old,
         () -> table.updateSchema().renameColumn(old, rename.newName()).commit());
-    return Answers.status("column " + old + " renamed to " + rename.newName());
+    return CommandResults.status("column " + old + " renamed to " + rename.newName());
   }
 
   private CommandResult commentColumn(TableCommand.CommentColumn comment, QueryContext context) {
@@ -246,39 +251,39 @@ final class CatalogStatements {
             .orElseThrow(() -> unknownColumn(table, comment.column()))
             .name();
     String text = comment.comment().isEmpty() ? null : comment.comment();
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "set the comment of the column " + column,
         () -> table.updateSchema().updateColumnDoc(column, text).commit());
-    return Answers.status("comment of column " + column + " set");
+    return CommandResults.status("comment of column " + column + " set");
   }
 
   private CommandResult setOptions(TableCommand.SetOptions set, QueryContext context) {
     TableIdentifier name = require(set.table(), Privilege.ALTER, context);
     Map<String, String> properties = TableOptions.changes(set.options());
     Table table = load(name, context);
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "set the options of " + name,
         () -> {
           UpdateProperties update = table.updateProperties();
           properties.forEach(update::set);
           update.commit();
         });
-    return Answers.status("options of " + name + " set");
+    return CommandResults.status("options of " + name + " set");
   }
 
   private CommandResult optimize(
       TableCommand.Optimize optimize, QueryContext context, Progress progress)
       throws InterruptedException {
-    Compaction.Outcome done = data.compact(optimize.table(), context, progress);
-    return Answers.table(
+    Compaction.Outcome outcome = data.compact(optimize.table(), context, progress);
+    return CommandResults.table(
             "files_removed", "BIGINT", "files_added", "BIGINT", "rows", "BIGINT", "bytes", "BIGINT")
-        .add(done.removed(), done.added(), done.rows(), done.bytes())
+        .add(outcome.removed(), outcome.added(), outcome.rows(), outcome.bytes())
         .result();
   }
 
   private CommandResult vacuum(TableCommand.Vacuum vacuum, QueryContext context) {
-    Answers.Table result =
-        Answers.table(
+    CommandResults.Table result =
+        CommandResults.table(
             "table",
             "VARCHAR",
             "orphan_files",
@@ -288,7 +293,7 @@ final class CatalogStatements {
             "skipped",
             "VARCHAR");
     for (Vacuum.Finding found :
-        CatalogCalls.call("vacuum", () -> data.vacuum().run(vacuum, context))) {
+        IcebergCatalogCalls.call("vacuum", () -> data.vacuum().run(vacuum, context))) {
       result.add(found.name(), found.orphans().size(), found.bytes(), found.skipped());
     }
     return result.result();
@@ -300,11 +305,11 @@ final class CatalogStatements {
     TableIdentifier newName = newName(rename, name, context);
     access.requireCreate(newName.namespace(), context);
     requireAbsent(access.find(newName, context), newName);
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "rename the table " + name,
         () -> catalogs.tables(context.caller()).renameTable(name, newName));
-    progress.makes(Derivation.renamed(name.toString(), newName.toString()), List.of());
-    return Answers.status("table " + name + " renamed to " + newName);
+    progress.reportLineage(Derivation.renamed(name.toString(), newName.toString()), List.of());
+    return CommandResults.status("table " + name + " renamed to " + newName);
   }
 
   /** Returns the qualified new name. An unqualified name stays in the namespace of the old name. */
@@ -320,7 +325,7 @@ final class CatalogStatements {
   }
 
   private Table load(TableIdentifier name, QueryContext context) {
-    return CatalogCalls.call(
+    return IcebergCatalogCalls.call(
         "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
   }
 

@@ -6,17 +6,17 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.federation.ConnectionSettings;
-import dev.weir.engine.federation.Connections;
-import dev.weir.engine.federation.OutsideCatalog;
-import dev.weir.engine.federation.OutsideCatalog.TableName;
-import dev.weir.engine.federation.OutsideDatabases;
-import dev.weir.engine.federation.OutsideSession;
-import dev.weir.engine.federation.TableColumns;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalCatalog;
+import dev.weir.engine.federation.ExternalCatalog.TableName;
+import dev.weir.engine.federation.ExternalDatabases;
+import dev.weir.engine.federation.ExternalSession;
+import dev.weir.engine.federation.ExternalTableColumns;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.CatalogCalls;
-import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.IcebergCatalogCalls;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,13 +43,14 @@ final class ColumnRefresher {
 
   private static final int SLOW_CONNECTIONS_MAX = 1_000;
 
-  private final Catalogs catalogs;
-  private final Connections connections;
-  private final OutsideDatabases databases;
+  private final CatalogProvider catalogs;
+  private final ConnectionStore connections;
+  private final ExternalDatabases databases;
   private final Cache<String, Boolean> slow =
       Caffeine.newBuilder().maximumSize(SLOW_CONNECTIONS_MAX).expireAfterWrite(BACKOFF).build();
 
-  ColumnRefresher(Catalogs catalogs, Connections connections, OutsideDatabases databases) {
+  ColumnRefresher(
+      CatalogProvider catalogs, ConnectionStore connections, ExternalDatabases databases) {
     this.catalogs = catalogs;
     this.connections = connections;
     this.databases = databases;
@@ -57,12 +58,12 @@ final class ColumnRefresher {
 
   /** Refreshes the external tables of {@code resolution} and returns whether any was stale. */
   boolean refresh(Resolution resolution, QueryContext context) {
-    Map<String, List<ResolvedOutsideTable>> byConnection =
+    Map<String, List<ResolvedExternalTable>> byConnection =
         resolution.relations().values().stream()
-            .filter(ResolvedOutsideTable.class::isInstance)
-            .map(ResolvedOutsideTable.class::cast)
-            .collect(Collectors.groupingBy(ResolvedOutsideTable::connection));
-    Map<TableIdentifier, TableColumns> stale = new HashMap<>();
+            .filter(ResolvedExternalTable.class::isInstance)
+            .map(ResolvedExternalTable.class::cast)
+            .collect(Collectors.groupingBy(ResolvedExternalTable::connection));
+    Map<TableIdentifier, ExternalTableColumns> stale = new HashMap<>();
     byConnection.forEach(
         (connection, tables) -> stale.putAll(findStale(connection, tables, context)));
     // The caller may lack write access to the catalog, so write as admin. This is safe because none
@@ -71,7 +72,7 @@ final class ColumnRefresher {
     stale.forEach(
         (name, columns) -> {
           try {
-            CatalogCalls.run(
+            IcebergCatalogCalls.run(
                 "refresh the table " + name,
                 () -> ConnectionStatements.put(catalogs.views(service), name, columns));
           } catch (WeirException e) {
@@ -82,8 +83,8 @@ final class ColumnRefresher {
     return !stale.isEmpty();
   }
 
-  private Map<TableIdentifier, TableColumns> findStale(
-      String connection, List<ResolvedOutsideTable> tables, QueryContext context) {
+  private Map<TableIdentifier, ExternalTableColumns> findStale(
+      String connection, List<ResolvedExternalTable> tables, QueryContext context) {
     if (slow.getIfPresent(connection) != null) {
       return Map.of();
     }
@@ -106,13 +107,13 @@ final class ColumnRefresher {
     }
   }
 
-  private static Map<TableIdentifier, TableColumns> compare(
-      ConnectionSettings settings, OutsideSession session, List<ResolvedOutsideTable> tables)
+  private static Map<TableIdentifier, ExternalTableColumns> compare(
+      ConnectionSettings settings, ExternalSession session, List<ResolvedExternalTable> tables)
       throws SQLException {
-    Map<TableIdentifier, TableColumns> stale = new HashMap<>();
-    for (ResolvedOutsideTable table : tables) {
+    Map<TableIdentifier, ExternalTableColumns> stale = new HashMap<>();
+    for (ResolvedExternalTable table : tables) {
       TableName name = TableName.of(table);
-      OutsideCatalog.findColumns(settings, session, name)
+      ExternalCatalog.findColumns(settings, session, name)
           .filter(current -> !current.matches(table))
           .ifPresent(
               current ->

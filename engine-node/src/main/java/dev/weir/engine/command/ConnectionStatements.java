@@ -6,16 +6,16 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.ConnectionCommand;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.federation.ConnectionSettings;
-import dev.weir.engine.federation.Connections;
-import dev.weir.engine.federation.OutsideCatalog;
-import dev.weir.engine.federation.OutsideCatalog.TableName;
-import dev.weir.engine.federation.OutsideDatabases;
-import dev.weir.engine.federation.TableColumns;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalCatalog;
+import dev.weir.engine.federation.ExternalCatalog.TableName;
+import dev.weir.engine.federation.ExternalDatabases;
+import dev.weir.engine.federation.ExternalTableColumns;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.CatalogCalls;
-import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.sql.SqlText;
 import java.util.HashSet;
@@ -35,14 +35,15 @@ import org.apache.iceberg.view.ViewBuilder;
 /**
  * Runs the statements that manage connections. Tables of an external database are registered as
  * catalog views named {@code connection.schema.table}, so that listing, describing and granting
- * work as for any other relation; see {@link ResolvedOutsideTable}. Thread-safe.
+ * work as for any other relation; see {@link ResolvedExternalTable}. Thread-safe.
  */
 final class ConnectionStatements {
-  private final Catalogs catalogs;
-  private final Connections connections;
-  private final OutsideDatabases databases;
+  private final CatalogProvider catalogs;
+  private final ConnectionStore connections;
+  private final ExternalDatabases databases;
 
-  ConnectionStatements(Catalogs catalogs, Connections connections, OutsideDatabases databases) {
+  ConnectionStatements(
+      CatalogProvider catalogs, ConnectionStore connections, ExternalDatabases databases) {
     this.catalogs = catalogs;
     this.connections = connections;
     this.databases = databases;
@@ -54,7 +55,7 @@ final class ConnectionStatements {
       case ConnectionCommand.CreateConnection create -> create(create, context, progress);
       case ConnectionCommand.DropConnection drop -> drop(drop, context.caller());
       case ConnectionCommand.TestConnection test ->
-          found(read(connections.require(test.name()), context));
+          summarize(readCatalog(connections.require(test.name()), context));
       case ConnectionCommand.ShowConnections show -> list();
     };
   }
@@ -62,58 +63,58 @@ final class ConnectionStatements {
   private CommandResult create(
       ConnectionCommand.CreateConnection create, QueryContext context, Progress progress) {
     ConnectionSettings settings = ConnectionSettings.parse(create.name(), create.settings());
-    Optional<ConnectionSettings> there = connections.find(create.name());
-    if (there.isPresent() && !create.orReplace()) {
+    Optional<ConnectionSettings> existing = connections.find(create.name());
+    if (existing.isPresent() && !create.orReplace()) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
           "connection " + create.name() + " already exists",
           "Use CREATE OR REPLACE CONNECTION.");
     }
     SupportsNamespaces namespaces = catalogs.namespaces(context.caller());
-    Namespace own = Namespace.of(create.name());
-    if (there.isEmpty()
-        && CatalogCalls.call(
-            "look up the namespace " + own, () -> namespaces.namespaceExists(own))) {
+    Namespace root = Namespace.of(create.name());
+    if (existing.isEmpty()
+        && IcebergCatalogCalls.call(
+            "look up the namespace " + root, () -> namespaces.namespaceExists(root))) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          "the connection name " + own + " is already used by a namespace",
+          "the connection name " + root + " is already used by a namespace",
           "Give the connection another name (catalogName).");
     }
-    boolean changed = !settings.equals(there.orElse(null));
+    boolean changed = !settings.equals(existing.orElse(null));
     if (!changed) {
       // Reconcilers repeat the statement to refresh the list of tables.
       progress.unchanged();
     }
-    if (changed && create.orReplace() && hasNoTables(own, context.caller())) {
+    if (changed && create.orReplace() && hasNoTables(root, context.caller())) {
       connections.put(settings);
       changed = false;
     }
-    OutsideCatalog found = read(settings, context);
+    ExternalCatalog found = readCatalog(settings, context);
     if (changed) {
       connections.put(settings);
     }
-    bring(own, found, context.caller());
-    return found(found);
+    syncTables(root, found, context.caller());
+    return summarize(found);
   }
 
-  private boolean hasNoTables(Namespace own, Caller caller) {
-    ensure(own, caller);
-    return own(own, caller).isEmpty();
+  private boolean hasNoTables(Namespace root, Caller caller) {
+    ensureNamespace(root, caller);
+    return listRegisteredTables(root, caller).isEmpty();
   }
 
-  private OutsideCatalog read(ConnectionSettings settings, QueryContext context) {
-    OutsideCatalog found =
+  private ExternalCatalog readCatalog(ConnectionSettings settings, QueryContext context) {
+    ExternalCatalog found =
         databases.call(
             settings,
             context.deadline(),
-            session -> OutsideCatalog.read(settings, session),
+            session -> ExternalCatalog.read(settings, session),
             late -> {});
-    found.requireFew(settings);
+    found.checkTableLimit(settings);
     return found;
   }
 
-  private static CommandResult found(OutsideCatalog found) {
-    return Answers.table("server", "VARCHAR", "tables", "BIGINT")
+  private static CommandResult summarize(ExternalCatalog found) {
+    return CommandResults.table("server", "VARCHAR", "tables", "BIGINT")
         .add(found.server(), found.tables().size())
         .result();
   }
@@ -122,30 +123,30 @@ final class ConnectionStatements {
    * Synchronizes the connection's catalog views with the tables found in the database. Writes
    * nothing if they already match.
    */
-  private void bring(Namespace own, OutsideCatalog found, Caller caller) {
+  private void syncTables(Namespace root, ExternalCatalog found, Caller caller) {
     ViewCatalog views = catalogs.views(caller);
-    ensure(own, caller);
-    Set<TableIdentifier> wanted = new HashSet<>();
+    ensureNamespace(root, caller);
+    Set<TableIdentifier> expected = new HashSet<>();
     Set<Namespace> ensured = new HashSet<>();
-    for (Map.Entry<TableName, TableColumns> table : found.tables().entrySet()) {
-      Namespace namespace = Namespace.of(own.level(0), table.getKey().schema());
+    for (Map.Entry<TableName, ExternalTableColumns> table : found.tables().entrySet()) {
+      Namespace namespace = Namespace.of(root.level(0), table.getKey().schema());
       if (ensured.add(namespace)) {
-        ensure(namespace, caller);
+        ensureNamespace(namespace, caller);
       }
       TableIdentifier name = TableIdentifier.of(namespace, table.getKey().table());
-      wanted.add(name);
-      CatalogCalls.run("add the table " + name, () -> put(views, name, table.getValue()));
+      expected.add(name);
+      IcebergCatalogCalls.run("add the table " + name, () -> put(views, name, table.getValue()));
     }
-    for (TableIdentifier gone : own(own, caller)) {
-      if (!wanted.contains(gone)) {
-        CatalogCalls.run("remove the table " + gone, () -> views.dropView(gone));
+    for (TableIdentifier registered : listRegisteredTables(root, caller)) {
+      if (!expected.contains(registered)) {
+        IcebergCatalogCalls.run("remove the table " + registered, () -> views.dropView(registered));
       }
     }
   }
 
-  private void ensure(Namespace namespace, Caller caller) {
+  private void ensureNamespace(Namespace namespace, Caller caller) {
     SupportsNamespaces namespaces = catalogs.namespaces(caller);
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "create the namespace " + namespace,
         () -> {
           if (!namespaces.namespaceExists(namespace)) {
@@ -155,17 +156,17 @@ final class ConnectionStatements {
   }
 
   /** Creates or replaces the view of an external table, unless it is up to date. */
-  static void put(ViewCatalog views, TableIdentifier name, TableColumns columns) {
+  static void put(ViewCatalog views, TableIdentifier name, ExternalTableColumns columns) {
     Schema schema = columns.schema();
-    boolean there = views.viewExists(name);
-    if (there) {
+    boolean existing = views.viewExists(name);
+    if (existing) {
       View view = views.loadView(name);
       List<String> obsolete = columns.obsoleteProperties(view.properties());
       if (!obsolete.isEmpty()) {
         UpdateViewProperties update = view.updateProperties();
         obsolete.forEach(update::remove);
         update.commit();
-      } else if (isOutside(view)
+      } else if (isExternal(view)
           && view.schema().sameSchema(schema)
           && columns.hasProperties(view.properties())) {
         return;
@@ -182,27 +183,27 @@ final class ConnectionStatements {
             .buildView(name)
             .withSchema(schema)
             .withDefaultNamespace(name.namespace())
-            .withProperty(ResolvedOutsideTable.CONNECTION, name.namespace().level(0))
+            .withProperty(ResolvedExternalTable.CONNECTION, name.namespace().level(0))
             .withProperties(columns.properties())
             .withQuery(
                 ViewStatements.DIALECT, "SELECT * FROM " + path + " -- in a database outside");
-    var unused = there ? builder.replace() : builder.create();
+    var unused = existing ? builder.replace() : builder.create();
   }
 
-  private static boolean isOutside(View view) {
-    return view.properties().containsKey(ResolvedOutsideTable.CONNECTION);
+  private static boolean isExternal(View view) {
+    return view.properties().containsKey(ResolvedExternalTable.CONNECTION);
   }
 
   /** Returns the external tables that a connection has registered in the catalog. */
-  private Set<TableIdentifier> own(Namespace own, Caller caller) {
+  private Set<TableIdentifier> listRegisteredTables(Namespace root, Caller caller) {
     ViewCatalog views = catalogs.views(caller);
     Set<TableIdentifier> all = new HashSet<>();
-    CatalogCalls.run(
-        "list the tables of " + own,
+    IcebergCatalogCalls.run(
+        "list the tables of " + root,
         () -> {
-          for (Namespace schema : catalogs.namespaces(caller).listNamespaces(own)) {
+          for (Namespace schema : catalogs.namespaces(caller).listNamespaces(root)) {
             for (TableIdentifier view : views.listViews(schema)) {
-              if (isOutside(views.loadView(view))) {
+              if (isExternal(views.loadView(view))) {
                 all.add(view);
               }
             }
@@ -214,31 +215,32 @@ final class ConnectionStatements {
   private CommandResult drop(ConnectionCommand.DropConnection drop, Caller caller) {
     if (connections.find(drop.name()).isEmpty()) {
       if (drop.ifExists()) {
-        return Answers.status("connection " + drop.name() + " does not exist");
+        return CommandResults.status("connection " + drop.name() + " does not exist");
       }
-      throw Connections.unknown(drop.name());
+      throw ConnectionStore.notFound(drop.name());
     }
-    Namespace own = Namespace.of(drop.name());
+    Namespace root = Namespace.of(drop.name());
     SupportsNamespaces namespaces = catalogs.namespaces(caller);
-    if (CatalogCalls.call("look up the namespace " + own, () -> namespaces.namespaceExists(own))) {
+    if (IcebergCatalogCalls.call(
+        "look up the namespace " + root, () -> namespaces.namespaceExists(root))) {
       ViewCatalog views = catalogs.views(caller);
-      for (TableIdentifier table : own(own, caller)) {
-        CatalogCalls.run("remove the table " + table, () -> views.dropView(table));
+      for (TableIdentifier table : listRegisteredTables(root, caller)) {
+        IcebergCatalogCalls.run("remove the table " + table, () -> views.dropView(table));
       }
-      CatalogCalls.run(
-          "drop the namespace " + own,
+      IcebergCatalogCalls.run(
+          "drop the namespace " + root,
           () -> {
-            namespaces.listNamespaces(own).forEach(namespaces::dropNamespace);
-            namespaces.dropNamespace(own);
+            namespaces.listNamespaces(root).forEach(namespaces::dropNamespace);
+            namespaces.dropNamespace(root);
           });
     }
     connections.delete(drop.name());
-    return Answers.status("connection " + drop.name() + " dropped");
+    return CommandResults.status("connection " + drop.name() + " dropped");
   }
 
   private CommandResult list() {
-    Answers.Table answer =
-        Answers.table(
+    CommandResults.Table result =
+        CommandResults.table(
             "name",
             "VARCHAR",
             "type",
@@ -253,8 +255,8 @@ final class ConnectionStatements {
         .list()
         .forEach(
             each ->
-                answer.add(
+                result.add(
                     each.name(), each.type().text(), each.host(), each.database(), each.secret()));
-    return answer.result();
+    return result.result();
   }
 }

@@ -52,9 +52,10 @@ final class ShowStatements {
 
   private CommandResult relations(ShowCommand.ShowTables show, QueryContext context) {
     Namespace namespace = namespace(show, context);
-    Predicate<String> wanted = show.like() == null ? name -> true : LikePattern.ofName(show.like());
-    Answers.Table table =
-        Answers.table("namespace", "VARCHAR", "name", "VARCHAR", "kind", "VARCHAR");
+    Predicate<String> nameFilter =
+        show.like() == null ? name -> true : LikePattern.ofName(show.like());
+    CommandResults.Table table =
+        CommandResults.table("namespace", "VARCHAR", "name", "VARCHAR", "kind", "VARCHAR");
     List<Relation> relations =
         access.list(context.caller(), null).getRelationsList().stream()
             .filter(
@@ -64,7 +65,7 @@ final class ShowStatements {
                             .namespace()
                             .toString()
                             .equalsIgnoreCase(namespace.toString()))
-            .filter(relation -> wanted.test(relation.getName().getName()))
+            .filter(relation -> nameFilter.test(relation.getName().getName()))
             .sorted(Comparator.comparing(relation -> TableAccess.identifier(relation).toString()))
             .toList();
     for (Relation relation : relations) {
@@ -78,7 +79,7 @@ final class ShowStatements {
 
   private CommandResult describe(ShowCommand.DescribeQuery describe, QueryContext context)
       throws InterruptedException {
-    Answers.Table table = TableDescriptions.columnsTable();
+    CommandResults.Table table = TableDescriptions.columnsTable();
     queries
         .describe(describe.query(), List.of(), context)
         .forEach(column -> table.add(column.getKey(), column.getValue(), true, false, null));

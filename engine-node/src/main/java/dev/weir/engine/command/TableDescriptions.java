@@ -7,8 +7,8 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.CatalogCalls;
-import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
@@ -34,16 +34,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes a table or view: its columns, CREATE statement, snapshots and files. Thread-safe. */
 final class TableDescriptions {
-  private final Catalogs catalogs;
+  private final CatalogProvider catalogs;
   private final TableAccess access;
 
-  TableDescriptions(Catalogs catalogs, TableAccess access) {
+  TableDescriptions(CatalogProvider catalogs, TableAccess access) {
     this.catalogs = catalogs;
     this.access = access;
   }
 
-  static Answers.Table columnsTable() {
-    return Answers.table(
+  static CommandResults.Table columnsTable() {
+    return CommandResults.table(
         "name",
         "VARCHAR",
         "type",
@@ -62,16 +62,16 @@ final class TableDescriptions {
         relation.getKind() == RelationKind.VIEW
             ? view(relation, context).schema()
             : table(relation, context).schema();
-    Answers.Table answer = columnsTable();
+    CommandResults.Table result = columnsTable();
     for (Types.NestedField field : schema.columns()) {
-      answer.add(
+      result.add(
           field.name(),
           SqlTypeNames.of(field.type()),
           field.isOptional(),
           schema.identifierFieldIds().contains(field.fieldId()),
           field.doc());
     }
-    return answer.result();
+    return result.result();
   }
 
   CommandResult createStatement(TableIdentifier name, QueryContext context) {
@@ -80,9 +80,9 @@ final class TableDescriptions {
     TableIdentifier exact = TableAccess.identifier(relation);
     String text =
         relation.getKind() == RelationKind.VIEW
-            ? CreateText.view(exact, sql(view(relation, context)))
-            : CreateText.table(exact, table(relation, context));
-    return Answers.table("name", "VARCHAR", "statement", "VARCHAR")
+            ? DdlFormatter.view(exact, sql(view(relation, context)))
+            : DdlFormatter.table(exact, table(relation, context));
+    return CommandResults.table("name", "VARCHAR", "statement", "VARCHAR")
         .add(exact.toString(), text)
         .result();
   }
@@ -95,8 +95,8 @@ final class TableDescriptions {
   CommandResult snapshots(TableIdentifier name, QueryContext context) {
     Relation relation = access.require(name, RelationKind.TABLE, Privilege.SELECT, context);
     Table table = table(relation, context);
-    Answers.Table answer =
-        Answers.table(
+    CommandResults.Table result =
+        CommandResults.table(
             "snapshot_id",
             "BIGINT",
             "parent_id",
@@ -120,7 +120,7 @@ final class TableDescriptions {
     boolean filtered = relation.getPolicy().getRowFiltersCount() > 0;
     for (Snapshot snapshot : table.snapshots()) {
       Map<String, String> summary = snapshot.summary();
-      answer.add(
+      result.add(
           snapshot.snapshotId(),
           snapshot.parentId(),
           Instant.ofEpochMilli(snapshot.timestampMillis()).toString(),
@@ -132,7 +132,7 @@ final class TableDescriptions {
           number(summary, SnapshotSummary.TOTAL_DATA_FILES_PROP),
           snapshot.snapshotId() == table.currentSnapshot().snapshotId());
     }
-    return answer.result();
+    return result.result();
   }
 
   private static long number(Map<String, String> summary, String key) {
@@ -143,9 +143,9 @@ final class TableDescriptions {
     Relation relation = access.require(name, RelationKind.TABLE, Privilege.SELECT, context);
     Table table = table(relation, context);
     boolean filtered = relation.getPolicy().getRowFiltersCount() > 0;
-    boolean seesAll = context.caller().admin() || isWhole(relation.getPolicy());
-    Answers.Table answer =
-        Answers.table(
+    boolean unrestricted = context.caller().admin() || isUnrestricted(relation.getPolicy());
+    CommandResults.Table result =
+        CommandResults.table(
             "file",
             "VARCHAR",
             "rows",
@@ -161,33 +161,33 @@ final class TableDescriptions {
             "partition",
             "VARCHAR");
     if (table.currentSnapshot() == null) {
-      return answer.result();
+      return result.result();
     }
     try (CloseableIterable<FileScanTask> files =
         LocationGuard.listEntries(table.newScan().includeColumnStats())) {
       for (FileScanTask task : files) {
         DataFile file = task.file();
-        answer.add(
+        result.add(
             file.location().substring(file.location().lastIndexOf('/') + 1),
             filtered ? null : file.recordCount(),
             file.fileSizeInBytes(),
             filtered || file.splitOffsets() == null
                 ? null
                 : (Object) (long) file.splitOffsets().size(),
-            seesAll ? key(table.schema(), file.lowerBounds()) : null,
-            seesAll ? key(table.schema(), file.upperBounds()) : null,
-            seesAll && task.spec().isPartitioned()
+            unrestricted ? key(table.schema(), file.lowerBounds()) : null,
+            unrestricted ? key(table.schema(), file.upperBounds()) : null,
+            unrestricted && task.spec().isPartitioned()
                 ? task.spec().partitionToPath(file.partition())
                 : null);
       }
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
-    return answer.result();
+    return result.result();
   }
 
   // Key bounds would reveal values that a row filter or column mask hides.
-  private static boolean isWhole(Policy policy) {
+  private static boolean isUnrestricted(Policy policy) {
     return policy.getRowFiltersCount() == 0 && policy.getColumnMasksCount() == 0;
   }
 
@@ -200,26 +200,26 @@ final class TableDescriptions {
         text.append(text.isEmpty() ? "" : ", ")
             .append(field.name())
             .append(" = ")
-            .append(printed(field.type(), bounds.get(field.fieldId())));
+            .append(formatBound(field.type(), bounds.get(field.fieldId())));
       }
     }
     return text.isEmpty() ? null : text.toString();
   }
 
-  private static String printed(Type type, ByteBuffer bound) {
+  private static String formatBound(Type type, ByteBuffer bound) {
     Object value = Conversions.fromByteBuffer(type, bound);
     return Transforms.identity().toHumanString(type, value);
   }
 
   private Table table(Relation relation, QueryContext context) {
     TableIdentifier name = TableAccess.identifier(relation);
-    return CatalogCalls.call(
+    return IcebergCatalogCalls.call(
         "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
   }
 
   private View view(Relation relation, QueryContext context) {
     TableIdentifier name = TableAccess.identifier(relation);
-    return CatalogCalls.call(
+    return IcebergCatalogCalls.call(
         "load the view " + name, () -> catalogs.views(context.caller()).loadView(name));
   }
 }

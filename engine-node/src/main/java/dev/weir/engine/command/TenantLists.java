@@ -10,7 +10,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryUsage;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.ShowCommand.Subject;
-import dev.weir.engine.write.MetaCalls;
+import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,13 +23,16 @@ import java.util.stream.Collectors;
 final class TenantLists {
   private static final double MICROS_PER_SECOND = 1e6;
 
-  private final MetaCalls meta;
+  private final MetaServiceCalls meta;
   private final TableAccess access;
   private final ClusterDirectory clusters;
   private final UsageSource usageSource;
 
   TenantLists(
-      MetaCalls meta, TableAccess access, ClusterDirectory clusters, UsageSource usageSource) {
+      MetaServiceCalls meta,
+      TableAccess access,
+      ClusterDirectory clusters,
+      UsageSource usageSource) {
     this.usageSource = usageSource;
     this.meta = meta;
     this.access = access;
@@ -48,16 +51,16 @@ final class TenantLists {
   }
 
   private CommandResult namespaces(Caller caller) {
-    Answers.Table answer = Answers.table("namespace", "VARCHAR");
+    CommandResults.Table result = CommandResults.table("namespace", "VARCHAR");
     for (Namespace namespace : access.list(caller, null).getNamespacesList()) {
-      answer.add(String.join(".", namespace.getLevelsList()));
+      result.add(String.join(".", namespace.getLevelsList()));
     }
-    return answer.result();
+    return result.result();
   }
 
   private CommandResult users(Caller caller) {
-    Answers.Table answer =
-        Answers.table(
+    CommandResults.Table result =
+        CommandResults.table(
             "name", "VARCHAR", "display_name", "VARCHAR", "admin", "BOOLEAN", "roles", "VARCHAR");
     List<Principal> principals =
         meta.call(
@@ -67,14 +70,14 @@ final class TenantLists {
             .getPrincipalsList();
     for (Principal principal : principals) {
       if (caller.admin() || principal.getName().equals(caller.principal())) {
-        answer.add(
+        result.add(
             principal.getName(),
             principal.getDisplayName(),
             principal.getAdmin(),
             String.join(", ", principal.getRolesList()));
       }
     }
-    return answer.result();
+    return result.result();
   }
 
   private List<Role> visibleRoles(Caller caller) {
@@ -89,20 +92,20 @@ final class TenantLists {
   }
 
   private CommandResult roles(Caller caller) {
-    Answers.Table answer = Answers.table("name", "VARCHAR", "members", "VARCHAR");
+    CommandResults.Table result = CommandResults.table("name", "VARCHAR", "members", "VARCHAR");
     for (Role role : visibleRoles(caller)) {
       List<String> members =
           role.getMembersList().stream()
               .filter(member -> caller.admin() || member.equals(caller.principal()))
               .toList();
-      answer.add(role.getName(), String.join(", ", members));
+      result.add(role.getName(), String.join(", ", members));
     }
-    return answer.result();
+    return result.result();
   }
 
   private CommandResult grants(Caller caller) {
-    Answers.Table answer =
-        Answers.table(
+    CommandResults.Table result =
+        CommandResults.table(
             "role",
             "VARCHAR",
             "object",
@@ -115,7 +118,7 @@ final class TenantLists {
             "VARCHAR");
     for (Role role : visibleRoles(caller)) {
       for (Grant grant : role.getGrantsList()) {
-        answer.add(
+        result.add(
             role.getName(),
             grant.getObject(),
             grant.getPrivilegesList().stream()
@@ -130,12 +133,12 @@ final class TenantLists {
                     .collect(Collectors.joining(", ")));
       }
     }
-    return answer.result();
+    return result.result();
   }
 
   private CommandResult usage(Caller caller) {
-    Answers.Table answer =
-        Answers.table(
+    CommandResults.Table result =
+        CommandResults.table(
             "user",
             "VARCHAR",
             "queries",
@@ -161,7 +164,7 @@ final class TenantLists {
             "day",
             "DATE");
     for (QueryUsage usage : usageSource.listUsage(caller)) {
-      answer.add(
+      result.add(
           usage.principal(),
           usage.queries(),
           usage.failedQueries(),
@@ -175,24 +178,24 @@ final class TenantLists {
           usage.cluster(),
           usage.day());
     }
-    return answer.result();
+    return result.result();
   }
 
   private CommandResult clusters() {
-    Answers.Table answer =
-        Answers.table(
+    CommandResults.Table result =
+        CommandResults.table(
             "name", "VARCHAR", "nodes", "BIGINT", "state", "VARCHAR", "running", "BIGINT", "queued",
             "BIGINT");
     clusters
         .list()
         .forEach(
             cluster ->
-                answer.add(
+                result.add(
                     cluster.name(),
                     cluster.nodes(),
                     cluster.state(),
                     cluster.running(),
                     cluster.queued()));
-    return answer.result();
+    return result.result();
   }
 }

@@ -8,14 +8,14 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.analyzer.command.SqlTypes;
+import dev.weir.engine.analyzer.command.IcebergTypeMapping;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.lineage.QuerySources;
 import dev.weir.engine.analyzer.resolve.ViewDefinition;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SqlSession;
-import dev.weir.engine.write.CatalogCalls;
-import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.QueryColumns;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableDefinition;
@@ -36,11 +36,11 @@ final class ViewStatements {
   /** Dialect of the SQL text of views. */
   static final String DIALECT = "duckdb";
 
-  private final Catalogs catalogs;
+  private final CatalogProvider catalogs;
   private final TableAccess access;
   private final QueryColumns queries;
 
-  ViewStatements(Catalogs catalogs, TableAccess access, QueryColumns queries) {
+  ViewStatements(CatalogProvider catalogs, TableAccess access, QueryColumns queries) {
     this.catalogs = catalogs;
     this.access = access;
     this.queries = queries;
@@ -50,15 +50,15 @@ final class ViewStatements {
       throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(create.name(), context);
     access.requireCreate(name.namespace(), context);
-    Optional<Relation> there = access.find(name, context);
-    if (there.isPresent() && create.ifNotExists()) {
-      return Answers.status("view " + name + " already exists");
+    Optional<Relation> existing = access.find(name, context);
+    if (existing.isPresent() && create.ifNotExists()) {
+      return CommandResults.status("view " + name + " already exists");
     }
-    boolean replace = there.isPresent() && create.orReplace();
+    boolean replace = existing.isPresent() && create.orReplace();
     if (replace) {
       access.require(name, RelationKind.VIEW, Privilege.DROP, context);
     } else {
-      CatalogStatements.requireAbsent(there, name);
+      CatalogStatements.requireAbsent(existing, name);
     }
     TableDefinition.requireDistinct(create.columns());
     Map<String, List<String>> ordered = new TreeMap<>();
@@ -70,7 +70,7 @@ final class ViewStatements {
             context,
             session -> {
               requireNoCycle(session, name);
-              requireColumns(session);
+              requireStaticColumns(session);
               ordered.putAll(session.orderedColumns());
               sources.add(session.sources());
             });
@@ -81,17 +81,17 @@ final class ViewStatements {
             .views(context.caller())
             .buildView(name)
             .withSchema(schema(columns))
-            .withProperty(ViewDefinition.ORDERED, ViewDefinition.recorded(ordered))
+            .withProperty(ViewDefinition.ORDERED, ViewDefinition.serializeOrdered(ordered))
             .withDefaultNamespace(Namespace.of(context.defaultNamespace().split("\\.", -1)))
             .withQuery(DIALECT, queries.text(create.query(), create.columns()));
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "create the view " + name, () -> (replace ? builder.replace() : builder.create()).name());
-    progress.makes(
+    progress.reportLineage(
         sources
             .getFirst()
             .derive(name.toString(), true, columns.stream().map(Map.Entry::getKey).toList()),
         sources.getFirst().views());
-    return Answers.status("view " + name + (replace ? " replaced" : " created"));
+    return CommandResults.status("view " + name + (replace ? " replaced" : " created"));
   }
 
   private static void requireNoCycle(SqlSession session, TableIdentifier name) {
@@ -103,8 +103,8 @@ final class ViewStatements {
     }
   }
 
-  private static void requireColumns(SqlSession session) {
-    if (session.hasColumnsOfRows()) {
+  private static void requireStaticColumns(SqlSession session) {
+    if (session.hasDataDependentColumns()) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "the columns of a view cannot depend on the data in its tables",
@@ -120,7 +120,7 @@ final class ViewStatements {
           Types.NestedField.optional(
               fields.size() + 1,
               column.getKey(),
-              SqlTypes.derived(column.getKey(), column.getValue(), nested)));
+              IcebergTypeMapping.derived(column.getKey(), column.getValue(), nested)));
     }
     return new Schema(fields);
   }
@@ -128,13 +128,13 @@ final class ViewStatements {
   CommandResult drop(TableCommand.DropRelation drop, QueryContext context) {
     TableIdentifier name = TableAccess.qualified(drop.name(), context);
     if (drop.ifExists() && access.find(name, context).isEmpty()) {
-      return Answers.status("view " + name + " does not exist");
+      return CommandResults.status("view " + name + " does not exist");
     }
     TableIdentifier exact =
         TableAccess.identifier(access.require(name, RelationKind.VIEW, Privilege.DROP, context));
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "drop the view " + exact, () -> catalogs.views(context.caller()).dropView(exact));
-    return Answers.status("view " + exact + " dropped");
+    return CommandResults.status("view " + exact + " dropped");
   }
 
   CommandResult rename(
@@ -145,10 +145,10 @@ final class ViewStatements {
     TableIdentifier newName = CatalogStatements.newName(rename, name, context);
     access.requireCreate(newName.namespace(), context);
     CatalogStatements.requireAbsent(access.find(newName, context), newName);
-    CatalogCalls.run(
+    IcebergCatalogCalls.run(
         "rename the view " + name,
         () -> catalogs.views(context.caller()).renameView(name, newName));
-    progress.makes(Derivation.renamed(name.toString(), newName.toString()), List.of());
-    return Answers.status("view " + name + " renamed to " + newName);
+    progress.reportLineage(Derivation.renamed(name.toString(), newName.toString()), List.of());
+    return CommandResults.status("view " + name + " renamed to " + newName);
   }
 }

@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
  */
 final class ConnectionGuard {
   private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?");
-  private static final Pattern ADDRESS_6 =
+  private static final Pattern IPV6_ADDRESS =
       Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,62}");
 
   /** Names that are reserved because they have another meaning in queries. */
-  private static final Set<String> TAKEN =
+  private static final Set<String> RESERVED_NAMES =
       Set.of(
           "default",
           "information_schema",
@@ -48,31 +48,32 @@ final class ConnectionGuard {
    * @throws WeirException INVALID_RESOURCE
    */
   static void check(ConnectionSettings settings) {
-    if (!NAME.matcher(settings.name()).matches() || TAKEN.contains(settings.name())) {
-      throw refusal(
+    if (!NAME.matcher(settings.name()).matches() || RESERVED_NAMES.contains(settings.name())) {
+      throw invalid(
           "invalid connection name " + settings.name(),
           "Use lower-case letters, digits and _, start with a letter, and avoid "
               + "reserved names such as default, main and system.");
     }
     if (settings.type() == null || settings.host() == null || settings.database() == null) {
-      throw refusal("a connection needs type, host and database", "Add the missing fields.");
+      throw invalid("a connection needs type, host and database", "Add the missing fields.");
     }
-    if (!HOST.matcher(settings.host()).matches() && !ADDRESS_6.matcher(settings.host()).matches()) {
-      throw refusal(
+    if (!HOST.matcher(settings.host()).matches()
+        && !IPV6_ADDRESS.matcher(settings.host()).matches()) {
+      throw invalid(
           "'" + settings.host() + "' is not a valid host",
           "Specify a host name or an IP address, and put the port in the port field.");
     }
     if (settings.connectionsMax() < 1 || settings.rowsMax() < 1 || settings.timeoutSeconds() < 1) {
-      throw refusal(
+      throw invalid(
           "connectionsMax, rowsMax and timeoutSeconds must be at least 1",
           "Omit a limit to use its default.");
     }
-    Set<String> known = settings.type().dialect().properties();
+    Set<String> allowed = settings.type().dialect().allowedProperties();
     for (String property : new TreeSet<>(settings.properties().keySet())) {
-      if (!known.contains(property)) {
-        throw refusal(
+      if (!allowed.contains(property)) {
+        throw invalid(
             "the driver property " + property + " is not allowed",
-            "Allowed properties: " + String.join(", ", new TreeSet<>(known)) + ".");
+            "Allowed properties: " + String.join(", ", new TreeSet<>(allowed)) + ".");
       }
     }
   }
@@ -95,7 +96,7 @@ final class ConnectionGuard {
     }
   }
 
-  private static WeirException refusal(String message, String hint) {
+  private static WeirException invalid(String message, String hint) {
     return new WeirException(ErrorCode.INVALID_RESOURCE, message, hint);
   }
 }

@@ -1,6 +1,6 @@
 package dev.weir.engine.federation;
 
-import dev.weir.engine.federation.OutsideCatalog.TableName;
+import dev.weir.engine.federation.ExternalCatalog.TableName;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to and queries one type of external database. DuckDB receives the expressions that
- * {@link #read} selects, converted by {@link #value}, and applies the filter again. Implementations
- * are stateless.
+ * {@link #readExpression} selects, converted by {@link #value}, and applies the filter again.
+ * Implementations are stateless.
  */
 interface DatabaseDialect {
   int DECIMAL_DIGITS_MAX = 38;
@@ -41,24 +41,24 @@ interface DatabaseDialect {
   }
 
   /** Returns the default port. */
-  int port(boolean tls);
+  int defaultPort(boolean tls);
 
   /**
    * Returns the driver properties that a connection may set. None of them gives access to files or
    * classes.
    */
-  Set<String> properties();
+  Set<String> allowedProperties();
 
   /**
    * Opens a read-only connection.
    *
    * @param address the server as {@code host:port}
    * @param properties the connection's driver properties, including user and password
-   * @param authority a file with the CA certificates used to verify the server; null to skip
+   * @param caFile a file with the CA certificates used to verify the server; null to skip
    *     verification
    */
   Connection open(
-      ConnectionSettings settings, String address, Properties properties, @Nullable Path authority)
+      ConnectionSettings settings, String address, Properties properties, @Nullable Path caFile)
       throws SQLException;
 
   /**
@@ -67,65 +67,73 @@ interface DatabaseDialect {
    *
    * @param only the table to describe; null for all tables
    */
-  OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only);
+  ExternalQuery columnsQuery(ConnectionSettings settings, @Nullable TableName only);
 
-  /** Returns the actual scale of a column for which {@link #columns} reported {@code declared}. */
-  default int scale(OutsideSession session, String type, int declared) throws SQLException {
+  /**
+   * Returns the actual scale of a column for which {@link #columnsQuery} reported {@code declared}.
+   */
+  default int scale(ExternalSession session, String type, int declared) throws SQLException {
     return declared;
   }
 
   /**
    * Maps a source type to an Iceberg type.
    *
-   * @param type the type name as reported by {@link #columns}
+   * @param type the type name as reported by {@link #columnsQuery}
    * @param id the field ID to use for a nested element
    */
-  Type type(String type, int precision, int scale, int id);
+  Type mapType(String type, int precision, int scale, int id);
 
   /** Quotes an identifier, escaping any special characters. */
   String quote(String name);
 
   /** Returns the SQL expression that reads a column as its mapped type. */
-  String read(OutsideColumn column);
+  String readExpression(ExternalColumn column);
 
   /**
    * Returns the SQL expression to compare in a pushed-down predicate, or null if the predicate
    * cannot be pushed down. The predicate may match extra rows, but must match every row that DuckDB
    * would; DuckDB's string comparison is binary.
    */
-  @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values);
+  @Nullable String comparisonExpression(
+      ExternalColumn column, Comparison comparison, Collection<?> values);
 
   /**
-   * Returns the SQL for a value that is compared with {@link #compared}. It contains exactly one
-   * parameter marker.
+   * Returns the SQL for a value that is compared with {@link #comparisonExpression}. It contains
+   * exactly one parameter marker.
    */
-  default String placeholder(OutsideColumn column, Comparison how, Collection<?> values) {
+  default String placeholder(ExternalColumn column, Comparison comparison, Collection<?> values) {
     return "?";
   }
 
-  /** Returns a wider predicate that can use an index when {@link #compared} cannot, or null. */
-  default @Nullable OutsideQuery indexRange(
-      OutsideColumn column, Comparison how, Collection<?> values) {
+  /**
+   * Returns a wider predicate that can use an index when {@link #comparisonExpression} cannot, or
+   * null.
+   */
+  default @Nullable ExternalQuery indexRange(
+      ExternalColumn column, Comparison comparison, Collection<?> values) {
     return null;
   }
 
-  /** Returns the conversion from the values that {@link #fetched} selects to the column's type. */
-  default Conversion conversion(OutsideColumn column) {
+  /**
+   * Returns the conversion from the values that {@link #selectItem} selects to the column's type.
+   */
+  default Conversion conversion(ExternalColumn column) {
     return Conversion.NONE;
   }
 
   /**
-   * Returns the select item for a column: {@link #read}, unless its conversion needs the original
-   * value.
+   * Returns the select item for a column: {@link #readExpression}, unless its conversion needs the
+   * original value.
    */
-  default String fetched(OutsideColumn column) {
-    return read(column);
+  default String selectItem(ExternalColumn column) {
+    return readExpression(column);
   }
 
   /** Runs a query. The rows are valid until the session is closed. */
-  default OutsideRows rows(OutsideSession session, OutsideQuery query) throws SQLException {
+  default ExternalRows rows(ExternalSession session, ExternalQuery query) throws SQLException {
     ResultSet rows = session.query(query);
-    return new OutsideRows() {
+    return new ExternalRows() {
       @Override
       public boolean next() throws SQLException {
         return rows.next();
@@ -195,7 +203,7 @@ interface DatabaseDialect {
   }
 
   /** Returns the failure's SQLSTATE, normalized to PostgreSQL's codes; empty if it has none. */
-  default String state(SQLException failure) {
+  default String sqlState(SQLException failure) {
     return failure.getSQLState() == null ? "" : failure.getSQLState();
   }
 }

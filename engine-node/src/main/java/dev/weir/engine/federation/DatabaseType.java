@@ -27,12 +27,12 @@ public enum DatabaseType {
   }
 
   /** Runs a query on a database of this type. The rows are valid until the session is closed. */
-  public OutsideRows rows(OutsideSession session, OutsideQuery query) throws SQLException {
+  public ExternalRows rows(ExternalSession session, ExternalQuery query) throws SQLException {
     return dialect.rows(session, query);
   }
 
   /** Returns the conversion from a column's fetched values to its type. */
-  public Conversion conversion(OutsideColumn column) {
+  public Conversion conversion(ExternalColumn column) {
     return dialect.conversion(column);
   }
 

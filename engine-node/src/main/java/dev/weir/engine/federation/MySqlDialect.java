@@ -1,6 +1,6 @@
 package dev.weir.engine.federation;
 
-import dev.weir.engine.federation.OutsideCatalog.TableName;
+import dev.weir.engine.federation.ExternalCatalog.TableName;
 import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -58,21 +58,21 @@ final class MySqlDialect implements DatabaseDialect {
   private static final String SESSION = "sql_mode='',net_write_timeout=600";
 
   @Override
-  public int port(boolean tls) {
+  public int defaultPort(boolean tls) {
     return 3306;
   }
 
   @Override
-  public Set<String> properties() {
+  public Set<String> allowedProperties() {
     return Set.of("tcpKeepAlive", "useCompression");
   }
 
   @Override
   public Connection open(
-      ConnectionSettings settings, String address, Properties properties, @Nullable Path authority)
+      ConnectionSettings settings, String address, Properties properties, @Nullable Path caFile)
       throws SQLException {
     properties.setProperty(
-        "connectTimeout", Integer.toString(OutsideDatabases.CONNECT_SECONDS * 1_000));
+        "connectTimeout", Integer.toString(ExternalDatabases.CONNECT_SECONDS * 1_000));
     // A malicious server could otherwise request local files from the driver or redirect it to
     // another server.
     properties.setProperty("allowLocalInfile", "false");
@@ -83,9 +83,9 @@ final class MySqlDialect implements DatabaseDialect {
     properties.setProperty("forceConnectionTimeZoneToSession", "false");
     properties.setProperty("sessionVariables", SESSION);
     properties.setProperty("initSql", "SET SESSION TRANSACTION READ ONLY");
-    if (authority != null) {
+    if (caFile != null) {
       properties.setProperty("sslMode", "verify-full");
-      properties.setProperty("serverSslCert", authority.toString());
+      properties.setProperty("serverSslCert", caFile.toString());
     } else if (settings.requireTls()) {
       properties.setProperty("sslMode", "trust");
     } else {
@@ -100,22 +100,22 @@ final class MySqlDialect implements DatabaseDialect {
 
   /** Covers only the connection's database, unless the connection lists schemas. */
   @Override
-  public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
+  public ExternalQuery columnsQuery(ConnectionSettings settings, @Nullable TableName only) {
     if (only != null) {
-      return new OutsideQuery(
+      return new ExternalQuery(
           COLUMNS + " = ? AND table_name = ?" + ORDER, List.of(only.schema(), only.table()));
     }
     String wanted =
         settings.schemas().isEmpty()
             ? " = DATABASE()"
             : " NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')";
-    return new OutsideQuery(COLUMNS + wanted + ORDER, List.of());
+    return new ExternalQuery(COLUMNS + wanted + ORDER, List.of());
   }
 
   @Override
-  public Type type(String type, int precision, int scale, int id) {
+  public Type mapType(String type, int precision, int scale, int id) {
     boolean unsigned = type.endsWith(" unsigned");
-    return switch (word(type)) {
+    return switch (baseType(type)) {
       case "bit" ->
           precision == 1
               ? Types.BooleanType.get()
@@ -136,7 +136,7 @@ final class MySqlDialect implements DatabaseDialect {
     };
   }
 
-  private static String word(String type) {
+  private static String baseType(String type) {
     int space = type.indexOf(' ');
     return space < 0 ? type : type.substring(0, space);
   }
@@ -147,9 +147,9 @@ final class MySqlDialect implements DatabaseDialect {
   }
 
   @Override
-  public String read(OutsideColumn column) {
+  public String readExpression(ExternalColumn column) {
     String name = quote(column.name());
-    return switch (word(column.source())) {
+    return switch (baseType(column.source())) {
       // Without widening to DOUBLE, the server returns only six digits.
       case "float" -> number(name, "0e0");
       case "decimal" -> column.type().typeId() == Type.TypeID.DOUBLE ? number(name, "0e0") : name;
@@ -179,8 +179,8 @@ final class MySqlDialect implements DatabaseDialect {
   }
 
   @Override
-  public Conversion conversion(OutsideColumn column) {
-    return switch (word(column.source())) {
+  public Conversion conversion(ExternalColumn column) {
+    return switch (baseType(column.source())) {
       case "date", "datetime", "timestamp" -> Conversion.INVALID_DATE_TO_NULL;
       case "decimal" ->
           column.type().typeId() == Type.TypeID.DOUBLE
@@ -191,13 +191,13 @@ final class MySqlDialect implements DatabaseDialect {
   }
 
   @Override
-  public String fetched(OutsideColumn column) {
+  public String selectItem(ExternalColumn column) {
     String name = quote(column.name());
     return switch (conversion(column)) {
       case ROUND_TO_DOUBLE -> name;
       case INVALID_DATE_TO_NULL ->
-          "COALESCE(CAST(" + read(column) + " AS CHAR), LEFT(" + name + ", 0))";
-      default -> read(column);
+          "COALESCE(CAST(" + readExpression(column) + " AS CHAR), LEFT(" + name + ", 0))";
+      default -> readExpression(column);
     };
   }
 
@@ -205,40 +205,43 @@ final class MySqlDialect implements DatabaseDialect {
     return "(" + name + " + " + zero + ")";
   }
 
-  private static String charset(OutsideColumn text) {
+  private static String charset(ExternalColumn text) {
     int space = text.source().indexOf(' ');
     return space < 0 ? "" : text.source().substring(space + 1);
   }
 
   @Override
-  public @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values) {
+  public @Nullable String comparisonExpression(
+      ExternalColumn column, Comparison comparison, Collection<?> values) {
     return switch (column.type().typeId()) {
       // For equality and prefixes, a collation matches a superset of what binary comparison
       // matches.
       case STRING ->
-          how.isOrder()
-              ? "CAST(CONVERT(" + read(column) + " USING utf8mb4) AS BINARY)"
-              : values.stream().allMatch(value -> has(charset(column), value.toString()))
-                  ? read(column)
-                  : "CONVERT(" + read(column) + " USING utf8mb4)";
+          comparison.isOrder()
+              ? "CAST(CONVERT(" + readExpression(column) + " USING utf8mb4) AS BINARY)"
+              : values.stream().allMatch(value -> canEncode(charset(column), value.toString()))
+                  ? readExpression(column)
+                  : "CONVERT(" + readExpression(column) + " USING utf8mb4)";
       case UUID ->
-          how == Comparison.EQUAL
-              ? read(column)
+          comparison == Comparison.EQUAL
+              ? readExpression(column)
               : null; // UUIDs sort differently in the database. A YEAR is converted to a number, or
-                      // 70 would be compared as 1970.
+      // 70 would be compared as 1970.
       case INTEGER ->
-          column.source().equals("year") ? number(quote(column.name()), "0") : read(column);
+          column.source().equals("year")
+              ? number(quote(column.name()), "0")
+              : readExpression(column);
       case FLOAT, DATE -> quote(column.name());
       case TIMESTAMP ->
-          DatabaseDialect.isInstant(column.type()) ? read(column) : quote(column.name());
-      default -> read(column);
+          DatabaseDialect.isInstant(column.type()) ? readExpression(column) : quote(column.name());
+      default -> readExpression(column);
     };
   }
 
   /** Returns bounds in local time, wide enough for any session time zone. */
   @Override
-  public @Nullable OutsideQuery indexRange(
-      OutsideColumn column, Comparison how, Collection<?> values) {
+  public @Nullable ExternalQuery indexRange(
+      ExternalColumn column, Comparison comparison, Collection<?> values) {
     if (!DatabaseDialect.isInstant(column.type())) {
       return null;
     }
@@ -249,10 +252,10 @@ final class MySqlDialect implements DatabaseDialect {
       return null; // beyond the range of TIMESTAMP
     }
     String name = quote(column.name());
-    return switch (how) {
-      case LESS -> new OutsideQuery(name + " <= ?", List.of(to));
-      case GREATER -> new OutsideQuery(name + " >= ?", List.of(from));
-      default -> new OutsideQuery(name + " BETWEEN ? AND ?", List.of(from, to));
+    return switch (comparison) {
+      case LESS -> new ExternalQuery(name + " <= ?", List.of(to));
+      case GREATER -> new ExternalQuery(name + " >= ?", List.of(from));
+      default -> new ExternalQuery(name + " BETWEEN ? AND ?", List.of(from, to));
     };
   }
 
@@ -264,11 +267,10 @@ final class MySqlDialect implements DatabaseDialect {
    * Returns whether the character set can certainly encode the string. If it cannot, the comparison
    * fails in MySQL.
    */
-  private static boolean has(String charset, String text) {
+  private static boolean canEncode(String charset, String text) {
     return switch (charset) {
       case "", "utf8mb4" -> true;
-      case "utf8", "utf8mb3" ->
-          text.chars().noneMatch(letter -> Character.isSurrogate((char) letter));
+      case "utf8", "utf8mb3" -> text.chars().noneMatch(c -> Character.isSurrogate((char) c));
       default -> StandardCharsets.US_ASCII.newEncoder().canEncode(text);
     };
   }
@@ -286,11 +288,11 @@ final class MySqlDialect implements DatabaseDialect {
   }
 
   @Override
-  public String state(SQLException failure) {
+  public String sqlState(SQLException failure) {
     return switch (failure.getErrorCode()) {
       case 1044, 1142, 1143 -> "42501"; // access denied to a database, table or column
       case 1317, 1969, 3024 -> "57014"; // query interrupted or timed out
-      default -> DatabaseDialect.super.state(failure);
+      default -> DatabaseDialect.super.sqlState(failure);
     };
   }
 }

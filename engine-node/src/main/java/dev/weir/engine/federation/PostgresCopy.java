@@ -25,18 +25,18 @@ import org.postgresql.copy.CopyOut;
  *
  * @see <a href="https://www.postgresql.org/docs/current/sql-copy.html">COPY binary format</a>
  */
-final class PostgresCopy implements OutsideRows {
+final class PostgresCopy implements ExternalRows {
   /** Size of the signature and flags, which precede the header extension length. */
   private static final int HEADER_BYTES = 15;
 
-  private static final LocalDate DAY_0 = LocalDate.of(2000, 1, 1);
-  private static final long SECOND_0 = DAY_0.toEpochDay() * 86_400;
+  private static final LocalDate EPOCH = LocalDate.of(2000, 1, 1);
+  private static final long EPOCH_SECOND = EPOCH.toEpochDay() * 86_400;
   private static final int MICROS = 1_000_000;
   private static final int DIGITS = 4;
   private static final int NEGATIVE = 0x4000;
 
   private final CopyOut copy;
-  private boolean begun;
+  private boolean headerRead;
   private ByteBuffer row = ByteBuffer.allocate(0);
   private int[] starts = {};
 
@@ -45,7 +45,7 @@ final class PostgresCopy implements OutsideRows {
   }
 
   /** Returns the COPY statement for a query, with its parameters inlined as literals. */
-  static String statement(OutsideQuery query) {
+  static String statement(ExternalQuery query) {
     StringBuilder sql = new StringBuilder("COPY (");
     Iterator<Object> parameters = query.parameters().iterator();
     int end = 0;
@@ -63,8 +63,8 @@ final class PostgresCopy implements OutsideRows {
     return switch (value) {
       case String text -> SqlText.postgresString(text);
       case BigDecimal decimal -> "(" + decimal.toPlainString() + ")";
-      case Integer whole -> "(" + whole + ")";
-      case Long whole -> "(" + whole + ")";
+      case Integer integer -> "(" + integer + ")";
+      case Long integer -> "(" + integer + ")";
       case Boolean flag -> flag.toString();
       case Float real -> "'" + real + "'::float4";
       case Double real -> "'" + real + "'::float8";
@@ -105,8 +105,8 @@ final class PostgresCopy implements OutsideRows {
       return false;
     }
     row = ByteBuffer.wrap(message);
-    if (!begun) {
-      begun = true;
+    if (!headerRead) {
+      headerRead = true;
       int extension = row.position(HEADER_BYTES).getInt();
       row.position(row.position() + extension);
     }
@@ -166,7 +166,7 @@ final class PostgresCopy implements OutsideRows {
     return switch (days) {
       case Integer.MAX_VALUE -> LocalDate.MAX;
       case Integer.MIN_VALUE -> LocalDate.MIN;
-      default -> DAY_0.plusDays(days);
+      default -> EPOCH.plusDays(days);
     };
   }
 
@@ -175,7 +175,7 @@ final class PostgresCopy implements OutsideRows {
       return micros > 0 ? LocalDateTime.MAX : LocalDateTime.MIN;
     }
     return LocalDateTime.ofEpochSecond(
-        SECOND_0 + Math.floorDiv(micros, MICROS),
+        EPOCH_SECOND + Math.floorDiv(micros, MICROS),
         (int) Math.floorMod(micros, (long) MICROS) * 1_000,
         ZoneOffset.UTC);
   }

@@ -1,6 +1,6 @@
 package dev.weir.engine.federation;
 
-import dev.weir.engine.federation.OutsideCatalog.TableName;
+import dev.weir.engine.federation.ExternalCatalog.TableName;
 import dev.weir.sql.SqlText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -63,20 +63,20 @@ final class PostgresDialect implements DatabaseDialect {
   private static final String ORDER = " ORDER BY n.nspname, c.relname, a.attnum";
 
   @Override
-  public int port(boolean tls) {
+  public int defaultPort(boolean tls) {
     return 5432;
   }
 
   @Override
-  public Set<String> properties() {
+  public Set<String> allowedProperties() {
     return Set.of("ApplicationName", "prepareThreshold", "tcpKeepAlive");
   }
 
   @Override
   public Connection open(
-      ConnectionSettings settings, String address, Properties properties, @Nullable Path authority)
+      ConnectionSettings settings, String address, Properties properties, @Nullable Path caFile)
       throws SQLException {
-    String seconds = Integer.toString(OutsideDatabases.CONNECT_SECONDS);
+    String seconds = Integer.toString(ExternalDatabases.CONNECT_SECONDS);
     properties.putIfAbsent("ApplicationName", "weir");
     properties.setProperty("connectTimeout", seconds);
     properties.setProperty("loginTimeout", seconds);
@@ -84,9 +84,9 @@ final class PostgresDialect implements DatabaseDialect {
     properties.setProperty("readOnly", "true");
     properties.setProperty("socketFactory", PostgresSockets.Plain.class.getName());
     properties.setProperty("sslfactory", PostgresSockets.Tls.class.getName());
-    if (authority != null) {
+    if (caFile != null) {
       properties.setProperty("sslmode", "verify-full");
-      properties.setProperty("sslrootcert", authority.toString());
+      properties.setProperty("sslrootcert", caFile.toString());
     } else {
       properties.setProperty("sslmode", settings.requireTls() ? "require" : "prefer");
     }
@@ -99,22 +99,22 @@ final class PostgresDialect implements DatabaseDialect {
   }
 
   @Override
-  public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
+  public ExternalQuery columnsQuery(ConnectionSettings settings, @Nullable TableName only) {
     return only == null
-        ? new OutsideQuery(COLUMNS + ORDER, List.of())
-        : new OutsideQuery(
+        ? new ExternalQuery(COLUMNS + ORDER, List.of())
+        : new ExternalQuery(
             COLUMNS + " AND n.nspname = ? AND c.relname = ?" + ORDER,
             List.of(only.schema(), only.table()));
   }
 
   /** The scale of money depends on the database's lc_monetary. */
   @Override
-  public int scale(OutsideSession session, String type, int declared) throws SQLException {
+  public int scale(ExternalSession session, String type, int declared) throws SQLException {
     if (!element(type).equals("money")) {
       return declared;
     }
     try (ResultSet rows =
-        session.query(new OutsideQuery("SELECT scale(1::money::numeric)", List.of()))) {
+        session.query(new ExternalQuery("SELECT scale(1::money::numeric)", List.of()))) {
       return rows.next() ? rows.getInt(1) : declared;
     }
   }
@@ -124,12 +124,12 @@ final class PostgresDialect implements DatabaseDialect {
   }
 
   @Override
-  public Type type(String type, int precision, int scale, int id) {
+  public Type mapType(String type, int precision, int scale, int id) {
     if (type.startsWith("_")) {
-      return switch (type(element(type), precision, scale, id).typeId()) {
+      return switch (mapType(element(type), precision, scale, id).typeId()) {
         case BOOLEAN, INTEGER, LONG, FLOAT, DOUBLE, DECIMAL, STRING, UUID, DATE ->
             Types.ListType.ofOptional(
-                id, type(type.substring(1), precision, scale, id + NESTED_ID_STEP));
+                id, mapType(type.substring(1), precision, scale, id + NESTED_ID_STEP));
         default -> Types.StringType.get();
       };
     }
@@ -165,7 +165,7 @@ final class PostgresDialect implements DatabaseDialect {
    * The cast determines the binary format. The caller verifies that the column still has that type.
    */
   @Override
-  public String read(OutsideColumn column) {
+  public String readExpression(ExternalColumn column) {
     String name = quote(column.name());
     return switch (column.type().typeId()) {
       case BOOLEAN -> name + "::bool";
@@ -195,7 +195,7 @@ final class PostgresDialect implements DatabaseDialect {
   }
 
   @Override
-  public Conversion conversion(OutsideColumn column) {
+  public Conversion conversion(ExternalColumn column) {
     // PostgreSQL does not enforce declared dimensions. JSON elements are excluded because they
     // contain brackets themselves.
     if (column.type().isListType() && !element(column.source()).startsWith("json")) {
@@ -207,26 +207,28 @@ final class PostgresDialect implements DatabaseDialect {
   }
 
   @Override
-  public String fetched(OutsideColumn column) {
+  public String selectItem(ExternalColumn column) {
     return conversion(column) == Conversion.ROUND_TO_DOUBLE
         ? quote(column.name()) + "::text"
-        : read(column);
+        : readExpression(column);
   }
 
   @Override
-  public @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values) {
+  public @Nullable String comparisonExpression(
+      ExternalColumn column, Comparison comparison, Collection<?> values) {
     if (values.stream().anyMatch(value -> value.toString().indexOf('\0') >= 0)) {
       return null; // PostgreSQL allows NUL neither in strings nor in queries
     }
     return switch (column.type().typeId()) {
       case STRING ->
-          dependsOnEncoding(column, how, values)
-              ? utf8(read(column))
-              : read(column) + (how == Comparison.EQUAL ? "" : " COLLATE \"C\"");
-      case DECIMAL -> column.source().equals("money") ? read(column) : quote(column.name());
-      case DOUBLE -> read(column);
+          dependsOnEncoding(column, comparison, values)
+              ? utf8(readExpression(column))
+              : readExpression(column) + (comparison == Comparison.EQUAL ? "" : " COLLATE \"C\"");
+      case DECIMAL ->
+          column.source().equals("money") ? readExpression(column) : quote(column.name());
+      case DOUBLE -> readExpression(column);
       case UUID ->
-          how == Comparison.EQUAL
+          comparison == Comparison.EQUAL
               ? quote(column.name())
               : null; // UUIDs sort differently in the database
       default -> quote(column.name());
@@ -234,17 +236,17 @@ final class PostgresDialect implements DatabaseDialect {
   }
 
   @Override
-  public String placeholder(OutsideColumn column, Comparison how, Collection<?> values) {
-    return dependsOnEncoding(column, how, values) ? utf8("?") : "?";
+  public String placeholder(ExternalColumn column, Comparison comparison, Collection<?> values) {
+    return dependsOnEncoding(column, comparison, values) ? utf8("?") : "?";
   }
 
   /**
    * For non-ASCII strings, the sort order of the database's encoding can differ from that of UTF-8.
    */
   private static boolean dependsOnEncoding(
-      OutsideColumn column, Comparison how, Collection<?> values) {
+      ExternalColumn column, Comparison comparison, Collection<?> values) {
     return column.type().typeId() == Type.TypeID.STRING
-        && how.isOrder()
+        && comparison.isOrder()
         && !values.stream()
             .allMatch(value -> StandardCharsets.US_ASCII.newEncoder().canEncode(value.toString()));
   }
@@ -258,17 +260,17 @@ final class PostgresDialect implements DatabaseDialect {
    * support it.
    */
   @Override
-  public OutsideRows rows(OutsideSession session, OutsideQuery query) throws SQLException {
+  public ExternalRows rows(ExternalSession session, ExternalQuery query) throws SQLException {
     PGConnection server = session.connection().unwrap(PGConnection.class);
     // Before COPY the driver would begin a read-write transaction, despite its readOnly property.
     try (Statement begin = session.connection().createStatement()) {
       begin.execute("SET TRANSACTION READ ONLY");
     }
-    session.cancelBy(server::cancelQuery);
+    session.setCancelAction(server::cancelQuery);
     try {
       return new PostgresCopy(server.getCopyAPI().copyOut(PostgresCopy.statement(query)));
     } catch (SQLException e) {
-      if (!NO_COPY.contains(state(e))) {
+      if (!NO_COPY.contains(sqlState(e))) {
         throw e;
       }
       session.connection().rollback();

@@ -130,13 +130,13 @@ public final class PostgresSockets {
     private static byte[] withoutTimeZone(byte[] bytes, int offset, int length) {
       String[] strings =
           new String(bytes, offset, length, StandardCharsets.ISO_8859_1).split("\0", -1);
-      StringBuilder kept = new StringBuilder();
+      StringBuilder retained = new StringBuilder();
       for (int i = 0; i + 2 < strings.length; i += 2) {
         if (!strings[i].equals("TimeZone")) {
-          kept.append(strings[i]).append('\0').append(strings[i + 1]).append('\0');
+          retained.append(strings[i]).append('\0').append(strings[i + 1]).append('\0');
         }
       }
-      return kept.append('\0').toString().getBytes(StandardCharsets.ISO_8859_1);
+      return retained.append('\0').toString().getBytes(StandardCharsets.ISO_8859_1);
     }
   }
 }

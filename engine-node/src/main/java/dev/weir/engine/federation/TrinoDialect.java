@@ -1,6 +1,6 @@
 package dev.weir.engine.federation;
 
-import dev.weir.engine.federation.OutsideCatalog.TableName;
+import dev.weir.engine.federation.ExternalCatalog.TableName;
 import dev.weir.sql.SqlText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The dialect for Trino. A connection refers to one Trino catalog. */
 final class TrinoDialect implements DatabaseDialect {
   /** Shared by all connections, so that they share its thread pools. */
-  private static final OneServerTrinoDriver DRIVER = new OneServerTrinoDriver();
+  private static final SingleHostTrinoDriver DRIVER = new SingleHostTrinoDriver();
 
   /** Matches type names such as {@code decimal(12,2)} and {@code timestamp(3) with time zone}. */
   private static final Pattern TYPE =
@@ -46,12 +46,12 @@ final class TrinoDialect implements DatabaseDialect {
   private static final String ORDER = " ORDER BY table_schema, table_name, ordinal_position";
 
   @Override
-  public int port(boolean tls) {
+  public int defaultPort(boolean tls) {
     return tls ? 443 : 8080;
   }
 
   @Override
-  public Set<String> properties() {
+  public Set<String> allowedProperties() {
     return Set.of("clientTags", "disableCompression", "roles", "sessionProperties", "timezone");
   }
 
@@ -61,9 +61,9 @@ final class TrinoDialect implements DatabaseDialect {
    */
   @Override
   public Connection open(
-      ConnectionSettings settings, String address, Properties properties, @Nullable Path authority)
+      ConnectionSettings settings, String address, Properties properties, @Nullable Path caFile)
       throws SQLException {
-    boolean tls = settings.requireTls() || authority != null;
+    boolean tls = settings.requireTls() || caFile != null;
     properties.putIfAbsent("user", "weir");
     properties.setProperty("source", "weir");
     properties.putIfAbsent("timezone", "UTC");
@@ -71,8 +71,8 @@ final class TrinoDialect implements DatabaseDialect {
     if (!tls) {
       properties.remove("password"); // Trino rejects passwords without TLS
     }
-    if (authority != null) {
-      properties.setProperty("SSLTrustStorePath", authority.toString());
+    if (caFile != null) {
+      properties.setProperty("SSLTrustStorePath", caFile.toString());
     }
     String catalog = URLEncoder.encode(settings.database(), StandardCharsets.UTF_8);
     return DRIVER.connect("jdbc:trino://" + address + "/" + catalog, properties);
@@ -83,9 +83,9 @@ final class TrinoDialect implements DatabaseDialect {
    * slow.
    */
   @Override
-  public OutsideQuery columns(ConnectionSettings settings, @Nullable TableName only) {
+  public ExternalQuery columnsQuery(ConnectionSettings settings, @Nullable TableName only) {
     if (only != null) {
-      return new OutsideQuery(
+      return new ExternalQuery(
           COLUMNS + " AND table_schema = ? AND table_name = ?" + ORDER,
           List.of(only.schema(), only.table()));
     }
@@ -96,14 +96,14 @@ final class TrinoDialect implements DatabaseDialect {
             : " AND table_schema IN ("
                 + String.join(", ", Collections.nCopies(schemas.size(), "?"))
                 + ")";
-    return new OutsideQuery(COLUMNS + wanted + ORDER, List.copyOf(schemas));
+    return new ExternalQuery(COLUMNS + wanted + ORDER, List.copyOf(schemas));
   }
 
   @Override
-  public Type type(String type, int precision, int scale, int id) {
+  public Type mapType(String type, int precision, int scale, int id) {
     Matcher array = ARRAY.matcher(type);
     if (array.matches()) {
-      Type element = type(array.group(1), 0, 0, id + 1);
+      Type element = mapType(array.group(1), 0, 0, id + 1);
       return switch (element.typeId()) {
         case BOOLEAN, INTEGER, LONG, FLOAT, DOUBLE, DECIMAL, STRING, DATE ->
             Types.ListType.ofOptional(id, element);
@@ -138,7 +138,7 @@ final class TrinoDialect implements DatabaseDialect {
   }
 
   @Override
-  public String read(OutsideColumn column) {
+  public String readExpression(ExternalColumn column) {
     String name = quote(column.name());
     String source = column.source();
     return switch (column.type().typeId()) {
@@ -178,26 +178,29 @@ final class TrinoDialect implements DatabaseDialect {
   }
 
   @Override
-  public @Nullable String compared(OutsideColumn column, Comparison how, Collection<?> values) {
+  public @Nullable String comparisonExpression(
+      ExternalColumn column, Comparison comparison, Collection<?> values) {
     return switch (column.type().typeId()) {
       case TIME -> null; // the driver does not accept TIME parameters
-      case UUID -> how == Comparison.EQUAL ? cast(read(column), "varchar") : null;
+      case UUID -> comparison == Comparison.EQUAL ? cast(readExpression(column), "varchar") : null;
       // DuckDB treats NaN as greater than all other values; Trino does not.
       case FLOAT, DOUBLE ->
-          how == Comparison.GREATER
-              ? "IF(is_nan(%1$s), infinity(), %1$s)".formatted(read(column))
-              : read(column);
+          comparison == Comparison.GREATER
+              ? "IF(is_nan(%1$s), infinity(), %1$s)".formatted(readExpression(column))
+              : readExpression(column);
       // The driver would write a tiny decimal with an exponent, which Trino does not parse as a
       // decimal.
       case DECIMAL ->
-          values.stream().anyMatch(value -> value.toString().contains("E")) ? null : read(column);
-      default -> read(column);
+          values.stream().anyMatch(value -> value.toString().contains("E"))
+              ? null
+              : readExpression(column);
+      default -> readExpression(column);
     };
   }
 
   /** Pins instants to UTC, because the connection or the server may set any session time zone. */
   @Override
-  public String placeholder(OutsideColumn column, Comparison how, Collection<?> values) {
+  public String placeholder(ExternalColumn column, Comparison comparison, Collection<?> values) {
     return DatabaseDialect.isInstant(column.type()) ? "with_timezone(?, 'UTC')" : "?";
   }
 
@@ -225,13 +228,13 @@ final class TrinoDialect implements DatabaseDialect {
   }
 
   @Override
-  public String state(SQLException failure) {
+  public String sqlState(SQLException failure) {
     return switch (failure.getErrorCode()) {
       case 0 -> "08000"; // a transport error, not a server error
       case 4 -> "42501"; // PERMISSION_DENIED
       case 45, 46 -> "42P01"; // SCHEMA_NOT_FOUND, TABLE_NOT_FOUND
       case 47 -> "42703"; // COLUMN_NOT_FOUND
-      default -> DatabaseDialect.super.state(failure);
+      default -> DatabaseDialect.super.sqlState(failure);
     };
   }
 }

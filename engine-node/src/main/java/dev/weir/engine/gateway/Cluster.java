@@ -10,12 +10,13 @@ import java.util.function.IntSupplier;
  * @param runner executes the cluster's queries
  * @param nodes supplies the number of nodes that accept queries
  */
-public record Cluster(String name, Admission admission, StatementRunner runner, IntSupplier nodes) {
+public record Cluster(
+    String name, AdmissionController admission, StatementRunner runner, IntSupplier nodes) {
 
   /** Returns the current demand on the cluster. */
-  public Demand demand() {
+  public DemandSnapshot demand() {
     int ready = nodes.getAsInt();
     int queued = admission.queued();
-    return new Demand(name, queued, admission.running(), ready == 0 ? queued : 0, ready);
+    return new DemandSnapshot(name, queued, admission.running(), ready == 0 ? queued : 0, ready);
   }
 }

@@ -23,7 +23,7 @@ public interface Clusters extends AutoCloseable {
   Collection<Cluster> all();
 
   /** Returns the admission controller for commands, which run in the gateway itself. */
-  Admission commands();
+  AdmissionController commands();
 
   /**
    * Returns the maximum number of threads needed for running and queued statements across all

@@ -26,7 +26,7 @@ public interface EngineGateway extends QueryGateway {
    * Returns whether the statement can run for a batch of parameter rows at once (see {@link
    * QueryRequest#parameterRows}), rather than once per row.
    */
-  boolean takesRows(QueryRequest request);
+  boolean supportsBatch(QueryRequest request);
 
   /**
    * Runs a statement on the calling thread and passes its batches to the sink as they are produced.

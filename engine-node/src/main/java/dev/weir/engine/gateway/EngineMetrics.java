@@ -49,7 +49,7 @@ public final class EngineMetrics {
             .register(registry);
   }
 
-  void ended(QueryStatus status) {
+  void recordFinished(QueryStatus status) {
     queries.labels(status.state().name().toLowerCase(Locale.ROOT)).inc();
     if (status.stats().cacheHit()) {
       cacheHits.inc();
@@ -60,7 +60,7 @@ public final class EngineMetrics {
   }
 
   /** Registers a gauge of the DuckDB connections in use. */
-  public static void watchConnections(CollectorRegistry registry, IntSupplier lent) {
+  public static void watchConnections(CollectorRegistry registry, IntSupplier inUse) {
     new Collector() {
       @Override
       public List<MetricFamilySamples> collect() {
@@ -68,64 +68,65 @@ public final class EngineMetrics {
             new GaugeMetricFamily(
                 "weir_sql_connections",
                 "Number of SQL engine connections in use.",
-                lent.getAsInt()));
+                inUse.getAsInt()));
       }
     }.register(registry);
   }
 
   /** Registers gauges of the total demand across all clusters, evaluated at scrape time. */
-  void watch(Supplier<List<Demand>> demand) {
+  void watch(Supplier<List<DemandSnapshot>> demand) {
     new Collector() {
       @Override
       public List<MetricFamilySamples> collect() {
-        List<Demand> now = demand.get();
+        List<DemandSnapshot> now = demand.get();
         return List.of(
             new GaugeMetricFamily(
                 "weir_queries_running",
                 "Number of running queries.",
-                now.stream().mapToInt(Demand::running).sum()),
+                now.stream().mapToInt(DemandSnapshot::running).sum()),
             new GaugeMetricFamily(
                 "weir_queries_queued",
                 "Number of queued queries.",
-                now.stream().mapToInt(Demand::queued).sum()));
+                now.stream().mapToInt(DemandSnapshot::queued).sum()));
       }
     }.register(registry);
   }
 
   /** Registers per-cluster demand gauges, for deployments that can have several clusters. */
-  public static void watchClusters(CollectorRegistry registry, Supplier<List<Demand>> demand) {
+  public static void watchClusters(
+      CollectorRegistry registry, Supplier<List<DemandSnapshot>> demand) {
     new Collector() {
       @Override
       public List<MetricFamilySamples> collect() {
-        List<Demand> now = demand.get();
+        List<DemandSnapshot> now = demand.get();
         return List.of(
-            each(
+            gaugePerCluster(
                 now,
                 "weir_cluster_queries_running",
                 "Number of running queries in the cluster.",
-                Demand::running),
-            each(
+                DemandSnapshot::running),
+            gaugePerCluster(
                 now,
                 "weir_cluster_queries_queued",
                 "Number of queued queries in the cluster.",
-                Demand::queued),
-            each(
+                DemandSnapshot::queued),
+            gaugePerCluster(
                 now,
                 "weir_cluster_queries_held",
                 "Number of queries that are queued because the cluster has no ready "
                     + "compute node.",
-                Demand::held),
-            each(
+                DemandSnapshot::held),
+            gaugePerCluster(
                 now,
                 "weir_cluster_nodes",
                 "Number of compute nodes that accept queries.",
-                Demand::nodes));
+                DemandSnapshot::nodes));
       }
     }.register(registry);
   }
 
-  private static GaugeMetricFamily each(
-      List<Demand> demand, String name, String help, ToIntFunction<Demand> value) {
+  private static GaugeMetricFamily gaugePerCluster(
+      List<DemandSnapshot> demand, String name, String help, ToIntFunction<DemandSnapshot> value) {
     GaugeMetricFamily family = new GaugeMetricFamily(name, help, List.of("cluster"));
     demand.forEach(one -> family.addMetric(List.of(one.cluster()), value.applyAsInt(one)));
     return family;

@@ -10,16 +10,16 @@ import dev.weir.contracts.query.Caller;
 final class ExplainThreads {
   private static final int CALLERS_MAX = 10_000;
 
-  private final Cache<String, Integer> asked =
+  private final Cache<String, Integer> threadsByCaller =
       Caffeine.newBuilder().maximumSize(CALLERS_MAX).build();
 
   void put(Caller caller, int threads) {
-    asked.put(key(caller), threads);
+    threadsByCaller.put(key(caller), threads);
   }
 
   /** Returns the caller's value, or 0 if none is set. */
   int find(Caller caller) {
-    Integer threads = asked.getIfPresent(key(caller));
+    Integer threads = threadsByCaller.getIfPresent(key(caller));
     return threads == null ? 0 : threads;
   }
 

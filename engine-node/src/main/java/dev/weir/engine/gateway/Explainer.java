@@ -3,13 +3,13 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.execution.duckdb.ArrowRun;
+import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.EnginePlan;
 import dev.weir.engine.execution.duckdb.RunProfile;
 import dev.weir.engine.execution.duckdb.SessionDescription;
-import dev.weir.engine.execution.explain.BytesRead;
-import dev.weir.engine.execution.explain.Explanation;
+import dev.weir.engine.execution.explain.BytesReadEstimator;
+import dev.weir.engine.execution.explain.ExplainOutput;
 import dev.weir.engine.result.BatchSink;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Explainer {
   private static final List<ResultColumn> COLUMNS =
       List.of(new ResultColumn("explain", "VARCHAR", false));
-  private static final BatchSink NOWHERE =
+  private static final BatchSink DISCARD =
       new BatchSink() {
         @Override
         public void start(Schema schema) {}
@@ -35,9 +35,9 @@ final class Explainer {
 
   private final BufferAllocator allocator;
   private final int threads;
-  private final BytesRead bytesRead;
+  private final BytesReadEstimator bytesRead;
 
-  Explainer(BufferAllocator allocator, int threads, BytesRead bytesRead) {
+  Explainer(BufferAllocator allocator, int threads, BytesReadEstimator bytesRead) {
     this.allocator = allocator;
     this.threads = threads;
     this.bytesRead = bytesRead;
@@ -46,16 +46,16 @@ final class Explainer {
   /**
    * Returns the plan text, one line per row.
    *
-   * @param ran receives the resources used to run the statement or to fetch its files
+   * @param onTotals receives the resources used to run the statement or to fetch its files
    */
-  CommandResult explain(DuckSession session, StatementTask task, Consumer<RunTotals> ran) {
+  CommandResult explain(DuckSession session, StatementTask task, Consumer<RunTotals> onTotals) {
     ParsedStatement statement = task.statement();
     List<@Nullable Object> parameters = task.context().request().parameters();
     List<String> lines =
         switch (statement.mode()) {
           case EXPLAIN -> {
-            ran.accept(new RunTotals(0, 0, session.bytesFetched(), 0));
-            yield Explanation.plan(
+            onTotals.accept(new RunTotals(0, 0, session.bytesFetched(), 0));
+            yield ExplainOutput.plan(
                 EnginePlan.json(session, parameters),
                 session.plan(),
                 bytesRead,
@@ -63,14 +63,14 @@ final class Explainer {
                 statement.usesNumbers());
           }
           case EXPLAIN_ANALYZE ->
-              Explanation.analysis(
-                  run(session, parameters, ran),
+              ExplainOutput.analysis(
+                  run(session, parameters, onTotals),
                   session.plan(),
                   bytesRead,
                   SessionDescription.describe(session).columns(),
                   statement.usesNumbers());
           case EXPLAIN_PIPELINE ->
-              Explanation.pipeline(
+              ExplainOutput.pipeline(
                   EnginePlan.json(session, parameters),
                   task.explainThreads() > 0 ? task.explainThreads() : threads);
           case RUN -> throw new IllegalArgumentException("the statement is not an EXPLAIN");
@@ -81,10 +81,10 @@ final class Explainer {
   }
 
   private RunProfile run(
-      DuckSession session, List<@Nullable Object> parameters, Consumer<RunTotals> ran) {
+      DuckSession session, List<@Nullable Object> parameters, Consumer<RunTotals> onTotals) {
     try {
-      RunProfile profile = ArrowRun.run(session, parameters, allocator, NOWHERE);
-      ran.accept(
+      RunProfile profile = ArrowExecution.run(session, parameters, allocator, DISCARD);
+      onTotals.accept(
           RunTotals.of(profile, bytesRead.of(profile, session.plan()), session.bytesFetched()));
       return profile;
     } catch (IOException e) {

@@ -49,12 +49,16 @@ final class LimitErrors {
         || Instant.now().plusMillis(CLOCK_TOLERANCE_MILLIS).isBefore(context.deadline())) {
       return failure;
     }
-    long asked = context.request().timeoutMillis();
+    long requested = context.request().timeoutMillis();
     String longest = duration(longestMillis);
     String limit;
-    if (asked > 0 && asked < longestMillis) {
+    if (requested > 0 && requested < longestMillis) {
       limit =
-          "The request set a timeout of " + duration(asked) + "; the maximum is " + longest + ".";
+          "The request set a timeout of "
+              + duration(requested)
+              + "; the maximum is "
+              + longest
+              + ".";
     } else if (longestMillis > limits.timeoutMillis()) {
       limit = "Background jobs are limited to " + longest + ".";
     } else {

@@ -11,10 +11,10 @@ import org.apache.arrow.vector.types.pojo.Schema;
 /** Counts the rows and bytes of a result, and stops the query when the row limit is reached. */
 final class LimitedSink implements BatchSink {
   /** Thrown to stop the query once the row limit is reached. */
-  static final class Enough extends IOException {
+  static final class RowLimitReached extends IOException {
     private static final long serialVersionUID = 1L;
 
-    Enough() {
+    RowLimitReached() {
       super("row limit reached");
     }
   }
@@ -60,16 +60,16 @@ final class LimitedSink implements BatchSink {
     LimitErrors.checkRows(
         query.limits(), rowsMax > 0 ? Math.min(rows + count, rowsMax) : rows + count);
     if (rowsMax > 0 && rows + count > rowsMax) {
-      int kept = (int) (rowsMax - rows);
-      if (kept > 0) {
-        try (VectorSchemaRoot head = batch.slice(0, kept)) {
-          pass(head);
+      int remaining = (int) (rowsMax - rows);
+      if (remaining > 0) {
+        try (VectorSchemaRoot head = batch.slice(0, remaining)) {
+          forward(head);
         }
       }
       query.meter().truncated();
-      throw new Enough();
+      throw new RowLimitReached();
     }
-    pass(batch);
+    forward(batch);
   }
 
   @Override
@@ -77,7 +77,7 @@ final class LimitedSink implements BatchSink {
     sink.end();
   }
 
-  private void pass(VectorSchemaRoot batch) throws IOException {
+  private void forward(VectorSchemaRoot batch) throws IOException {
     sink.batch(batch);
     rows += batch.getRowCount();
     for (FieldVector vector : batch.getFieldVectors()) {

@@ -3,11 +3,11 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.Dialect;
-import dev.weir.engine.execution.duckdb.ArrowRun;
+import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.execution.duckdb.RunProfile;
-import dev.weir.engine.execution.explain.BytesRead;
+import dev.weir.engine.execution.explain.BytesReadEstimator;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.CommandRows;
 import java.io.IOException;
@@ -20,7 +20,7 @@ public final class LocalRunner implements StatementRunner {
   private static final Logger LOG = LoggerFactory.getLogger(LocalRunner.class);
 
   private final DuckSessions sessions;
-  private final BytesRead bytesRead;
+  private final BytesReadEstimator bytesRead;
   private final BufferAllocator allocator;
   private final Explainer explainer;
 
@@ -31,7 +31,7 @@ public final class LocalRunner implements StatementRunner {
    * @param allocator allocates result batches
    */
   public LocalRunner(
-      DuckSessions sessions, BytesRead bytesRead, BufferAllocator allocator, int threads) {
+      DuckSessions sessions, BytesReadEstimator bytesRead, BufferAllocator allocator, int threads) {
     this.sessions = sessions;
     this.bytesRead = bytesRead;
     this.allocator = allocator;
@@ -50,18 +50,18 @@ public final class LocalRunner implements StatementRunner {
   /**
    * Makes one attempt to run a task.
    *
-   * @param again whether this is the retry after a failure that a corrupt local copy may have
+   * @param retry whether this is the retry after a failure that a corrupt local copy may have
    *     caused
    * @return false if the attempt failed for such a reason before any rows were sent, and should be
    *     retried
    */
-  private boolean run(StatementTask task, Watcher watcher, RestartableSink sink, boolean again)
+  private boolean run(StatementTask task, Watcher watcher, RestartableSink sink, boolean retry)
       throws IOException {
     DuckSession session;
     try {
-      session = open(task, watcher.stopper(), again);
+      session = open(task, watcher.stopper(), retry);
     } catch (WeirException e) {
-      if (again || e.code() != ErrorCode.CORRUPT_DATA_FILE) {
+      if (retry || e.code() != ErrorCode.CORRUPT_DATA_FILE) {
         throw e;
       }
       // A cached file that DuckDB could not open has been marked for verification, so a retry may
@@ -74,16 +74,16 @@ public final class LocalRunner implements StatementRunner {
         watcher.stopper().enterSession(session::cancel);
         watcher.planned(PlanTotals.of(session.plan()), session::percent);
         if (task.statement().mode() != Dialect.Mode.RUN) {
-          CommandRows.write(explainer.explain(session, task, watcher::ran), allocator, sink);
+          CommandRows.write(explainer.explain(session, task, watcher::completed), allocator, sink);
           return true;
         }
         RunProfile profile =
-            ArrowRun.run(session, task.context().request().parameters(), allocator, sink);
-        watcher.ran(
+            ArrowExecution.run(session, task.context().request().parameters(), allocator, sink);
+        watcher.completed(
             RunTotals.of(profile, bytesRead.of(profile, session.plan()), session.bytesFetched()));
         return true;
       } catch (WeirException e) {
-        if (sink.isUnderWay() || !session.doubtCopies(e) || again) {
+        if (sink.hasOutput() || !session.invalidateLocalCopies(e) || retry) {
           throw e;
         }
         LOG.warn("query.again retrying without the hot tier and partially cached files", e);
@@ -94,12 +94,12 @@ public final class LocalRunner implements StatementRunner {
     }
   }
 
-  private DuckSession open(StatementTask task, Stopper stopper, boolean again) {
+  private DuckSession open(StatementTask task, QueryCanceller stopper, boolean retry) {
     try {
       // Interruptible, because opening may have to download files.
       stopper.enterWait();
-      return again
-          ? sessions.openPlain(task.context(), task.statement(), task.resolution())
+      return retry
+          ? sessions.openWithFullFiles(task.context(), task.statement(), task.resolution())
           : sessions.open(task.context(), task.statement(), task.resolution());
     } finally {
       stopper.leaveWait();

@@ -22,7 +22,8 @@ import java.util.Set;
  */
 final class NormalForm {
   /** Syntax tree fields that hold source positions and do not affect the result. */
-  private static final List<String> PLACES = List.of("query_location", "query_location_length");
+  private static final List<String> POSITION_FIELDS =
+      List.of("query_location", "query_location_length");
 
   private static final int UNUSED = -1;
 
@@ -34,13 +35,13 @@ final class NormalForm {
   private final Map<String, Integer> aliases = new HashMap<>();
 
   /** Aliases that the statement assigns to expressions. */
-  private final Set<String> given = new HashSet<>();
+  private final Set<String> expressionAliases = new HashSet<>();
 
   /**
    * Select items that are bare columns. Their result names are spelled as in the table, not as in
    * the statement.
    */
-  private final Set<JsonNode> items = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<JsonNode> bareColumns = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final StringBuilder form = new StringBuilder();
   private int numbers;
@@ -59,7 +60,7 @@ final class NormalForm {
   static String of(ParsedStatement statement, String namespace, Resolution resolution) {
     NormalForm normal = new NormalForm(statement, namespace, resolution);
     normal.findAliases();
-    normal.look(statement.root(), false);
+    normal.collectNames(statement.root(), false);
     normal.write(statement.root(), false);
     return normal.form.toString();
   }
@@ -97,21 +98,21 @@ final class NormalForm {
    * Collects the names that the statement uses, and retains only the table aliases that collide
    * with no other name.
    */
-  private void look(JsonNode node, boolean shown) {
+  private void collectNames(JsonNode node, boolean inColumnName) {
     if (node.isTextual()) {
       aliases.remove(fold(node.asText()));
     } else if (node.isArray()) {
-      node.forEach(element -> look(element, shown));
+      node.forEach(element -> collectNames(element, inColumnName));
     } else if (!statement.tables().containsKey(node)) {
-      given.add(fold(SyntaxTree.text(node, "alias")));
+      expressionAliases.add(fold(SyntaxTree.text(node, "alias")));
       for (Map.Entry<String, JsonNode> field : node.properties()) {
-        boolean qualifier = !shown && field.getKey().equals(qualifierOf(node));
+        boolean qualifier = !inColumnName && field.getKey().equals(qualifierOf(node));
         if (!qualifier) {
-          each(field.getKey(), field.getValue(), shown, this::look);
+          visitField(field.getKey(), field.getValue(), inColumnName, this::collectNames);
         } else if (field.getValue().isArray()) {
           // In a qualified column name, the first part is the table alias.
           for (int i = field.getValue().size() == 1 ? 0 : 1; i < field.getValue().size(); i++) {
-            look(field.getValue().get(i), false);
+            collectNames(field.getValue().get(i), false);
           }
         }
       }
@@ -130,22 +131,22 @@ final class NormalForm {
    * Visits a field's expressions, passing whether each expression's text becomes a result column
    * name.
    */
-  private void each(String field, JsonNode value, boolean shown, Visitor visitor) {
+  private void visitField(String field, JsonNode value, boolean inColumnName, Visitor visitor) {
     if (field.equals("select_list")) {
       for (JsonNode item : value) {
         boolean named = !SyntaxTree.text(item, "alias").isEmpty();
         if (isColumn(item) && !named) {
-          items.add(item);
+          bareColumns.add(item);
         }
-        visitor.visit(item, shown || !(named || isColumn(item) || isStar(item)));
+        visitor.visit(item, inColumnName || !(named || isColumn(item) || isStar(item)));
       }
     } else {
-      visitor.visit(value, shown);
+      visitor.visit(value, inColumnName);
     }
   }
 
   private interface Visitor {
-    void visit(JsonNode node, boolean shown);
+    void visit(JsonNode node, boolean inColumnName);
   }
 
   private static boolean isColumn(JsonNode node) {
@@ -156,27 +157,27 @@ final class NormalForm {
     return SyntaxTree.text(node, "class").equals("STAR");
   }
 
-  private void write(JsonNode node, boolean shown) {
+  private void write(JsonNode node, boolean inColumnName) {
     TableReference reference = node.isObject() ? statement.tables().get(node) : null;
     if (reference != null) {
       writeTable(node, reference);
-    } else if (isColumn(node) && !shown) {
+    } else if (isColumn(node) && !inColumnName) {
       writeColumn(node);
     } else if (node.isObject()) {
       form.append('{');
       for (Map.Entry<String, JsonNode> field : node.properties()) {
-        if (!PLACES.contains(field.getKey())) {
+        if (!POSITION_FIELDS.contains(field.getKey())) {
           form.append(field.getKey()).append(':');
           boolean qualifier = isStar(node) && field.getKey().equals("relation_name");
           if (!qualifier || !writeAlias(field.getValue().asText())) {
-            each(field.getKey(), field.getValue(), shown, this::write);
+            visitField(field.getKey(), field.getValue(), inColumnName, this::write);
           }
         }
       }
       form.append('}');
     } else if (node.isArray()) {
       form.append('[');
-      node.forEach(element -> write(element, shown));
+      node.forEach(element -> write(element, inColumnName));
       form.append(']');
     } else {
       writeText(node.isTextual() ? "'" : "", node.asText());
@@ -185,7 +186,7 @@ final class NormalForm {
 
   private void writeTable(JsonNode node, TableReference reference) {
     form.append("{table:");
-    writeText("", resolution.key(reference, namespace, resolution.general()).toString());
+    writeText("", resolution.key(reference, namespace, resolution.defaultPin()).toString());
     String label = labelOf(reference);
     if (!writeAlias(label)) {
       writeText("'", label);
@@ -208,7 +209,7 @@ final class NormalForm {
     // Keep the case of nested fields and of names that are not table columns, because the result
     // may show them as written.
     boolean plain =
-        names.size() - first == 1 && (!items.contains(node) || isStored(names.getLast()));
+        names.size() - first == 1 && (!bareColumns.contains(node) || isStored(names.getLast()));
     for (String name : names.subList(first, names.size())) {
       writeText("'", plain ? fold(name) : name);
     }
@@ -216,7 +217,7 @@ final class NormalForm {
   }
 
   private boolean isStored(String column) {
-    return !given.contains(fold(column))
+    return !expressionAliases.contains(fold(column))
         && resolution.tables().stream()
             .anyMatch(table -> table.schema().caseInsensitiveFindField(column) != null);
   }

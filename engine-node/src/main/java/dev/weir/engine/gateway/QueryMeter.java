@@ -87,13 +87,13 @@ final class QueryMeter {
   }
 
   /** Records a result cache hit, copying statistics from the execution that produced the result. */
-  void hit(QueryStats first) {
+  void cacheHit(QueryStats original) {
     cacheHit = true;
-    truncated = first.truncated();
-    rowsReturned = first.rowsReturned();
-    bytesReturned = first.bytesReturned();
-    filesTotal = first.filesTotal();
-    rowsTotal = first.rowsTotal();
+    truncated = original.truncated();
+    rowsReturned = original.rowsReturned();
+    bytesReturned = original.bytesReturned();
+    filesTotal = original.filesTotal();
+    rowsTotal = original.rowsTotal();
     percent = 100;
   }
 

@@ -20,7 +20,7 @@ final class QueryRegistry {
    * Minimum time for a client to read its result, regardless of how many other queries finish
    * meanwhile.
    */
-  private static final long KEEP_NANOS_MIN = 10_000_000_000L;
+  private static final long RETENTION_NANOS_MIN = 10_000_000_000L;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -30,13 +30,13 @@ final class QueryRegistry {
   private final Map<String, TrackedQuery> ended = new ConcurrentHashMap<>();
   private final Deque<Ended> byEnd = new ArrayDeque<>();
 
-  private final int keptMax;
-  private final long keepNanos;
+  private final int retainedMax;
+  private final long retentionNanos;
 
-  QueryRegistry(int keptMax, long keepMillis) {
+  QueryRegistry(int retainedMax, long retentionMillis) {
 
-    this.keptMax = keptMax;
-    this.keepNanos = keepMillis * NANOS_PER_MILLI;
+    this.retainedMax = retainedMax;
+    this.retentionNanos = retentionMillis * NANOS_PER_MILLI;
   }
 
   void add(TrackedQuery query) {
@@ -55,26 +55,26 @@ final class QueryRegistry {
 
   /** Evicts finished queries that exceed the age or count limit. */
   void sweep() {
-    List<TrackedQuery> gone = new ArrayList<>();
+    List<TrackedQuery> evicted = new ArrayList<>();
     synchronized (byEnd) {
       long now = System.nanoTime();
-      while (!byEnd.isEmpty() && isOver(byEnd.peekFirst(), now)) {
-        gone.add(byEnd.pollFirst().query());
+      while (!byEnd.isEmpty() && isEvictable(byEnd.peekFirst(), now)) {
+        evicted.add(byEnd.pollFirst().query());
       }
     }
-    for (TrackedQuery query : gone) {
+    for (TrackedQuery query : evicted) {
       ended.remove(query.id());
       query.expire();
     }
   }
 
-  private boolean isOver(Ended oldest, long now) {
+  private boolean isEvictable(Ended oldest, long now) {
     long age = now - oldest.nanos();
-    return age > keepNanos || (byEnd.size() > keptMax && age > KEEP_NANOS_MIN);
+    return age > retentionNanos || (byEnd.size() > retainedMax && age > RETENTION_NANOS_MIN);
   }
 
   /** Removes a query that was rejected before it started. */
-  void forget(TrackedQuery query) {
+  void remove(TrackedQuery query) {
     running.remove(query.id());
   }
 
@@ -91,7 +91,7 @@ final class QueryRegistry {
     if (query == null) {
       query = ended.get(id);
     }
-    return query != null && mayKnow(query, caller) ? Optional.of(query) : Optional.empty();
+    return query != null && isVisibleTo(query, caller) ? Optional.of(query) : Optional.empty();
   }
 
   List<QueryStatus> list(Caller caller, int limit) {
@@ -100,14 +100,14 @@ final class QueryRegistry {
     Set<TrackedQuery> all = new HashSet<>(running.values());
     all.addAll(ended.values());
     return all.stream()
-        .filter(query -> mayKnow(query, caller))
+        .filter(query -> isVisibleTo(query, caller))
         .sorted(Comparator.comparing(TrackedQuery::id).reversed())
         .limit(limit)
         .map(TrackedQuery::status)
         .toList();
   }
 
-  private static boolean mayKnow(TrackedQuery query, Caller caller) {
+  private static boolean isVisibleTo(TrackedQuery query, Caller caller) {
     Caller owner = query.context().caller();
     return owner.tenant().equals(caller.tenant()) && caller.isAdminOr(owner.id());
   }

@@ -9,15 +9,15 @@ import org.apache.arrow.vector.types.pojo.Schema;
 final class RestartableSink implements BatchSink {
   private final BatchSink sink;
   private boolean started;
-  private boolean underWay;
+  private boolean hasOutput;
 
   RestartableSink(BatchSink sink) {
     this.sink = sink;
   }
 
   /** Returns whether rows or the end of the result have been written. */
-  boolean isUnderWay() {
-    return underWay;
+  boolean hasOutput() {
+    return hasOutput;
   }
 
   @Override
@@ -30,13 +30,13 @@ final class RestartableSink implements BatchSink {
 
   @Override
   public void batch(VectorSchemaRoot batch) throws IOException {
-    underWay = true;
+    hasOutput = true;
     sink.batch(batch);
   }
 
   @Override
   public void end() throws IOException {
-    underWay = true;
+    hasOutput = true;
     sink.end();
   }
 }

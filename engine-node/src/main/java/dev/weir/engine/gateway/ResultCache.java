@@ -6,7 +6,7 @@ import com.github.benmanes.caffeine.cache.RemovalCause;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryStats;
-import dev.weir.engine.result.SharedResults;
+import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.result.StoredResult;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -22,7 +22,7 @@ final class ResultCache {
   private static final int ENTRY_BYTES = 2_000;
 
   /** Faster queries are as cheap to rerun as to write to and read from the object store. */
-  private static final long DEAR_MICROS = 100_000;
+  private static final long EXPENSIVE_MICROS = 100_000;
 
   /**
    * A cached result.
@@ -38,7 +38,7 @@ final class ResultCache {
 
   private final LongSupplier bytesMax;
   private final long entryBytesMax;
-  private final @Nullable SharedResults shared;
+  private final @Nullable SharedResultCache shared;
   private final Cache<ResultKey, Entry> entries;
   private volatile long appliedBytesMax;
 
@@ -48,7 +48,7 @@ final class ResultCache {
    * @param bytesMax supplies the size limit, which may change at any time; 0 disables the cache
    * @param shared the cache shared with other gateways; null if disabled
    */
-  ResultCache(LongSupplier bytesMax, long entryBytesMax, @Nullable SharedResults shared) {
+  ResultCache(LongSupplier bytesMax, long entryBytesMax, @Nullable SharedResultCache shared) {
     this.bytesMax = bytesMax;
     this.appliedBytesMax = bytesMax.getAsLong();
     this.entryBytesMax = entryBytesMax;
@@ -90,14 +90,14 @@ final class ResultCache {
    * caller must close the result.
    */
   @Nullable Entry load(ResultKey key) {
-    Entry here = find(key);
-    if (here != null) {
+    Entry local = find(key);
+    if (local != null) {
       if (shared != null) {
-        shared.offer(key.name(), here.result(), here.stats());
+        shared.offer(key.name(), local.result(), local.stats());
       }
-      return here;
+      return local;
     }
-    SharedResults.Found found = shared == null ? null : shared.find(key.name());
+    SharedResultCache.Hit found = shared == null ? null : shared.find(key.name());
     if (found == null) {
       return null;
     }
@@ -117,7 +117,7 @@ final class ResultCache {
     try {
       StoredResult retained = entry.result().retain();
       return new Entry(retained, entry.stats());
-    } catch (WeirException gone) {
+    } catch (WeirException evicted) {
       // The spool has evicted the result to free space.
       entries.invalidate(key);
       return null;
@@ -128,7 +128,7 @@ final class ResultCache {
   void put(ResultKey key, StoredResult result, QueryStats stats) {
     if (result.bytes() <= entryBytesMax()) {
       entries.put(key, new Entry(result.retain(), stats));
-      if (shared != null && stats.runMicros() >= DEAR_MICROS) {
+      if (shared != null && stats.runMicros() >= EXPENSIVE_MICROS) {
         shared.offer(key.name(), result, stats);
       }
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * have equal results. A new commit, a changed policy or a different filter yields a new key, so
  * entries never need invalidation.
  *
- * @param question the statement's {@link NormalForm}
+ * @param normalForm the statement's {@link NormalForm}
  * @param parameters the parameters' types and values
  * @param filters the request's table filters
  * @param relations every relation with its pinned version and the hash of the caller's policy
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param rowsMax row count at which the result is truncated
  */
 record ResultKey(
-    String question,
+    String normalForm,
     List<String> parameters,
     List<TableFilter> filters,
     String relations,
@@ -73,7 +73,7 @@ record ResultKey(
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("SHA-256 is not available in this JDK", e);
     }
-    add(digest, question);
+    add(digest, normalForm);
     add(digest, parameters);
     add(digest, Integer.toString(filters.size()));
     for (TableFilter filter : filters) {

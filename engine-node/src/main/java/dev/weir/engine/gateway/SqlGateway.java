@@ -13,14 +13,14 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.UseClusterCommand;
-import dev.weir.engine.analyzer.lineage.StatementUse;
-import dev.weir.engine.analyzer.lineage.UseLog;
+import dev.weir.engine.analyzer.lineage.StatementUsage;
+import dev.weir.engine.analyzer.lineage.TableUsageBuffer;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.result.ResultSpool;
-import dev.weir.engine.result.SharedResults;
+import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.session.QueryContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,24 +41,24 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This node's entry point for SQL. Creates the context of each query, tracks the query, and
- * delegates its execution to {@link QueryLife}.
+ * delegates its execution to {@link QueryExecution}.
  */
 public final class SqlGateway implements EngineGateway, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SqlGateway.class);
-  private static final long TELL_EVERY_MILLIS = 100;
+  private static final long PROGRESS_INTERVAL_MILLIS = 100;
   private static final long IDLE_THREAD_SECONDS = 30;
   private static final long CLOSE_SECONDS = 5;
 
   /** The longest timeout for a query of a background job. */
   private static final long JOB_MILLIS_MAX = Duration.ofHours(24).toMillis();
 
-  private final QueryLife life;
+  private final QueryExecution execution;
   private final QueryRegistry registry;
-  private final Statements statements;
+  private final StatementCache statements;
   private final Clusters clusters;
   private final Consumer<FinishedQuery> finished;
   private final EngineMetrics metrics;
-  private final UseLog uses = new UseLog();
+  private final TableUsageBuffer uses = new TableUsageBuffer();
   private final ScheduledExecutorService timer;
   private final ThreadPoolExecutor workers;
 
@@ -82,35 +82,35 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       Clusters clusters,
       CommandRunner commands,
       ResultSpool spool,
-      @Nullable SharedResults shared,
+      @Nullable SharedResultCache shared,
       Consumer<FinishedQuery> finished,
       EngineMetrics metrics,
       BufferAllocator allocator) {
     metrics.watch(() -> demand(clusters));
-    Statements statements =
-        new Statements(
+    StatementCache statements =
+        new StatementCache(
             commands, parser, config.statement().bytesMax(), config.caches().statementBytesMax());
     ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("query-timer").factory());
-    QueryLife life =
-        new QueryLife(
+    QueryExecution execution =
+        new QueryExecution(
             config, statements, sessions, clusters, commands, spool, shared, allocator, timer);
     QueryRegistry registry =
         new QueryRegistry(config.result().keptMax(), config.result().keepMillis());
-    return new SqlGateway(life, registry, statements, clusters, finished, metrics, timer);
+    return new SqlGateway(execution, registry, statements, clusters, finished, metrics, timer);
   }
 
   private SqlGateway(
-      QueryLife life,
+      QueryExecution execution,
       QueryRegistry registry,
-      Statements statements,
+      StatementCache statements,
       Clusters clusters,
       Consumer<FinishedQuery> finished,
       EngineMetrics metrics,
       ScheduledExecutorService timer) {
     this.finished = finished;
-    this.life = life;
+    this.execution = execution;
     this.registry = registry;
     this.statements = statements;
     this.clusters = clusters;
@@ -128,7 +128,10 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
             Thread.ofPlatform().daemon().name("query-", 0).factory());
     var unused =
         timer.scheduleWithFixedDelay(
-            this::tellFollowers, TELL_EVERY_MILLIS, TELL_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+            this::publishProgress,
+            PROGRESS_INTERVAL_MILLIS,
+            PROGRESS_INTERVAL_MILLIS,
+            TimeUnit.MILLISECONDS);
   }
 
   @Override
@@ -136,10 +139,10 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     TrackedQuery query = track(request);
     try {
       workers.setMaximumPoolSize(clusters.threadsMax());
-      workers.execute(() -> live(query, null));
+      workers.execute(() -> execute(query, null));
       return query;
     } catch (RejectedExecutionException e) {
-      registry.forget(query);
+      registry.remove(query);
       query.stopper().end();
       throw new WeirException(
           ErrorCode.QUEUE_FULL,
@@ -152,19 +155,19 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   @Override
   public QueryHandle run(QueryRequest request) {
     TrackedQuery query = track(request);
-    live(query, null);
-    return ended(query);
+    execute(query, null);
+    return requireSuccess(query);
   }
 
   @Override
   public QueryStatus stream(QueryRequest request, BatchSink sink, Consumer<QueryHandle> started) {
     TrackedQuery query = track(request);
     started.accept(query);
-    live(query, sink);
-    return ended(query).status();
+    execute(query, sink);
+    return requireSuccess(query).status();
   }
 
-  private static TrackedQuery ended(TrackedQuery query) {
+  private static TrackedQuery requireSuccess(TrackedQuery query) {
     WeirException failure = query.failure();
     if (failure != null) {
       throw failure;
@@ -173,28 +176,29 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   }
 
   private TrackedQuery track(QueryRequest request) {
-    ClusterLimits limits = check(request);
-    StatementUse use = new StatementUse();
+    ClusterLimits limits = validate(request);
+    StatementUsage use = new StatementUsage();
     TrackedQuery query =
         new TrackedQuery(
             context(request, limits),
             limits,
-            new Stopper(timer),
+            new QueryCanceller(timer),
             use,
-            last -> note(request.caller(), limits.name(), last, use));
+            finalStatus -> recordFinished(request.caller(), limits.name(), finalStatus, use));
     registry.add(query);
     return query;
   }
 
-  private void note(Caller caller, String cluster, QueryStatus last, StatementUse use) {
+  private void recordFinished(
+      Caller caller, String cluster, QueryStatus finalStatus, StatementUsage use) {
     try {
-      finished.accept(new FinishedQuery(caller, cluster, last, use.auditObject()));
-      uses.add(caller, last, use);
-      metrics.ended(last);
+      finished.accept(new FinishedQuery(caller, cluster, finalStatus, use.auditObject()));
+      uses.add(caller, finalStatus, use);
+      metrics.recordFinished(finalStatus);
 
     } catch (RuntimeException e) {
       // A failure to record the query must not prevent it from finishing.
-      LOG.error("query.not_noted query=" + last.id(), e);
+      LOG.error("query.not_noted query=" + finalStatus.id(), e);
     }
   }
 
@@ -204,9 +208,9 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
    */
   private QueryContext context(QueryRequest request, ClusterLimits limits) {
     long limit = longestMillis(request, limits);
-    long asked = request.timeoutMillis();
+    long requested = request.timeoutMillis();
     Instant now = Instant.now();
-    long millis = asked <= 0 ? limit : Math.min(asked, limit);
+    long millis = requested <= 0 ? limit : Math.min(requested, limit);
     return new QueryContext(
         QueryIds.next(), request.withCluster(limits.name()), now, now.plusMillis(millis));
   }
@@ -221,14 +225,14 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   }
 
   /** Validates a request and returns the limits of its cluster. */
-  private ClusterLimits check(QueryRequest request) {
+  private ClusterLimits validate(QueryRequest request) {
     statements.checkSize(request.sql());
     ClusterDefinitions definitions = clusters.definitions();
     try {
       return definitions.limits(definitions.resolve(request.cluster()));
     } catch (WeirException unknown) {
       // A session whose cluster was deleted must still be able to select another.
-      if (UseClusterCommand.KIND.equals(life.kind(request.sql()))) {
+      if (UseClusterCommand.KIND.equals(execution.kind(request.sql()))) {
         return definitions.limits(definitions.resolve(null));
       }
       throw unknown;
@@ -236,18 +240,18 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   }
 
   /** Executes a query on this thread and always leaves it in a final state. */
-  private void live(TrackedQuery query, @Nullable BatchSink sink) {
+  private void execute(TrackedQuery query, @Nullable BatchSink sink) {
     try {
-      life.live(query, sink);
+      execution.execute(query, sink);
     } catch (WeirException e) {
       WeirException reason = query.stopper().reason();
       // Report a cancellation, which implies that nothing was committed, unless the outcome of the
       // commit is unknown.
-      boolean undecided = e.code() == ErrorCode.COMMIT_STATE_UNKNOWN;
+      boolean commitUnknown = e.code() == ErrorCode.COMMIT_STATE_UNKNOWN;
       QueryContext context = query.context();
       query.fail(
           LimitErrors.withTimeout(
-              reason == null || undecided ? e : reason,
+              reason == null || commitUnknown ? e : reason,
               context,
               query.limits(),
               longestMillis(context.request(), query.limits())));
@@ -266,32 +270,32 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     }
   }
 
-  private void tellFollowers() {
+  private void publishProgress() {
     registry.sweep();
     for (TrackedQuery query : registry.running()) {
-      query.tellNews();
+      query.publishProgress();
     }
   }
 
   @Override
   public String kind(QueryRequest request) {
     statements.checkSize(request.sql());
-    return life.kind(request.sql());
+    return execution.kind(request.sql());
   }
 
   @Override
-  public boolean takesRows(QueryRequest request) {
+  public boolean supportsBatch(QueryRequest request) {
     statements.checkSize(request.sql());
-    return life.takesRows(request.sql());
+    return execution.supportsBatch(request.sql());
   }
 
   @Override
   public StatementDescription describe(QueryRequest request) {
-    return life.describe(context(request, check(request)));
+    return execution.describe(context(request, validate(request)));
   }
 
   /** Returns the current demand on each cluster. */
-  public List<Demand> demand() {
+  public List<DemandSnapshot> demand() {
     return demand(clusters);
   }
 
@@ -317,7 +321,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     return registry.runningCount();
   }
 
-  private static List<Demand> demand(Clusters clusters) {
+  private static List<DemandSnapshot> demand(Clusters clusters) {
     return clusters.all().stream().map(Cluster::demand).toList();
   }
 
@@ -332,7 +336,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   }
 
   @Override
-  public List<TableUseLog> uses(Map<String, Long> known) {
+  public List<TableUseLog> listTableUses(Map<String, Long> known) {
     return List.of(uses.after(known));
   }
 
@@ -364,6 +368,6 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     }
     timer.shutdownNow();
     registry.clear();
-    life.close();
+    execution.close();
   }
 }

@@ -43,7 +43,7 @@ public final class StandaloneClusters implements Clusters {
     this.shared =
         new Cluster(
             config.cluster(),
-            new Admission(defaults.runningMax(), defaults.queuedMax()),
+            new AdmissionController(defaults.runningMax(), defaults.queuedMax()),
             runner,
             () -> 1);
     var unused =
@@ -63,21 +63,21 @@ public final class StandaloneClusters implements Clusters {
       return new Cluster(resolved, shared.admission(), runner, () -> 1);
     }
     Cluster cluster = defined.computeIfAbsent(resolved, this::open);
-    cluster.admission().changed();
+    cluster.admission().capacityChanged();
     return cluster;
   }
 
   private Cluster open(String name) {
     return new Cluster(
-        name, new Admission(() -> definitions.limits(name), () -> 1), runner, () -> 1);
+        name, new AdmissionController(() -> definitions.limits(name), () -> 1), runner, () -> 1);
   }
 
   private void refresh() {
     for (Cluster cluster : defined.values()) {
-      Admission admission = cluster.admission();
+      AdmissionController admission = cluster.admission();
       if (admission.queued() > 0) {
         definitions.refresh();
-        admission.changed();
+        admission.capacityChanged();
       } else if (admission.running() == 0 && definitions.isDeleted(cluster.name())) {
         defined.remove(cluster.name());
       }
@@ -90,7 +90,7 @@ public final class StandaloneClusters implements Clusters {
   }
 
   @Override
-  public Admission commands() {
+  public AdmissionController commands() {
     return shared.admission();
   }
 

@@ -10,7 +10,7 @@ public interface StatementRunner extends AutoCloseable {
   /** Observes one execution. Called on the thread that runs the query. */
   interface Watcher {
     /** Returns the handle with which any thread can stop the execution. */
-    Stopper stopper();
+    QueryCanceller stopper();
 
     /**
      * Called when planning is complete and execution begins.
@@ -21,7 +21,7 @@ public interface StatementRunner extends AutoCloseable {
     void planned(PlanTotals totals, DoubleSupplier percent);
 
     /** Called when the execution completes. Not called if the sink stopped it early. */
-    void ran(RunTotals totals);
+    void completed(RunTotals totals);
   }
 
   /**

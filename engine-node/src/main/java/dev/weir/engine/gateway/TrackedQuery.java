@@ -9,7 +9,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.engine.analyzer.lineage.StatementUse;
+import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.result.StoredResult;
 import dev.weir.engine.session.QueryContext;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The state of a query from submission until its result expires. Thread-safe. */
 final class TrackedQuery implements QueryHandle {
   /** Subscribers get an update at least this often, because proxies close idle connections. */
-  private static final long SILENCE_MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** Maximum length of the statement text in a status. */
   private static final int SQL_CHARS_MAX = 10_000;
@@ -37,12 +37,12 @@ final class TrackedQuery implements QueryHandle {
   private final ClusterLimits limits;
   private final String shownSql;
   private final QueryMeter meter = new QueryMeter();
-  private final StatementUse use;
+  private final StatementUsage use;
   private final CountDownLatch end = new CountDownLatch(1);
   private final List<Consumer<QueryStatus>> listeners = new CopyOnWriteArrayList<>();
   private final CopyOnWriteArrayList<String> warnings = new CopyOnWriteArrayList<>();
-  private final Stopper stopper;
-  private final Consumer<QueryStatus> ended;
+  private final QueryCanceller stopper;
+  private final Consumer<QueryStatus> onFinished;
 
   private volatile QueryState state = QueryState.QUEUED;
   private volatile OutputAccess access;
@@ -53,9 +53,9 @@ final class TrackedQuery implements QueryHandle {
   private volatile @Nullable StoredResult result;
 
   /** The progress last published, and when. Accessed only by the thread that publishes progress. */
-  private @Nullable Progress told;
+  private @Nullable Progress published;
 
-  private long toldNanos = System.nanoTime();
+  private long publishedNanos = System.nanoTime();
 
   /**
    * The values whose change triggers an update. Elapsed time is excluded because clients compute it
@@ -72,20 +72,20 @@ final class TrackedQuery implements QueryHandle {
    * Creates a query in the QUEUED state.
    *
    * @param use collects the query's table usage, which is complete before the query finishes
-   * @param ended records the final status before subscribers are notified, so that a client that
-   *     sees the final state also finds the record; must not throw
+   * @param onFinished records the final status before subscribers are notified, so that a client
+   *     that sees the final state also finds the record; must not throw
    */
   TrackedQuery(
       QueryContext context,
       ClusterLimits limits,
-      Stopper stopper,
-      StatementUse use,
-      Consumer<QueryStatus> ended) {
+      QueryCanceller stopper,
+      StatementUsage use,
+      Consumer<QueryStatus> onFinished) {
     this.context = context;
     this.limits = limits;
     this.use = use;
     this.stopper = stopper;
-    this.ended = ended;
+    this.onFinished = onFinished;
     this.access = OutputAccess.personal(context.caller());
     String sql = context.request().sql();
     this.shownSql = sql.length() <= SQL_CHARS_MAX ? sql : sql.substring(0, SQL_CHARS_MAX);
@@ -104,11 +104,11 @@ final class TrackedQuery implements QueryHandle {
     return meter;
   }
 
-  StatementUse use() {
+  StatementUsage use() {
     return use;
   }
 
-  Stopper stopper() {
+  QueryCanceller stopper() {
     return stopper;
   }
 
@@ -120,7 +120,7 @@ final class TrackedQuery implements QueryHandle {
   /** Sets the state and notifies subscribers. */
   void moveTo(QueryState next) {
     state = next;
-    tell();
+    notifyListeners();
   }
 
   void kind(String statementKind) {
@@ -137,8 +137,8 @@ final class TrackedQuery implements QueryHandle {
     meter.tables(resolution.pinned());
   }
 
-  void columns(List<ResultColumn> known) {
-    columns = known;
+  void columns(List<ResultColumn> resultColumns) {
+    columns = resultColumns;
   }
 
   /** Adds a warning, unless an earlier attempt of the statement has added it. */
@@ -148,10 +148,10 @@ final class TrackedQuery implements QueryHandle {
   }
 
   /** Finishes the query successfully, taking ownership of the result reference, if any. */
-  void succeed(@Nullable StoredResult kept) {
-    result = kept;
-    if (kept != null) {
-      columns = kept.columns();
+  void succeed(@Nullable StoredResult stored) {
+    result = stored;
+    if (stored != null) {
+      columns = stored.columns();
     }
     meter.percent(100);
     finish(QueryState.SUCCEEDED);
@@ -163,17 +163,17 @@ final class TrackedQuery implements QueryHandle {
     finish(e.code() == ErrorCode.CANCELLED ? QueryState.CANCELLED : QueryState.FAILED);
   }
 
-  private void finish(QueryState last) {
+  private void finish(QueryState finalState) {
     meter.ended();
-    ended.accept(Credentials.redactError(status(last), shownSql));
-    state = last;
-    tell();
+    onFinished.accept(CredentialRedactor.redactError(status(finalState), shownSql));
+    state = finalState;
+    notifyListeners();
     listeners.clear();
     end.countDown();
   }
 
   /** Sends the current status to all subscribers. */
-  void tell() {
+  void notifyListeners() {
     if (!listeners.isEmpty()) {
       QueryStatus status = status();
       listeners.forEach(listener -> listener.accept(status));
@@ -185,17 +185,17 @@ final class TrackedQuery implements QueryHandle {
    * only send heartbeats, so hundreds can wait cheaply while a cluster starts. Must be called by a
    * single thread.
    */
-  void tellNews() {
+  void publishProgress() {
     if (listeners.isEmpty() || state.isFinal()) {
       return;
     }
     long now = System.nanoTime();
     Progress progress = Progress.of(meter.stats());
-    boolean news = state == QueryState.RUNNING && !progress.equals(told);
-    if (news || now - toldNanos > SILENCE_MAX_NANOS) {
-      told = progress;
-      toldNanos = now;
-      tell();
+    boolean progressed = state == QueryState.RUNNING && !progress.equals(published);
+    if (progressed || now - publishedNanos > HEARTBEAT_NANOS) {
+      published = progress;
+      publishedNanos = now;
+      notifyListeners();
     }
   }
 
@@ -215,7 +215,7 @@ final class TrackedQuery implements QueryHandle {
     QueryStats stats = meter.stats();
     return new QueryStatus(
         id(),
-        Credentials.redact(shownSql, kind, now),
+        CredentialRedactor.redact(shownSql, kind, now),
         context.caller().principal(),
         context.origin(),
         now,
@@ -236,14 +236,14 @@ final class TrackedQuery implements QueryHandle {
 
   @Override
   public Subscription follow(Consumer<QueryStatus> listener) {
-    OnceFinal once = new OnceFinal(listener);
-    listeners.add(once);
+    GuardedListener guarded = new GuardedListener(listener);
+    listeners.add(guarded);
     // The listener is added before this call, so it cannot miss the final status of a query that
     // finishes concurrently.
-    once.accept(status());
+    guarded.accept(status());
     return () -> {
-      once.close();
-      listeners.remove(once);
+      guarded.close();
+      listeners.remove(guarded);
     };
   }
 
@@ -297,11 +297,11 @@ final class TrackedQuery implements QueryHandle {
   }
 
   /** Serializes calls to a listener and suppresses any after the final status. */
-  private static final class OnceFinal implements Consumer<QueryStatus> {
+  private static final class GuardedListener implements Consumer<QueryStatus> {
     private final Consumer<QueryStatus> listener;
     private boolean done;
 
-    OnceFinal(Consumer<QueryStatus> listener) {
+    GuardedListener(Consumer<QueryStatus> listener) {
       this.listener = listener;
     }
 

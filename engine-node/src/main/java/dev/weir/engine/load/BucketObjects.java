@@ -3,7 +3,7 @@ package dev.weir.engine.load;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.load.upload.Upload;
-import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectKeys;
@@ -27,12 +27,12 @@ public final class BucketObjects {
   static final String REFERENCE_PREFIX = "bucket:";
 
   private final ObjectStore store;
-  private final UploadFolder copies;
+  private final UploadDirectory copies;
 
   /**
    * @param copies holds downloaded objects, within its size limits, until they are loaded
    */
-  public BucketObjects(ObjectStore store, UploadFolder copies) {
+  public BucketObjects(ObjectStore store, UploadDirectory copies) {
     this.store = store;
     this.copies = copies;
   }
@@ -84,17 +84,17 @@ public final class BucketObjects {
 
   private Upload fetch(ObjectInfo object, String name, QueryContext context) throws IOException {
     try (InputStream content =
-        new Stoppable(store.open(object.key(), 0), context.deadline(), object.key())) {
+        new CancellableInputStream(store.open(object.key(), 0), context.deadline(), object.key())) {
       return copies.receive(context.caller(), name, object.size(), content);
     }
   }
 
   /** A stream that fails when the statement is cancelled or its deadline passes. */
-  private static final class Stoppable extends FilterInputStream {
+  private static final class CancellableInputStream extends FilterInputStream {
     private final Instant deadline;
     private final String key;
 
-    Stoppable(InputStream in, Instant deadline, String key) {
+    CancellableInputStream(InputStream in, Instant deadline, String key) {
       super(in);
       this.deadline = deadline;
       this.key = key;

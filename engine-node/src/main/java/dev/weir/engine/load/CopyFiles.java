@@ -1,7 +1,7 @@
 package dev.weir.engine.load;
 
 import dev.weir.engine.load.upload.Upload;
-import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,12 +18,12 @@ import org.slf4j.LoggerFactory;
 public final class CopyFiles implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CopyFiles.class);
 
-  private final UploadFolder uploads;
+  private final UploadDirectory uploads;
   private final BucketObjects bucket;
   private final List<Path> importFolders;
   private final List<Upload> fetched = new ArrayList<>();
 
-  public CopyFiles(UploadFolder uploads, BucketObjects bucket, List<Path> importFolders) {
+  public CopyFiles(UploadDirectory uploads, BucketObjects bucket, List<Path> importFolders) {
     this.uploads = uploads;
     this.bucket = bucket;
     this.importFolders = importFolders;
@@ -31,7 +31,7 @@ public final class CopyFiles implements AutoCloseable {
 
   public List<LoadFile> open(List<String> references, QueryContext context)
       throws InterruptedException {
-    UploadFolder.requireFileCount(references.size());
+    UploadDirectory.requireFileCount(references.size());
     boolean several = references.size() > 1;
     List<LoadFile> files = new ArrayList<>();
     for (String reference : references) {
@@ -41,7 +41,7 @@ public final class CopyFiles implements AutoCloseable {
       } else if (reference.startsWith(BucketObjects.REFERENCE_PREFIX)) {
         files.add(LoadFile.of(bucket.open(reference, context, fetched), reference, several));
       } else {
-        Path file = ImportFolders.require(importFolders, reference, context.caller());
+        Path file = ImportDirectories.require(importFolders, reference, context.caller());
         files.add(LoadFile.of(file, several ? reference : file.getFileName().toString(), several));
       }
     }
@@ -53,8 +53,8 @@ public final class CopyFiles implements AutoCloseable {
     for (Upload copy : fetched) {
       try {
         uploads.discard(copy);
-      } catch (IOException left) {
-        LOG.warn("upload.not_deleted id=" + copy.id(), left);
+      } catch (IOException failure) {
+        LOG.warn("upload.not_deleted id=" + copy.id(), failure);
       }
     }
   }

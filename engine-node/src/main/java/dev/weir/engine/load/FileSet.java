@@ -7,8 +7,8 @@ import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.load.reader.RowFile;
 import dev.weir.engine.write.DuplicateKey;
 import dev.weir.engine.write.MappedSource;
-import dev.weir.engine.write.RowSource;
 import dev.weir.engine.write.TableLayout;
+import dev.weir.engine.write.WriteSource;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class FileSet {
   private static final int PLACES_MAX = 2;
 
   private record Member(
-      LoadFile file, FileReader reader, List<Map.Entry<String, String>> columns) {}
+      LoadFile file, InputFileReader reader, List<Map.Entry<String, String>> columns) {}
 
   /** A column of one file. */
   private record Occurrence(Member member, int index) {
@@ -48,14 +48,14 @@ final class FileSet {
     }
   }
 
-  private final FileReaders readers;
+  private final InputFileReaderFactory readers;
   private final LoadOptions options;
   private final List<Member> members;
   private final List<String> schemaNotes = new ArrayList<>();
   private final List<UnionSource.Part> parts = new ArrayList<>();
   private boolean inferred;
 
-  private FileSet(FileReaders readers, LoadOptions options, List<Member> members) {
+  private FileSet(InputFileReaderFactory readers, LoadOptions options, List<Member> members) {
     this.readers = readers;
     this.options = options;
     this.members = members;
@@ -68,28 +68,29 @@ final class FileSet {
    */
   static FileSet open(
       List<LoadFile> files,
-      FileReaders readers,
+      InputFileReaderFactory readers,
       LoadOptions options,
       Set<String> known,
       RejectReport rejects)
       throws InterruptedException {
-    List<FileReader> opened = new ArrayList<>();
+    List<InputFileReader> opened = new ArrayList<>();
     for (LoadFile file : files) {
       opened.add(
           file.attempt(
               () -> {
-                LoadOptions.Format format = FileFormats.of(file.path(), file.name(), options);
+                LoadOptions.Format format =
+                    FileFormatDetector.of(file.path(), file.name(), options);
                 return readers.open(file.path(), format, options, known, rejects.of(file));
               }));
     }
     List<RowFile> texts =
-        opened.stream().map(FileReader::rowFile).filter(Objects::nonNull).toList();
+        opened.stream().map(InputFileReader::rowFile).filter(Objects::nonNull).toList();
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < files.size(); i++) {
-      FileReader reader = opened.get(i);
+      InputFileReader reader = opened.get(i);
       members.add(new Member(files.get(i), reader, files.get(i).attempt(reader::columns)));
     }
-    texts.forEach(text -> text.consult(texts));
+    texts.forEach(text -> text.useSiblings(texts));
     return new FileSet(readers, options, members);
   }
 
@@ -163,7 +164,7 @@ final class FileSet {
       return types.isEmpty() ? TEXT : types.getFirst();
     }
     if (types.stream().map(FileSet::family).distinct().count() > 1) {
-      warnOfText(name, filled);
+      warnAboutTextFallback(name, filled);
       return TEXT;
     }
     if (types.contains("FLOAT") || types.contains("DOUBLE")) {
@@ -187,7 +188,7 @@ final class FileSet {
     return type.matches("DATE|TIMESTAMP.*") ? "timestamp" : type.replaceFirst("(?s)\\(.*", "");
   }
 
-  private void warnOfText(String name, List<Occurrence> filled) {
+  private void warnAboutTextFallback(String name, List<Occurrence> filled) {
     Occurrence typed =
         filled.stream().filter(each -> !each.type().equals(TEXT)).findFirst().orElseThrow();
     Occurrence other =
@@ -216,7 +217,7 @@ final class FileSet {
    *
    * @param firstKey the generated key of the first row
    */
-  RowSource source(TableLayout layout, long firstKey, Path staging) throws InterruptedException {
+  WriteSource source(TableLayout layout, long firstKey, Path staging) throws InterruptedException {
     String generated =
         options.generateKey() == null ? null : layout.column(options.generateKey()).name();
     parts.clear();
@@ -239,10 +240,10 @@ final class FileSet {
   private FileSource source(
       Member member, TableLayout layout, @Nullable String generated, long firstKey, Path staging)
       throws SQLException, InterruptedException {
-    FileReader reader = member.reader();
+    InputFileReader reader = member.reader();
     List<String> names = member.columns().stream().map(Map.Entry::getKey).toList();
     Map<String, Types.NestedField> matched =
-        FileColumns.match(names, reader.isNamed(), options, layout);
+        FileColumnMapping.match(names, reader.isNamed(), options, layout);
     if (inferred) {
       reader.markTypesInferred();
     }
@@ -250,7 +251,7 @@ final class FileSet {
         readers.connection(),
         reader,
         name -> matched.containsKey(name) ? SqlTypeNames.of(matched.get(name).type()) : null,
-        FileColumns.expressions(matched, member.columns(), reader, generated, firstKey),
+        FileColumnMapping.expressions(matched, member.columns(), reader, generated, firstKey),
         generated != null && layout.keyColumns().equals(List.of(generated)),
         member.file().path(),
         staging);

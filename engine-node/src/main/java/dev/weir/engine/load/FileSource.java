@@ -19,7 +19,7 @@ final class FileSource extends MappedSource {
    */
   FileSource(
       DuckDBConnection connection,
-      FileReader reader,
+      InputFileReader reader,
       Function<String, @Nullable String> typeOf,
       Map<String, Column> columns,
       boolean keyIsUnique,
@@ -29,14 +29,14 @@ final class FileSource extends MappedSource {
     super(
         connection,
         reader.relation(typeOf),
-        reader.place(),
+        reader.lineExpression(),
         columns,
         keyIsUnique,
-        failure -> otherwise(file, folder, failure),
+        failure -> translate(file, folder, failure),
         () -> {});
   }
 
-  private static WeirException otherwise(Path file, Path folder, SQLException failure) {
+  private static WeirException translate(Path file, Path folder, SQLException failure) {
     WeirException general = SqlFailures.of(failure, folder);
     return switch (general.code()) {
       case DISK_FULL, OUT_OF_MEMORY, CANCELLED -> general;

@@ -27,13 +27,13 @@ record LoadFile(Path path, String name, String label) {
     try {
       return step.run();
     } catch (SQLException failure) {
-      throw labelled(FileSource.unreadable(path, failure));
+      throw labeled(FileSource.unreadable(path, failure));
     } catch (WeirException failure) {
-      throw labelled(failure);
+      throw labeled(failure);
     }
   }
 
-  WeirException labelled(WeirException failure) {
+  WeirException labeled(WeirException failure) {
     return label.isEmpty()
         ? failure
         : new WeirException(failure.code(), label + failure.getMessage(), failure.hint(), failure);

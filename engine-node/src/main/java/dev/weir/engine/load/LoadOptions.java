@@ -39,12 +39,12 @@ public record LoadOptions(
     @Nullable String generateKey,
     @Nullable String loadId,
     @Nullable String sha256,
-    Existing existing,
+    IfExists existing,
     Map<FileOption, String> text,
     FileOption.Tool tool) {
 
   /** What a load does if the table already exists. */
-  public enum Existing {
+  public enum IfExists {
     APPEND,
     REPLACE,
     FAIL
@@ -60,7 +60,7 @@ public record LoadOptions(
   }
 
   /** Aliases for options, as used by other SQL engines and earlier Weir versions. */
-  private static final Map<String, FileOption> OTHER_NAMES =
+  private static final Map<String, FileOption> ALIASES =
       Map.of(
           "delim", FileOption.DELIMITER,
           "sep", FileOption.DELIMITER,
@@ -84,7 +84,7 @@ public record LoadOptions(
     String generateKey = null;
     String loadId = null;
     String sha256 = null;
-    Existing existing = Existing.APPEND;
+    IfExists existing = IfExists.APPEND;
     Map<FileOption, String> text = new EnumMap<>(FileOption.class);
     for (Map.Entry<String, String> given : options.entrySet()) {
       String value = given.getValue();
@@ -123,7 +123,7 @@ public record LoadOptions(
   }
 
   private static FileOption option(String name, FileOption.Tool tool) {
-    FileOption other = OTHER_NAMES.get(name.toLowerCase(Locale.ROOT));
+    FileOption other = ALIASES.get(name.toLowerCase(Locale.ROOT));
     return other != null ? other : FileOption.find(name).orElseThrow(() -> unknown(name, tool));
   }
 
@@ -151,8 +151,8 @@ public record LoadOptions(
     };
   }
 
-  private static Existing existing(String value) {
-    for (Existing known : Existing.values()) {
+  private static IfExists existing(String value) {
+    for (IfExists known : IfExists.values()) {
       if (known.name().equalsIgnoreCase(value)) {
         return known;
       }
@@ -163,8 +163,8 @@ public record LoadOptions(
         "if_exists must be append (the default), fail or replace.");
   }
 
-  private static Existing existing(String value, FileOption.Tool tool) {
-    for (Existing known : Existing.values()) {
+  private static IfExists existing(String value, FileOption.Tool tool) {
+    for (IfExists known : IfExists.values()) {
       if (known.name().equalsIgnoreCase(value)) {
         return known;
       }

@@ -1,8 +1,8 @@
 package dev.weir.engine.load;
 
 import dev.weir.engine.execution.duckdb.Microseconds;
+import dev.weir.engine.write.CancellableSqlRunner;
 import dev.weir.engine.write.MappedSource;
-import dev.weir.engine.write.StatementRun;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  * Reads a Parquet file. Nanosecond times are truncated to the microsecond precision of tables;
  * rounding would move the last nanosecond of a year into the next year.
  */
-public record ParquetReader(StatementRun run, DuckDBConnection connection, Path file)
-    implements FileReader {
+public record ParquetReader(CancellableSqlRunner run, DuckDBConnection connection, Path file)
+    implements InputFileReader {
   /**
    * The name of the original row: the scan's alias, or a struct alongside the truncated columns.
    */
-  private static final String SENT = "weir_sent";
+  private static final String RAW_ROW = "weir_sent";
 
   /** For each nanosecond type, the target type and the SQL template that truncates it. */
-  private static final Map<String, Map.Entry<String, String>> CUT =
+  private static final Map<String, Map.Entry<String, String>> TRUNCATIONS =
       Map.of(
           "TIMESTAMP_NS", Map.entry("TIMESTAMP", Microseconds.TIMESTAMP),
           "TIMESTAMPTZ_NS", Map.entry("TIMESTAMP WITH TIME ZONE", Microseconds.TIMESTAMPTZ),
@@ -34,11 +34,11 @@ public record ParquetReader(StatementRun run, DuckDBConnection connection, Path 
 
   @Override
   public List<Map.Entry<String, String>> columns() throws SQLException, InterruptedException {
-    return written().stream()
+    return storedColumns().stream()
         .map(
             column ->
-                CUT.containsKey(column.getValue())
-                    ? Map.entry(column.getKey(), CUT.get(column.getValue()).getKey())
+                TRUNCATIONS.containsKey(column.getValue())
+                    ? Map.entry(column.getKey(), TRUNCATIONS.get(column.getValue()).getKey())
                     : column)
         .toList();
   }
@@ -52,7 +52,8 @@ public record ParquetReader(StatementRun run, DuckDBConnection connection, Path 
   }
 
   /** Returns the column names and types as stored in the file. */
-  private List<Map.Entry<String, String>> written() throws SQLException, InterruptedException {
+  private List<Map.Entry<String, String>> storedColumns()
+      throws SQLException, InterruptedException {
     return MappedSource.describe(run, connection, "SELECT * FROM " + relation());
   }
 
@@ -63,24 +64,26 @@ public record ParquetReader(StatementRun run, DuckDBConnection connection, Path 
   @Override
   public String relation(Function<String, @Nullable String> typeOf)
       throws SQLException, InterruptedException {
-    String cut =
-        written().stream()
-            .filter(column -> CUT.containsKey(column.getValue()))
+    String truncated =
+        storedColumns().stream()
+            .filter(column -> TRUNCATIONS.containsKey(column.getValue()))
             .map(
                 column -> {
                   String name = SqlText.name(column.getKey());
-                  return CUT.get(column.getValue()).getValue().formatted(name) + " AS " + name;
+                  return TRUNCATIONS.get(column.getValue()).getValue().formatted(name)
+                      + " AS "
+                      + name;
                 })
             .collect(Collectors.joining(", "));
-    return cut.isEmpty()
-        ? relation() + " AS " + SENT
+    return truncated.isEmpty()
+        ? relation() + " AS " + RAW_ROW
         : "(SELECT * REPLACE (%s), file_row_number, %s FROM %s AS %s)"
-            .formatted(cut, SENT, relation(), SENT);
+            .formatted(truncated, RAW_ROW, relation(), RAW_ROW);
   }
 
   @Override
-  public String sent(String column, Type type) {
-    return SENT + "." + SqlText.name(column);
+  public String rawValue(String column, Type type) {
+    return RAW_ROW + "." + SqlText.name(column);
   }
 
   // Every scan thread knows file_row_number, so numbering the rows does not serialize the scan.

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The rejected rows of a load, saved in the object store as CSV with the columns line, column,
  * reason and text. Not thread-safe.
  */
-final class RejectReport implements RowFile.Rejects {
+final class RejectReport implements RowFile.RejectListener {
   private static final String FOLDER = "rejects/";
 
   private static final int SHOWN_MAX = 5;
@@ -47,7 +47,7 @@ final class RejectReport implements RowFile.Rejects {
    * Returns the listener for one file. With several files, the report has a column for the file
    * name.
    */
-  RowFile.Rejects of(LoadFile source) {
+  RowFile.RejectListener of(LoadFile source) {
     return source.label().isEmpty()
         ? this
         : (line, column, reason, row) -> add(source, line, column, reason, row);
@@ -85,7 +85,7 @@ final class RejectReport implements RowFile.Rejects {
   }
 
   /** Returns the reasons for the first rejected rows. */
-  List<String> first() {
+  List<String> firstReasons() {
     return List.copyOf(first);
   }
 
@@ -94,7 +94,7 @@ final class RejectReport implements RowFile.Rejects {
   }
 
   /** Saves the report in the store and returns its key. */
-  String keep(ObjectStore store, String queryId) throws IOException {
+  String save(ObjectStore store, String queryId) throws IOException {
     if (out != null) {
       out.close();
     }

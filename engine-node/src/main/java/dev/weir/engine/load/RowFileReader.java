@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Reads delimited text, workbooks and JSON by first copying them to a canonical CSV file, which
  * DuckDB reads without auto-detection.
  */
-final class RowFileReader implements FileReader {
+final class RowFileReader implements InputFileReader {
   private static final String ROW = "weir_row";
   private static final String LINE = "weir_line";
 
@@ -32,7 +32,7 @@ final class RowFileReader implements FileReader {
   private final RowFile file;
   private final NestedTypes nested;
   private final Path copy;
-  private final RowFile.Rejects rejects;
+  private final RowFile.RejectListener rejects;
   private boolean inferred;
 
   /** Infers the types of columns that contain JSON arrays and objects. */
@@ -46,7 +46,7 @@ final class RowFileReader implements FileReader {
    * @param nested called only if the file has nested columns
    * @param copy the path for the canonical CSV file
    */
-  RowFileReader(RowFile file, NestedTypes nested, Path copy, RowFile.Rejects rejects) {
+  RowFileReader(RowFile file, NestedTypes nested, Path copy, RowFile.RejectListener rejects) {
     this.file = file;
     this.nested = nested;
     this.copy = copy;
@@ -100,8 +100,8 @@ final class RowFileReader implements FileReader {
   }
 
   @Override
-  public Map<FileOption, String> found() {
-    return file.found();
+  public Map<FileOption, String> effectiveOptions() {
+    return file.effectiveOptions();
   }
 
   @Override
@@ -146,11 +146,11 @@ final class RowFileReader implements FileReader {
 
   @Override
   public String value(String column, Type type) {
-    return JsonText.toValue(SqlText.name(column), type);
+    return NestedValueSql.toValue(SqlText.name(column), type);
   }
 
   @Override
-  public @Nullable String sent(String column, Type type) {
+  public @Nullable String rawValue(String column, Type type) {
     return type.isPrimitiveType() ? null : value(column, ValueLoss.withTextLeaves(type));
   }
 
@@ -160,7 +160,7 @@ final class RowFileReader implements FileReader {
   }
 
   @Override
-  public String place() {
+  public String lineExpression() {
     return LINE;
   }
 }

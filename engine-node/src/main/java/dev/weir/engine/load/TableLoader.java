@@ -10,22 +10,22 @@ import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
-import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.CancellableSqlRunner;
+import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.LoadRecord;
-import dev.weir.engine.write.RowCheck;
+import dev.weir.engine.write.RowPolicyCheck;
 import dev.weir.engine.write.RowReplacement;
-import dev.weir.engine.write.RowSource;
 import dev.weir.engine.write.SqlFailures;
 import dev.weir.engine.write.StagedWork;
-import dev.weir.engine.write.StatementRun;
 import dev.weir.engine.write.TableAccess;
-import dev.weir.engine.write.TableCreation;
+import dev.weir.engine.write.TableCreator;
 import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TableLayout;
 import dev.weir.engine.write.TableWriter;
 import dev.weir.engine.write.VerifiedCommits;
-import dev.weir.engine.write.WriteEngine;
+import dev.weir.engine.write.WriteEnginePool;
 import dev.weir.engine.write.WriteResult;
+import dev.weir.engine.write.WriteSource;
 import dev.weir.storage.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,18 +51,18 @@ import org.jspecify.annotations.Nullable;
 public final class TableLoader {
   private final TableWriter writer;
   private final RowReplacement replacement;
-  private final Catalogs catalogs;
+  private final CatalogProvider catalogs;
   private final TableAccess access;
-  private final TableCreation creation;
+  private final TableCreator creation;
   private final SessionOpener sessions;
   private final ObjectStore store;
 
   public TableLoader(
       TableWriter writer,
       RowReplacement replacement,
-      Catalogs catalogs,
+      CatalogProvider catalogs,
       TableAccess access,
-      TableCreation creation,
+      TableCreator creation,
       SessionOpener sessions,
       ObjectStore store) {
     this.writer = writer;
@@ -141,36 +141,36 @@ public final class TableLoader {
     boolean replaced = found.isPresent() && isReplaced(found.get(), options, context);
     Optional<Relation> relation = replaced ? Optional.empty() : found;
     if (relation.isEmpty() && options.primaryKey().isEmpty() && options.generateKey() == null) {
-      requireThere(name, options, context);
+      requireExists(name, options, context);
     }
-    Table there = relation.isPresent() ? table(relation.get(), options, context) : null;
-    if (there != null && record.isIn(there)) {
+    Table existing = relation.isPresent() ? table(relation.get(), options, context) : null;
+    if (existing != null && record.isCommitted(existing)) {
       progress.warn(
           "Nothing was loaded: the table already has the load '" + options.loadId() + "'.");
-      return WriteResult.NOTHING;
+      return WriteResult.EMPTY;
     }
-    Progress inBytes = inBytes(files, progress);
-    StatementRun run = new StatementRun(context, inBytes);
+    Progress byteProgress = byteProgress(files, progress);
+    CancellableSqlRunner run = new CancellableSqlRunner(context, byteProgress);
     try (StagedWork work = writer.begin(context);
-        WriteEngine.Lent lent = writer.engine().lend()) {
-      DuckDBConnection connection = lent.connection();
+        WriteEnginePool.Lease lease = writer.engine().lease()) {
+      DuckDBConnection connection = lease.connection();
       RejectReport rejects =
           new RejectReport(work.newPath("rejects"), writer.config().rejectsMax());
-      FileReaders readers = new FileReaders(run, connection, work);
-      FileSet input = FileSet.open(files, readers, options, knownNames(there, options), rejects);
-      if (relation.isPresent() && there != null) {
-        TableLayout layout = TableLayout.of(there);
+      InputFileReaderFactory readers = new InputFileReaderFactory(run, connection, work);
+      FileSet input = FileSet.open(files, readers, options, knownNames(existing, options), rejects);
+      if (relation.isPresent() && existing != null) {
+        TableLayout layout = TableLayout.of(existing);
         Load load =
             new Load(
                 layout,
                 options,
-                nextKey(there, options, layout),
-                RowCheck.of(relation.get(), sessions),
+                nextKey(existing, options, layout),
+                RowPolicyCheck.of(relation.get(), sessions),
                 record,
                 context,
-                inBytes,
+                byteProgress,
                 rejects);
-        return load(load, input, there, null);
+        return load(load, input, existing, null);
       }
       if (!input.hasRows()) {
         throw new WeirException(
@@ -179,27 +179,27 @@ public final class TableLoader {
             "Create the table with CREATE TABLE, then load the file.");
       }
       TableDefinition definition = define(input.inferColumns(), options);
-      Transaction made =
+      Transaction transaction =
           replaced
               ? creation.beginReplace(TableAccess.identifier(found.get()), definition, context)
               : creation.begin(TableAccess.qualified(name, context), definition, context);
       Load load =
           new Load(
-              TableLayout.of(made.table()),
+              TableLayout.of(transaction.table()),
               options,
               1,
-              new RowCheck(TableAccess.qualified(name, context), ""),
+              new RowPolicyCheck(TableAccess.qualified(name, context), ""),
               record,
               context,
-              inBytes,
+              byteProgress,
               rejects);
-      return load(load, input, made.table(), made);
+      return load(load, input, transaction.table(), transaction);
     } catch (SQLException failure) {
       throw SqlFailures.of(failure, writer.config().stagingFolder());
     }
   }
 
-  private void requireThere(TableIdentifier name, LoadOptions options, QueryContext context) {
+  private void requireExists(TableIdentifier name, LoadOptions options, QueryContext context) {
     try {
       access.relation(name, context);
     } catch (WeirException missing) {
@@ -231,7 +231,7 @@ public final class TableLoader {
   }
 
   /** Converts DuckDB's progress percentage to bytes of the input files. */
-  private static Progress inBytes(List<LoadFile> files, Progress progress) {
+  private static Progress byteProgress(List<LoadFile> files, Progress progress) {
     long size = files.stream().mapToLong(file -> file.path().toFile().length()).sum();
     return new Progress() {
       @Override
@@ -251,18 +251,18 @@ public final class TableLoader {
       TableLayout layout,
       LoadOptions options,
       long firstKey,
-      RowCheck check,
+      RowPolicyCheck check,
       LoadRecord record,
       QueryContext context,
       Progress progress,
       RejectReport rejects) {}
 
-  private WriteResult load(Load load, FileSet input, Table table, @Nullable Transaction made)
+  private WriteResult load(Load load, FileSet input, Table table, @Nullable Transaction transaction)
       throws InterruptedException {
-    try (RowSource source =
+    try (WriteSource source =
         input.source(load.layout(), load.firstKey(), writer.config().stagingFolder())) {
       try {
-        WriteResult result = told(write(load, source, table, made), load, input);
+        WriteResult result = withNotes(write(load, source, table, transaction), load, input);
         result.notes().forEach(load.progress()::warn);
         return result;
       } catch (WeirException failure) {
@@ -271,11 +271,13 @@ public final class TableLoader {
     }
   }
 
-  private WriteResult write(Load load, RowSource source, Table table, @Nullable Transaction made)
+  private WriteResult write(
+      Load load, WriteSource source, Table table, @Nullable Transaction transaction)
       throws InterruptedException {
-    if (made != null) {
+    if (transaction != null) {
       return creation.finish(
-          made, () -> writer.create(made, source, load.record(), load.context(), load.progress()));
+          transaction,
+          () -> writer.create(transaction, source, load.record(), load.context(), load.progress()));
     }
     return load.options().replaceRows()
         ? replacement.replace(table, source, load.record(), load.context(), load.progress())
@@ -283,15 +285,15 @@ public final class TableLoader {
             table, source, load.check(), load.record(), load.context(), load.progress());
   }
 
-  private WriteResult told(WriteResult result, Load load, FileSet input) {
+  private WriteResult withNotes(WriteResult result, Load load, FileSet input) {
     List<String> notes = new ArrayList<>();
-    load.rejects().first().forEach(fault -> notes.add(fault + "; the row is left out."));
+    load.rejects().firstReasons().forEach(fault -> notes.add(fault + "; the row is left out."));
     notes.addAll(input.notes());
     if (load.rejects().count() == 0) {
       return result.with(0, null, notes);
     }
     try {
-      String report = load.rejects().keep(store, load.context().queryId());
+      String report = load.rejects().save(store, load.context().queryId());
       return result.with(load.rejects().count(), report, notes);
     } catch (IOException failure) {
       // The rows are committed: an error would make the client load them a second time.
@@ -304,11 +306,11 @@ public final class TableLoader {
    * Returns the expected column names of the file: those of the existing table, or else of the
    * primary key.
    */
-  private static Set<String> knownNames(@Nullable Table there, LoadOptions options) {
+  private static Set<String> knownNames(@Nullable Table existing, LoadOptions options) {
     List<String> names =
-        there == null
+        existing == null
             ? options.primaryKey()
-            : there.schema().columns().stream().map(Types.NestedField::name).toList();
+            : existing.schema().columns().stream().map(Types.NestedField::name).toList();
     return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
   }
 
@@ -317,7 +319,7 @@ public final class TableLoader {
     access.require(exact, RelationKind.TABLE, Privilege.INSERT, context);
     if (options.replaceRows()) {
       access.require(exact, RelationKind.TABLE, Privilege.UPDATE, context);
-      RowCheck.requireWhole(relation);
+      RowPolicyCheck.requireUnrestricted(relation);
     }
     return VerifiedCommits.load(catalogs, exact, context);
   }
@@ -329,7 +331,7 @@ public final class TableLoader {
     String generated = options.generateKey();
     if (generated != null) {
       if (columns.stream().anyMatch(column -> column.getKey().equalsIgnoreCase(generated))) {
-        throw FileColumns.generatedIsThere(generated, options);
+        throw FileColumnMapping.generatedKeyExists(generated, options);
       }
       all.add(Map.entry(generated, "BIGINT"));
       key = key.isEmpty() ? List.of(generated) : key;

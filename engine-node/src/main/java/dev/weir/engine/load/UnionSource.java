@@ -3,11 +3,11 @@ package dev.weir.engine.load;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.CancellableSqlRunner;
 import dev.weir.engine.write.KeyCheck;
-import dev.weir.engine.write.RowSource;
 import dev.weir.engine.write.SqlFailures;
-import dev.weir.engine.write.StatementRun;
 import dev.weir.engine.write.TableLayout;
+import dev.weir.engine.write.WriteSource;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.duckdb.DuckDBConnection;
  *
  * @param lastFileWins whether a row replaces rows with the same key from earlier files
  */
-record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource {
+record UnionSource(List<Part> parts, boolean lastFileWins) implements WriteSource {
   private static final String FILE = "weir_file_number";
 
   /** A file and its rows. */
@@ -62,7 +62,7 @@ record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource 
   public void checkLoss(TableLayout layout, QueryContext context, Progress progress)
       throws SQLException, InterruptedException {
     for (Part part : parts) {
-      Progress labelled =
+      Progress labeled =
           new Progress() {
             @Override
             public void report(long rows, long bytes, double percent) {
@@ -75,9 +75,9 @@ record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource 
             }
           };
       try {
-        part.source().checkLoss(layout, context, labelled);
+        part.source().checkLoss(layout, context, labeled);
       } catch (WeirException failure) {
-        throw part.file().labelled(failure);
+        throw part.file().labeled(failure);
       }
     }
   }
@@ -88,7 +88,7 @@ record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource 
   }
 
   @Override
-  public WeirException explain(StatementRun run, TableLayout layout, SQLException failure)
+  public WeirException explain(CancellableSqlRunner run, TableLayout layout, SQLException failure)
       throws InterruptedException {
     SqlFailures.Kind kind = SqlFailures.kindOf(failure);
     if (kind != SqlFailures.Kind.MEMORY && kind != SqlFailures.Kind.INTERRUPTED) {
@@ -97,7 +97,7 @@ record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource 
           String rows = part.source().query(layout);
           run.execute(connection(), "SELECT max(hash(COLUMNS(*))) FROM (" + rows + ")");
         } catch (SQLException own) {
-          return part.file().labelled(part.source().explain(run, layout, own));
+          return part.file().labeled(part.source().explain(run, layout, own));
         }
       }
     }
@@ -109,13 +109,13 @@ record UnionSource(List<Part> parts, boolean lastFileWins) implements RowSource 
    *     does not identify the file
    */
   @Override
-  public long firstNull(StatementRun run, TableLayout layout, String column)
+  public long firstNull(CancellableSqlRunner run, TableLayout layout, String column)
       throws InterruptedException {
     Types.NestedField field = layout.column(column);
     for (Part part : parts) {
       long row = part.source().firstNull(run, layout, column);
       if (row > 0) {
-        throw part.file().labelled(KeyCheck.nullValue(field, layout.isKey(field), row));
+        throw part.file().labeled(KeyCheck.nullValue(field, layout.isKey(field), row));
       }
     }
     return 0;

@@ -9,10 +9,10 @@ import org.apache.iceberg.DataFile;
  * The decoded entries of a manifest, cached in memory. Immutable.
  *
  * @param files the manifest's data files
- * @param common the longest common prefix of the files' locations
+ * @param commonPrefix the longest common prefix of the files' locations
  * @param plain whether no location contains a segment such as {@code ..}
  */
-record DecodedManifest(List<DataFile> files, String common, boolean plain) {
+record DecodedManifest(List<DataFile> files, String commonPrefix, boolean plain) {
 
   static DecodedManifest of(List<DataFile> files) {
     String common = files.isEmpty() ? "" : files.getFirst().location();
@@ -25,7 +25,7 @@ record DecodedManifest(List<DataFile> files, String common, boolean plain) {
         same++;
       }
       common = common.substring(0, same);
-      plain &= TableFolder.isPlain(location);
+      plain &= TableFolder.isNormalized(location);
     }
     return new DecodedManifest(List.copyOf(files), common, plain);
   }
@@ -35,7 +35,7 @@ record DecodedManifest(List<DataFile> files, String common, boolean plain) {
    * common prefix does not prove it.
    */
   void requireWithin(LocationGuard guard) {
-    if (!plain || !guard.holds(common)) {
+    if (!plain || !guard.contains(commonPrefix)) {
       files.forEach(file -> guard.require(file.location()));
     }
   }

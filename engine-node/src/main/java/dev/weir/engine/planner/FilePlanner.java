@@ -3,7 +3,7 @@ package dev.weir.engine.planner;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.analyzer.resolve.SharedLoads;
+import dev.weir.engine.analyzer.resolve.SingleFlightLoader;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import org.apache.iceberg.io.FileIO;
  */
 public final class FilePlanner {
   private final FileIO io;
-  private final SharedLoads<String, DecodedManifest> manifests;
+  private final SingleFlightLoader<String, DecodedManifest> manifests;
   private final SnapshotDeletes deletes;
 
   /**
@@ -43,7 +43,7 @@ public final class FilePlanner {
     this.io = io;
     this.deletes = new SnapshotDeletes(io, entriesMax);
     this.manifests =
-        new SharedLoads<>(
+        new SingleFlightLoader<>(
             Caffeine.newBuilder()
                 .maximumWeight(entriesMax)
                 .<String, DecodedManifest>weigher((path, manifest) -> manifest.files().size() + 1)

@@ -24,7 +24,7 @@ public record FileRead(
   }
 
   /** Returns a read that covers both this read and another read of the same file. */
-  public FileRead with(FileRead other) {
+  public FileRead union(FileRead other) {
     NeededRows both = rows == other.rows ? rows : null;
     if (columns == null || other.columns == null) {
       return new FileRead(file, null, both);

@@ -47,10 +47,10 @@ final class FromClause {
     return natural || mergedColumns.contains(column.toLowerCase(Locale.ROOT));
   }
 
-  private void read(JsonNode table, List<JsonNode> known) {
+  private void read(JsonNode table, List<JsonNode> inherited) {
     if (!SyntaxTree.text(table, "type").equals("JOIN")) {
       items.add(table);
-      conditions.put(table, known);
+      conditions.put(table, inherited);
       return;
     }
     String type = SyntaxTree.text(table, "join_type");
@@ -70,23 +70,23 @@ final class FromClause {
     if (plain) {
       switch (type) {
         case "INNER" -> {
-          left = joined(known, on);
+          left = joined(inherited, on);
           right = left;
         }
         case "LEFT" -> {
-          left = known;
+          left = inherited;
           right = on;
         }
         case "RIGHT" -> {
           left = on;
-          right = known;
+          right = inherited;
         }
         case "SEMI" -> {
-          left = joined(known, on);
+          left = joined(inherited, on);
           right = on;
         }
         case "ANTI" -> {
-          left = known;
+          left = inherited;
           right = on;
         }
         default -> {}

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param relation the name to use in a FROM clause; its columns have the table's column names
  * @param columns field IDs of the available columns
- * @param outsideSql the query sent to the external database; null for an Iceberg table
+ * @param externalSql the query sent to the external database; null for an Iceberg table
  * @param warnings warnings about values that were rounded or converted during the fetch
  */
 public record HotScan(
-    String relation, Set<Integer> columns, @Nullable String outsideSql, List<String> warnings) {
+    String relation, Set<Integer> columns, @Nullable String externalSql, List<String> warnings) {
   /** Creates the scan of a hot tier table. */
   public HotScan(String relation, Set<Integer> columns) {
     this(relation, columns, null, List.of());
@@ -28,6 +28,6 @@ public record HotScan(
 
   /** Returns a copy with the given warnings. */
   public HotScan withWarnings(List<String> found) {
-    return new HotScan(relation, columns, outsideSql, found);
+    return new HotScan(relation, columns, externalSql, found);
   }
 }

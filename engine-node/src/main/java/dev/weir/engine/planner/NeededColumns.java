@@ -26,7 +26,7 @@ final class NeededColumns {
   private record Visit(JsonNode node, List<JsonNode> from) {}
 
   private final Map<JsonNode, TableReference> tables;
-  private final Deque<Visit> open = new ArrayDeque<>();
+  private final Deque<Visit> pending = new ArrayDeque<>();
   private final Set<String> names = new HashSet<>();
   private final Set<JsonNode> whole = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -34,7 +34,7 @@ final class NeededColumns {
   private final Set<JsonNode> ordered = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /** Expressions whose values are never used. */
-  private final Set<JsonNode> idle = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<JsonNode> unused = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private NeededColumns(Map<JsonNode, TableReference> tables) {
     this.tables = tables;
@@ -43,9 +43,9 @@ final class NeededColumns {
   /** Analyzes a query, including its common table expressions and subqueries. */
   static NeededColumns of(ParsedStatement statement) {
     NeededColumns needed = new NeededColumns(statement.tables());
-    needed.open.push(new Visit(statement.root(), List.of()));
-    while (!needed.open.isEmpty()) {
-      needed.read(needed.open.pop());
+    needed.pending.push(new Visit(statement.root(), List.of()));
+    while (!needed.pending.isEmpty()) {
+      needed.read(needed.pending.pop());
     }
     return needed;
   }
@@ -59,7 +59,7 @@ final class NeededColumns {
    * Returns whether the result depends on the table's set and order of columns, as with {@code *}
    * or positional column aliases.
    */
-  boolean inOrder(JsonNode table) {
+  boolean dependsOnOrder(JsonNode table) {
     return ordered.contains(table);
   }
 
@@ -92,7 +92,7 @@ final class NeededColumns {
     }
     for (JsonNode child : node) {
       if (child.isContainerNode()) {
-        open.push(new Visit(child, from));
+        pending.push(new Visit(child, from));
       }
     }
   }
@@ -104,20 +104,20 @@ final class NeededColumns {
   private void readColumn(List<String> path) {
     path.forEach(this::addName);
     if (!path.isEmpty()) {
-      whole.addAll(called(path.getLast()));
+      whole.addAll(tablesNamed(path.getLast()));
     }
   }
 
   private void readStar(JsonNode star, List<JsonNode> from) {
     String relation = SyntaxTree.text(star, "relation_name");
-    if (idle.contains(star)) {
+    if (unused.contains(star)) {
       return;
     }
     if (relation.isEmpty()) {
       addOrdered(from);
     } else {
       // The qualifier is either a table or a struct column.
-      addOrdered(called(relation));
+      addOrdered(tablesNamed(relation));
       addName(relation);
     }
   }
@@ -131,7 +131,7 @@ final class NeededColumns {
       for (JsonNode order : modifier.path("orders")) {
         JsonNode expression = order.path("expression");
         if (!expression.hasNonNull("expr")) {
-          idle.add(expression);
+          unused.add(expression);
         }
       }
     }
@@ -141,7 +141,7 @@ final class NeededColumns {
   private void readSubquery(JsonNode subquery) {
     JsonNode select = subquery.path("subquery").path("node");
     if (SyntaxTree.text(subquery, "subquery_type").endsWith("EXISTS") && isPlain(select)) {
-      select.path("select_list").forEach(idle::add);
+      select.path("select_list").forEach(unused::add);
     }
   }
 
@@ -172,13 +172,13 @@ final class NeededColumns {
   }
 
   /** Returns the table references with the given name or alias. */
-  private List<JsonNode> called(String name) {
+  private List<JsonNode> tablesNamed(String name) {
     List<JsonNode> found = new ArrayList<>();
     tables.forEach(
         (node, reference) -> {
-          String called =
+          String label =
               reference.alias().isEmpty() ? reference.path().getLast() : reference.alias();
-          if (called.equalsIgnoreCase(name)) {
+          if (label.equalsIgnoreCase(name)) {
             found.add(node);
           }
         });

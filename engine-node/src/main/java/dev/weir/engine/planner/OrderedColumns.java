@@ -26,17 +26,17 @@ public final class OrderedColumns {
     Map<String, List<String>> columns = new TreeMap<>();
     for (JsonNode node : statement.tables().keySet()) {
       RelationKey key =
-          resolution.key(statement.tables().get(node), defaultNamespace, resolution.general());
+          resolution.key(statement.tables().get(node), defaultNamespace, resolution.defaultPin());
       ResolvedRelation relation = resolution.relations().get(key);
       // A relation with its own AT clause never changes.
-      if (relation == null || !key.pin().equals(resolution.general())) {
+      if (relation == null || !key.pin().equals(resolution.defaultPin())) {
         continue;
       }
       if (resolution.caseVariants(key.name()).size() > 1) {
         // Give each case variant its own entry; otherwise a lookup would fall back to the lowercase
         // variant's entry.
         columns.put(relation.name().toString(), relation.columns());
-      } else if (needed.inOrder(node)) {
+      } else if (needed.dependsOnOrder(node)) {
         columns.put(relation.name().folded().toString(), relation.columns());
       }
     }

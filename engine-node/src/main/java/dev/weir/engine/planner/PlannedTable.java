@@ -33,9 +33,9 @@ public record PlannedTable(
   }
 
   /** Returns a copy with only the matching files. */
-  public PlannedTable only(Predicate<DataFile> some) {
+  public PlannedTable filterFiles(Predicate<DataFile> filter) {
     return new PlannedTable(
-        files.stream().filter(some).toList(),
+        files.stream().filter(filter).toList(),
         predicate,
         filesTotal,
         rowsTotal,
@@ -52,12 +52,12 @@ public record PlannedTable(
    * Returns a cache key for the live rows of a data file, which changes whenever its deletes
    * change.
    */
-  public String rowsOf(DataFile file) {
-    return rowsOf(file, deletesOf(file));
+  public String liveRowsKey(DataFile file) {
+    return liveRowsKey(file, deletesOf(file));
   }
 
   /** Returns the cache key for the live rows of any data file with the given deletes. */
-  public static String rowsOf(DataFile file, List<DeleteFile> deletes) {
+  public static String liveRowsKey(DataFile file, List<DeleteFile> deletes) {
     return deletes.stream()
         .map(delete -> "\n" + delete.location() + "#" + delete.contentOffset())
         .sorted()

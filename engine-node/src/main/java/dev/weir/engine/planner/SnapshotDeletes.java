@@ -2,7 +2,7 @@ package dev.weir.engine.planner;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.analyzer.resolve.SharedLoads;
+import dev.weir.engine.analyzer.resolve.SingleFlightLoader;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +25,7 @@ final class SnapshotDeletes {
   private record Key(String table, long snapshot) {}
 
   private final FileIO io;
-  private final SharedLoads<Key, Map<String, List<DeleteFile>>> known;
+  private final SingleFlightLoader<Key, Map<String, List<DeleteFile>>> cache;
 
   /**
    * Creates the cache.
@@ -34,8 +34,8 @@ final class SnapshotDeletes {
    */
   SnapshotDeletes(FileIO io, int filesMax) {
     this.io = io;
-    this.known =
-        new SharedLoads<>(
+    this.cache =
+        new SingleFlightLoader<>(
             Caffeine.newBuilder()
                 .maximumWeight(filesMax)
                 .<Key, Map<String, List<DeleteFile>>>weigher((key, files) -> files.size() + 1)
@@ -49,7 +49,7 @@ final class SnapshotDeletes {
             .noneMatch(manifest -> manifest.hasAddedFiles() || manifest.hasExistingFiles());
     return none
         ? Map.of()
-        : known.load(
+        : cache.load(
             new Key(table.metadata().uuid(), snapshot.snapshotId()), key -> read(table, snapshot));
   }
 

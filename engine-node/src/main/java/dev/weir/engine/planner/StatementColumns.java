@@ -84,7 +84,7 @@ public final class StatementColumns {
   }
 
   private void readAll(ParsedStatement statement, String defaultNamespace) {
-    read(statement, defaultNamespace, resolution.general());
+    read(statement, defaultNamespace, resolution.defaultPin());
     for (ResolvedView view : resolution.views()) {
       read(view.definition().statement(), view.definition().defaultNamespace(), view.pin());
     }
@@ -121,7 +121,7 @@ public final class StatementColumns {
 
   private void add(RelationKey key, Predicate<String> needed) {
     if (resolution.relations().get(key) instanceof ResolvedSource table) {
-      Set<Integer> ids = columns.computeIfAbsent(key, unseen -> new HashSet<>());
+      Set<Integer> ids = columns.computeIfAbsent(key, absent -> new HashSet<>());
       for (NestedField field : table.schema().columns()) {
         if (needed.test(field.name())) {
           ids.add(field.fieldId());

@@ -8,7 +8,7 @@ import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import java.util.ArrayDeque;
@@ -62,7 +62,7 @@ public final class TablePredicates {
       Map<RelationKey, List<TableFilter>> filters,
       Function<String, @Nullable ParsedStatement> policyParser) {
     TablePredicates reader = new TablePredicates(resolution, parameters, policyParser);
-    reader.read(statement, defaultNamespace, resolution.general());
+    reader.read(statement, defaultNamespace, resolution.defaultPin());
     for (ResolvedView view : resolution.views()) {
       reader.read(view.definition().statement(), view.definition().defaultNamespace(), view.pin());
     }
@@ -72,17 +72,17 @@ public final class TablePredicates {
 
   private void read(ParsedStatement statement, String namespace, Pin pin) {
     Map<JsonNode, Expression> found = new IdentityHashMap<>();
-    Deque<JsonNode> open = new ArrayDeque<>();
-    open.push(statement.root());
-    while (!open.isEmpty()) {
-      JsonNode node = open.pop();
+    Deque<JsonNode> pending = new ArrayDeque<>();
+    pending.push(statement.root());
+    while (!pending.isEmpty()) {
+      JsonNode node = pending.pop();
       if (SyntaxTree.text(node, "type").equals("SELECT_NODE") && node.has("from_table")) {
         readSelect(node, statement, namespace, pin, found);
       }
       node.forEach(
           child -> {
             if (child.isContainerNode()) {
-              open.push(child);
+              pending.push(child);
             }
           });
     }
@@ -130,7 +130,7 @@ public final class TablePredicates {
       Pin pin) {
     return names -> {
       String column = names.getLast();
-      boolean ours =
+      boolean matches =
           names.size() == 1
               ? !from.isMerged(column)
                   && from.items().stream()
@@ -142,7 +142,7 @@ public final class TablePredicates {
                       .allMatch(
                           other ->
                               (other == item) == alias(other).equalsIgnoreCase(names.getFirst()));
-      return ours ? visible(table, column) : null;
+      return matches ? visible(table, column) : null;
     };
   }
 
@@ -182,7 +182,7 @@ public final class TablePredicates {
    * Data files are not pruned by UUID.
    */
   private static NestedField comparable(ResolvedSource table, NestedField field) {
-    return table instanceof ResolvedOutsideTable && field.type().typeId() == Type.TypeID.UUID
+    return table instanceof ResolvedExternalTable && field.type().typeId() == Type.TypeID.UUID
         ? NestedField.optional(field.fieldId(), field.name(), Types.StringType.get())
         : field;
   }

@@ -74,7 +74,8 @@ public final class ArrowDrain {
     List<Field> fields = new ArrayList<>();
     for (int i = 0; i < exported.getFields().size(); i++) {
       fields.add(
-          SqlTypes.published(exported.getFields().get(i), SqlType.parseLenient(typeNames.get(i))));
+          ArrowTypeMapping.published(
+              exported.getFields().get(i), SqlType.parseLenient(typeNames.get(i))));
     }
     return new Schema(fields, exported.getCustomMetadata());
   }

@@ -70,21 +70,21 @@ final class ArrowTypeNames {
   }
 
   private static String element(Field list) {
-    return SqlTypes.nameOf(list.getChildren().getFirst());
+    return ArrowTypeMapping.nameOf(list.getChildren().getFirst());
   }
 
   private static String map(Field entries) {
     return "MAP("
-        + SqlTypes.nameOf(entries.getChildren().get(0))
+        + ArrowTypeMapping.nameOf(entries.getChildren().get(0))
         + ", "
-        + SqlTypes.nameOf(entries.getChildren().get(1))
+        + ArrowTypeMapping.nameOf(entries.getChildren().get(1))
         + ")";
   }
 
   private static String members(String open, Field field) {
     StringJoiner members = new StringJoiner(", ", open, ")");
     for (Field member : field.getChildren()) {
-      members.add(SqlText.name(member.getName()) + " " + SqlTypes.nameOf(member));
+      members.add(SqlText.name(member.getName()) + " " + ArrowTypeMapping.nameOf(member));
     }
     return members.toString();
   }

@@ -44,7 +44,7 @@ public final class CommandRows {
               column.name(),
               new FieldType(column.nullable(), arrowType(column.type()), null),
               null);
-      fields.add(SqlTypes.published(plain, SqlType.parseLenient(column.type())));
+      fields.add(ArrowTypeMapping.published(plain, SqlType.parseLenient(column.type())));
     }
     Schema schema = new Schema(fields);
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {

@@ -16,9 +16,9 @@ final class JsonBinary {
   private JsonBinary() {}
 
   static JsonColumn of(Field field, IntFunction<byte[]> values) {
-    return switch (SqlTypes.nameOf(field)) {
+    return switch (ArrowTypeMapping.nameOf(field)) {
       case "BIT" -> (row, out) -> out.quotedAscii(bits(values.apply(row)));
-      case "BIGNUM" -> (row, out) -> out.whole(bignum(values.apply(row)));
+      case "BIGNUM" -> (row, out) -> out.integer(bignum(values.apply(row)));
       default -> (row, out) -> out.base64(values.apply(row));
     };
   }

@@ -42,7 +42,7 @@ interface JsonColumn {
    */
   static JsonColumn of(FieldVector vector) {
     return switch (vector) {
-      case NullVector ignored -> (row, out) -> out.nil();
+      case NullVector ignored -> (row, out) -> out.writeNull();
       // A union has no validity buffer; nullness comes from the selected member.
       case UnionVector union -> JsonNested.union(union);
       case DenseUnionVector union -> JsonNested.union(union);
@@ -50,7 +50,7 @@ interface JsonColumn {
         JsonColumn values = valuesOf(vector);
         yield (row, out) -> {
           if (vector.isNull(row)) {
-            out.nil();
+            out.writeNull();
           } else {
             values.write(row, out);
           }
@@ -64,7 +64,7 @@ interface JsonColumn {
       case TinyIntVector v -> (row, out) -> out.digits(v.get(row));
       case SmallIntVector v -> (row, out) -> out.digits(v.get(row));
       case IntVector v -> (row, out) -> out.digits(v.get(row));
-      case BigIntVector v -> (row, out) -> out.whole(v.get(row));
+      case BigIntVector v -> (row, out) -> out.integer(v.get(row));
       case UInt1Vector v -> (row, out) -> out.digits(Byte.toUnsignedInt(v.get(row)));
       case UInt2Vector v -> (row, out) -> out.digits(v.get(row));
       case UInt4Vector v -> (row, out) -> out.digits(Integer.toUnsignedLong(v.get(row)));
@@ -105,7 +105,7 @@ interface JsonColumn {
 
   private static void unsigned(long bits, JsonOutput out) {
     if (bits >= 0) {
-      out.whole(bits);
+      out.integer(bits);
     } else {
       out.quotedAscii(Long.toUnsignedString(bits));
     }

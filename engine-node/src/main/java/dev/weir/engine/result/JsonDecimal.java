@@ -12,18 +12,18 @@ final class JsonDecimal {
   private JsonDecimal() {}
 
   static JsonColumn of(DecimalVector vector) {
-    boolean whole = SqlTypes.nameOf(vector.getField()).endsWith("HUGEINT");
+    boolean isInteger = ArrowTypeMapping.nameOf(vector.getField()).endsWith("HUGEINT");
     int scale = vector.getScale();
     return (row, out) -> {
       ArrowBuf data = vector.getDataBuffer();
       long low = data.getLong(row * BYTES);
       long high = data.getLong(row * BYTES + Long.BYTES);
       boolean isLong = high == low >> 63;
-      if (whole) {
+      if (isInteger) {
         if (isLong) {
-          out.whole(low);
+          out.integer(low);
         } else {
-          out.whole(integer(high, low));
+          out.integer(integer(high, low));
         }
       } else if (isLong && low != Long.MIN_VALUE) {
         fixed(low, scale, out);

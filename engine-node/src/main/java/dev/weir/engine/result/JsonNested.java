@@ -90,7 +90,7 @@ final class JsonNested {
 
   private static void member(List<JsonColumn> columns, int type, int row, JsonOutput out) {
     if (type < 0 || type >= columns.size()) {
-      out.nil();
+      out.writeNull();
     } else {
       columns.get(type).write(row, out);
     }

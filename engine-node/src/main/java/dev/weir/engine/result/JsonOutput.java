@@ -25,7 +25,7 @@ final class JsonOutput {
 
   private static final double PLAIN_MAX = 1e21;
 
-  private static final int HANDED_ON_BYTES = 64 * 1024;
+  private static final int FLUSH_THRESHOLD_BYTES = 64 * 1024;
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
@@ -39,7 +39,7 @@ final class JsonOutput {
 
   /** Ends a row, and flushes if enough output is buffered. */
   void rowEnd() throws IOException {
-    if (size >= HANDED_ON_BYTES) {
+    if (size >= FLUSH_THRESHOLD_BYTES) {
       flush();
     }
   }
@@ -50,17 +50,17 @@ final class JsonOutput {
   }
 
   void raw(char ascii) {
-    room(1);
+    ensureCapacity(1);
     bytes[size++] = (byte) ascii;
   }
 
   void raw(byte[] ascii) {
-    room(ascii.length);
+    ensureCapacity(ascii.length);
     System.arraycopy(ascii, 0, bytes, size, ascii.length);
     size += ascii.length;
   }
 
-  void nil() {
+  void writeNull() {
     raw(NULL);
   }
 
@@ -72,7 +72,7 @@ final class JsonOutput {
   @SuppressWarnings("deprecation") // The only way to copy Latin-1 bytes without an encoder.
   void ascii(String text) {
     int length = text.length();
-    room(length);
+    ensureCapacity(length);
     text.getBytes(0, length, bytes, size);
     size += length;
   }
@@ -87,7 +87,7 @@ final class JsonOutput {
   /** Writes a quoted and escaped string. */
   void text(String value) {
     byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
-    room(utf8.length + 2);
+    ensureCapacity(utf8.length + 2);
     bytes[size++] = '"';
     int start = size;
     System.arraycopy(utf8, 0, bytes, size, utf8.length);
@@ -98,7 +98,7 @@ final class JsonOutput {
 
   /** Writes a quoted and escaped UTF-8 string from an Arrow buffer. */
   void text(ArrowBuf from, long at, int length) {
-    room(length + 2);
+    ensureCapacity(length + 2);
     bytes[size++] = '"';
     int start = size;
     from.getBytes(at, bytes, size, length);
@@ -114,7 +114,7 @@ final class JsonOutput {
   }
 
   /** Writes an integer, as a string if JavaScript would round it. */
-  void whole(long value) {
+  void integer(long value) {
     boolean exact = value <= EXACT_MAX && value >= -EXACT_MAX;
     if (exact) {
       digits(value);
@@ -125,9 +125,9 @@ final class JsonOutput {
     }
   }
 
-  void whole(BigInteger value) {
+  void integer(BigInteger value) {
     if (value.bitLength() < Long.SIZE) {
-      whole(value.longValue());
+      integer(value.longValue());
     } else {
       quotedAscii(value.toString());
     }
@@ -167,7 +167,7 @@ final class JsonOutput {
       ascii("-9223372036854775808");
       return;
     }
-    room(20);
+    ensureCapacity(20);
     long rest = value;
     if (rest < 0) {
       bytes[size++] = '-';
@@ -184,7 +184,7 @@ final class JsonOutput {
 
   /** Writes a non-negative value zero-padded to exactly {@code count} digits. */
   void padded(long value, int count) {
-    room(count);
+    ensureCapacity(count);
     long rest = value;
     for (int at = size + count; at > size; rest /= 10) {
       bytes[--at] = (byte) ('0' + rest % 10);
@@ -209,7 +209,7 @@ final class JsonOutput {
     if (extra == 0) {
       return;
     }
-    room(extra);
+    ensureCapacity(extra);
     int from = size;
     int to = size + extra;
     size = to;
@@ -252,7 +252,7 @@ final class JsonOutput {
     return b >= 0 && b < 0x20 ? 6 : 1;
   }
 
-  private void room(int more) {
+  private void ensureCapacity(int more) {
     if (bytes.length - size < more) {
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, Math.addExact(size, more)));
     }

@@ -32,13 +32,13 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
   private final InstantSource clock;
   private final Set<SpooledResult> results = ConcurrentHashMap.newKeySet();
   private final AtomicLong fileNumbers = new AtomicLong();
-  private final SweepDue due;
+  private final SweepTrigger sweepTrigger;
   private final ScheduledExecutorService sweeper;
 
   private ResultStore(ResultStoreConfig config, BufferAllocator parent, InstantSource clock) {
     this.config = config;
     this.clock = clock;
-    this.due = new SweepDue(config);
+    this.sweepTrigger = new SweepTrigger(config);
     this.allocator = parent.newChildAllocator("results", 0, Long.MAX_VALUE);
     this.sweeper =
         Executors.newSingleThreadScheduledExecutor(
@@ -53,8 +53,8 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
    */
   public static ResultStore open(
       ResultStoreConfig config, BufferAllocator parent, InstantSource clock) throws IOException {
-    Files.createDirectories(config.folder());
-    wipe(config.folder());
+    Files.createDirectories(config.directory());
+    wipe(config.directory());
     ResultStore store = new ResultStore(config, parent, clock);
     long everyMillis = Math.max(1, config.lifetimeMillis() / SWEEPS_PER_LIFETIME);
     var unused =
@@ -77,7 +77,7 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
    * substantial additions.
    */
   public void sweep() {
-    due.done();
+    sweepTrigger.reset();
     long oldest = millis() - config.lifetimeMillis();
     results.stream().filter(r -> r.lastUsedMillis() < oldest).forEach(SpooledResult::expire);
     moveOutOfMemory();
@@ -93,7 +93,7 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
     allocator.close();
   }
 
-  SpooledResult keep(
+  SpooledResult add(
       Schema schema,
       List<ResultBlock> blocks,
       long rows,
@@ -103,18 +103,18 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
     SpooledResult result =
         new SpooledResult(this, allocator, schema, blocks, rows, bytes, truncated, stored);
     results.add(result);
-    if (due.added(stored.heapBytes(), stored.diskBytes())) {
+    if (sweepTrigger.added(stored.heapBytes(), stored.diskBytes())) {
       sweep();
     }
     return result;
   }
 
   /** Records that a stored result now uses more memory. */
-  void grew(long heapBytes) {
-    due.grew(heapBytes);
+  void recordGrowth(long heapBytes) {
+    sweepTrigger.recordGrowth(heapBytes);
   }
 
-  void forget(SpooledResult result) {
+  void remove(SpooledResult result) {
     results.remove(result);
   }
 
@@ -147,10 +147,10 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
   }
 
   private synchronized void shrink(
-      Predicate<SpooledResult> which, ToLongFunction<SpooledResult> measure, long max) {
+      Predicate<SpooledResult> filter, ToLongFunction<SpooledResult> measure, long max) {
     long total = total(measure);
     if (total > max) {
-      for (SpooledResult result : leastRecentlyUsedFirst(r -> which.test(r) && r.isLive())) {
+      for (SpooledResult result : leastRecentlyUsedFirst(r -> filter.test(r) && r.isLive())) {
         if (total <= max) {
           return;
         }
@@ -164,11 +164,11 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
     return results.stream().mapToLong(measure).sum();
   }
 
-  private List<SpooledResult> leastRecentlyUsedFirst(Predicate<SpooledResult> which) {
+  private List<SpooledResult> leastRecentlyUsedFirst(Predicate<SpooledResult> filter) {
     // Snapshot the access times, because they change concurrently during the sort.
     record Use(SpooledResult result, long millis) {}
     return results.stream()
-        .filter(which)
+        .filter(filter)
         .map(result -> new Use(result, result.lastUsedMillis()))
         .sorted(Comparator.comparingLong(Use::millis))
         .map(Use::result)
@@ -180,12 +180,12 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
    * still exist.
    */
   private Path newFile(String name) {
-    return config.folder().resolve(name + "-" + fileNumbers.incrementAndGet() + SUFFIX);
+    return config.directory().resolve(name + "-" + fileNumbers.incrementAndGet() + SUFFIX);
   }
 
-  private static void wipe(Path folder) throws IOException {
-    try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
-      for (Path file : left) {
+  private static void wipe(Path directory) throws IOException {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SUFFIX)) {
+      for (Path file : files) {
         Files.deleteIfExists(file);
       }
     } catch (UncheckedIOException failure) {

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /**
  * The limits on the results that a node stores.
  *
- * @param folder directory for results that are not held in memory; emptied at startup
+ * @param directory directory for results that are not held in memory; emptied at startup
  * @param resultBytesMax maximum size of one result, in Arrow bytes
  * @param columnsMax maximum number of columns of one result
  * @param heapBytesPerResult results up to this size are held in memory
@@ -16,7 +16,7 @@ import java.nio.file.Path;
  * @param lifetimeMillis time without a read after which a result expires
  */
 public record ResultStoreConfig(
-    Path folder,
+    Path directory,
     long resultBytesMax,
     int columnsMax,
     long heapBytesPerResult,

@@ -127,7 +127,7 @@ final class SpoolChannel implements WritableByteChannel {
 
   private void requireSpace() throws IOException {
     sizeAtSpaceCheck = size;
-    long free = Files.getFileStore(limits.folder()).getUsableSpace();
+    long free = Files.getFileStore(limits.directory()).getUsableSpace();
     if (free < limits.diskReserveBytes()) {
       throw new WeirException(
           ErrorCode.DISK_FULL,

@@ -65,13 +65,13 @@ final class SpoolWriter implements ResultSpool.ResultWriter {
 
   @Override
   public StoredResult finish(boolean truncated) throws IOException {
-    Schema known = schema;
-    if (known == null) {
+    Schema startedSchema = schema;
+    if (startedSchema == null) {
       throw new IllegalStateException("A result without a schema cannot be finished");
     }
     out.writeIntLittleEndian(MessageSerializer.IPC_CONTINUATION_TOKEN);
     out.writeIntLittleEndian(END_OF_STREAM);
-    return store.keep(known, blocks, rows, channel.size(), truncated, channel.seal());
+    return store.add(startedSchema, blocks, rows, channel.size(), truncated, channel.seal());
   }
 
   @Override

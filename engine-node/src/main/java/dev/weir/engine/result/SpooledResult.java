@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SpooledResult implements StoredResult {
   /** Results up to this size cache their JSON encoding, because charts request it repeatedly. */
-  private static final long JSON_KEPT_BYTES_MAX = 256 * 1024;
+  private static final long CACHED_JSON_BYTES_MAX = 256 * 1024;
 
   /** Size of the continuation marker and length that precede an IPC message's metadata. */
   private static final int MESSAGE_PREFIX_BYTES = 8;
@@ -61,7 +61,7 @@ final class SpooledResult implements StoredResult {
     this.store = store;
     this.allocator = allocator;
     this.schema = schema;
-    this.columns = List.copyOf(SqlTypes.columnsOf(schema));
+    this.columns = List.copyOf(ArrowTypeMapping.columnsOf(schema));
     this.blocks = List.copyOf(blocks);
     this.rowCount = rowCount;
     this.bytes = bytes;
@@ -117,19 +117,19 @@ final class SpooledResult implements StoredResult {
   @Override
   public void writeJsonRows(long offset, int rowsMax, OutputStream out) throws IOException {
     boolean whole = offset == 0 && rowsMax >= rowCount;
-    byte[] kept = json;
-    if (whole && kept != null && isLive()) {
+    byte[] cached = json;
+    if (whole && cached != null && isLive()) {
       lastUsedMillis = store.millis();
-      out.write(kept);
-    } else if (whole && bytes <= JSON_KEPT_BYTES_MAX) {
+      out.write(cached);
+    } else if (whole && bytes <= CACHED_JSON_BYTES_MAX) {
       ByteArrayOutputStream copy = new ByteArrayOutputStream();
       writeJson(0, rowCount, copy);
-      byte[] made = copy.toByteArray();
-      if (made.length <= JSON_KEPT_BYTES_MAX) {
-        json = made;
-        store.grew(made.length);
+      byte[] encoded = copy.toByteArray();
+      if (encoded.length <= CACHED_JSON_BYTES_MAX) {
+        json = encoded;
+        store.recordGrowth(encoded.length);
       }
-      out.write(made);
+      out.write(encoded);
     } else {
       writeJson(offset, Math.min(rowsMax, Math.max(0, rowCount - offset)), out);
     }
@@ -162,8 +162,8 @@ final class SpooledResult implements StoredResult {
   }
 
   long heapBytes() {
-    byte[] kept = json;
-    return stored.heapBytes() + (kept == null ? 0 : kept.length);
+    byte[] cached = json;
+    return stored.heapBytes() + (cached == null ? 0 : cached.length);
   }
 
   long diskBytes() {
@@ -176,15 +176,15 @@ final class SpooledResult implements StoredResult {
 
   /** Replaces the in-memory bytes with a file. Reads in progress continue on the old bytes. */
   void moveTo(StoredBytes file) {
-    boolean late;
+    boolean alreadyFreed;
     synchronized (this) {
-      late = freed;
-      if (!late) {
+      alreadyFreed = freed;
+      if (!alreadyFreed) {
         stored = file;
         json = null;
       }
     }
-    if (late) {
+    if (alreadyFreed) {
       file.delete();
     }
   }
@@ -203,7 +203,7 @@ final class SpooledResult implements StoredResult {
   private void writeJson(long offset, long rows, OutputStream out) throws IOException {
     StoredBytes from = beginRead();
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {
-      JsonRows json = new JsonRows(out);
+      JsonRowWriter json = new JsonRowWriter(out);
       long end = offset + rows;
       for (int i = ResultBlock.indexOf(blocks, offset); i < blocks.size(); i++) {
         ResultBlock block = blocks.get(i);
@@ -259,7 +259,7 @@ final class SpooledResult implements StoredResult {
       freed = true;
       unused = stored;
     }
-    store.forget(this);
+    store.remove(this);
     unused.delete();
   }
 

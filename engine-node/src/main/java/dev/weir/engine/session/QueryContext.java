@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param request the statement, its caller and its options
  * @param submitted when the gateway received the query
  * @param deadline when the query is stopped if it is still running
- * @param neighbour a peer compute node whose cache may hold the query's files; null on the gateway
- *     or if there is no peer
+ * @param peer a peer compute node whose cache may hold the query's files; null on the gateway or if
+ *     there is no peer
  */
 public record QueryContext(
     String queryId,
     QueryRequest request,
     Instant submitted,
     Instant deadline,
-    @Nullable Neighbour neighbour) {
+    @Nullable Neighbour peer) {
 
   /** Creates a context on the gateway, before a compute node is chosen. */
   public QueryContext(String queryId, QueryRequest request, Instant submitted, Instant deadline) {
@@ -33,8 +33,7 @@ public record QueryContext(
 
   /** Returns a copy with different parameter values. */
   public QueryContext withParameters(List<@Nullable Object> values) {
-    return new QueryContext(
-        queryId, request.withParameters(values), submitted, deadline, neighbour);
+    return new QueryContext(queryId, request.withParameters(values), submitted, deadline, peer);
   }
 
   /** Returns the caller that submitted the query. */

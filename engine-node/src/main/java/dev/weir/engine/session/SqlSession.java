@@ -43,7 +43,7 @@ public interface SqlSession extends AutoCloseable {
   Map<String, List<String>> orderedColumns();
 
   /** Returns whether the result columns depend on the data, as in a PIVOT without a value list. */
-  boolean hasColumnsOfRows();
+  boolean hasDataDependentColumns();
 
   /** Warnings about values of external tables that were rounded or converted when fetched. */
   List<String> warnings();

@@ -31,7 +31,7 @@ record ChangeStatement(
     List<Assignment> assignments,
     @Nullable SqlSlice where,
     TableLayout layout,
-    RowCheck check,
+    RowPolicyCheck check,
     @Nullable ParameterRows rows) {
 
   boolean isUpdate() {
@@ -51,7 +51,7 @@ record ChangeStatement(
     ComposedSql query = new ComposedSql(rows);
     String table = SqlText.name(alias == null ? name.name() : alias);
     String keys =
-        layout.identity().stream()
+        layout.identityColumns().stream()
             .map(column -> table + "." + SqlText.name(column))
             .collect(Collectors.joining(", "));
     query.add("SELECT " + keys);
@@ -63,7 +63,7 @@ record ChangeStatement(
     }
     query.add(" FROM " + SqlText.table(name.namespace().levels(), name.name()) + " AS " + table);
     if (rows != null) {
-      query.add(", " + rows.standIn());
+      query.add(", " + rows.placeholder());
     }
     if (where != null) {
       query.add(" WHERE (").add(where).add("\n)");
@@ -83,7 +83,7 @@ record ChangeStatement(
    */
   List<@Nullable String> changedColumns() {
     List<@Nullable String> columns =
-        new ArrayList<>(Collections.nCopies(layout.identity().size(), null));
+        new ArrayList<>(Collections.nCopies(layout.identityColumns().size(), null));
     if (!assignments.isEmpty()) {
       layout.schema().columns().forEach(field -> columns.add(field.name()));
     }
@@ -127,7 +127,7 @@ record ChangeStatement(
   TableLayout stagedLayout() {
     List<Types.NestedField> fields = new ArrayList<>();
     AtomicInteger id = new AtomicInteger(layout.schema().highestFieldId());
-    List<String> identity = layout.identity();
+    List<String> identity = layout.identityColumns();
     for (int i = 0; i < identity.size(); i++) {
       Type type =
           TypeUtil.assignFreshIds(layout.column(identity.get(i)).type(), id::incrementAndGet);
@@ -147,6 +147,6 @@ record ChangeStatement(
         order,
         Long.MAX_VALUE / 2,
         layout.rowGroupRows(),
-        layout.pages());
+        layout.pageVersion());
   }
 }

@@ -28,7 +28,8 @@ final class ChangedKeys {
     for (int i = 0; i < oldKey.size(); i++) {
       Types.NestedField key = oldKey.get(i);
       if (!layout.keyColumns().isEmpty() || hasBounds(rows, key)) {
-        named.add(Types.NestedField.optional(key.fieldId(), layout.identity().get(i), key.type()));
+        named.add(
+            Types.NestedField.optional(key.fieldId(), layout.identityColumns().get(i), key.type()));
       }
     }
     return KeyRange.of(rows, named);
@@ -45,27 +46,27 @@ final class ChangedKeys {
             .allMatch(found -> found != null && found.nulls() == 0 && found.nans() == 0);
   }
 
-  static void requireOnce(
-      StatementRun run,
+  static void requireUniqueOldKeys(
+      CancellableSqlRunner run,
       DuckDBConnection connection,
       List<WrittenFile> rows,
       List<Types.NestedField> oldKey)
       throws SQLException, InterruptedException {
     List<Path> paths = rows.stream().map(WrittenFile::path).toList();
     List<String> names = oldKey.stream().map(Types.NestedField::name).toList();
-    Optional<DuplicateKey> twice = KeyCheck.duplicateWithin(run, connection, paths, names);
-    if (twice.isPresent()) {
+    Optional<DuplicateKey> duplicate = KeyCheck.duplicateWithin(run, connection, paths, names);
+    if (duplicate.isPresent()) {
       throw new WeirException(
           ErrorCode.PRIMARY_KEY_DUPLICATE,
-          "the table has two rows with the same key, written by another engine: " + twice.get(),
+          "the table has two rows with the same key, written by another engine: " + duplicate.get(),
           "Nothing was written. Copy the table without the duplicates first.");
     }
   }
 
   /** Checks that no new key collides with another new key or with the key of an unchanged row. */
-  static void requireFree(
+  static void requireUniqueNewKeys(
       TableWriter writer,
-      StatementRun run,
+      CancellableSqlRunner run,
       DuckDBConnection connection,
       Table table,
       long snapshotId,
@@ -77,14 +78,14 @@ final class ChangedKeys {
     TableLayout layout = statement.layout();
     List<Types.NestedField> key = layout.keyColumns().stream().map(layout::column).toList();
     String names = SqlText.names(layout.keyColumns());
-    Optional<DuplicateKey> twice =
+    Optional<DuplicateKey> duplicate =
         KeyCheck.first(
             run,
             connection,
             "SELECT " + names + " FROM " + changes + " GROUP BY ALL HAVING count(*) > 1 LIMIT 1",
             layout.keyColumns());
-    if (twice.isPresent()) {
-      throw KeyCheck.duplicate(twice.get(), false);
+    if (duplicate.isPresent()) {
+      throw KeyCheck.duplicate(duplicate.get(), false);
     }
     List<FileScanTask> files = StoredFiles.plan(table, snapshotId, KeyRange.of(rows, key));
     if (files.isEmpty()) {
@@ -98,7 +99,7 @@ final class ChangedKeys {
             + " FROM "
             + changes
             + ")";
-    String staying =
+    String unchanged =
         "(SELECT "
             + names
             + " FROM "
@@ -108,10 +109,10 @@ final class ChangedKeys {
             + " AS weir_old USING ("
             + names
             + "))";
-    Optional<DuplicateKey> taken =
-        KeyCheck.inBoth(run, connection, changes, staying, layout.keyColumns());
-    if (taken.isPresent()) {
-      throw KeyCheck.duplicate(taken.get(), true);
+    Optional<DuplicateKey> collision =
+        KeyCheck.inBoth(run, connection, changes, unchanged, layout.keyColumns());
+    if (collision.isPresent()) {
+      throw KeyCheck.duplicate(collision.get(), true);
     }
   }
 }

@@ -34,7 +34,7 @@ public final class CommitFailures {
    * Whether the catalog rejected a commit because it could not reach the object store. Iceberg's
    * client reports every 503 as an unknown outcome and retains the status only in the message.
    */
-  static boolean isCatalogWithoutStore(Exception failure) {
+  static boolean isStoreUnreachableFromCatalog(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof ServiceFailureException) {
         return String.valueOf(cause.getMessage())
@@ -45,18 +45,18 @@ public final class CommitFailures {
   }
 
   /**
-   * @param what the operation, phrased to complete "could not …"
+   * @param operation the operation, phrased to complete "could not …"
    */
-  public static WeirException of(RuntimeException failure, String what) {
+  public static WeirException of(RuntimeException failure, String operation) {
     if (failure instanceof WeirException known) {
       return known;
     }
-    String message = "could not " + what + ": " + failure.getMessage();
+    String message = "could not " + operation + ": " + failure.getMessage();
     return switch (failure) {
-      case CommitStateUnknownException rejected when isCatalogWithoutStore(rejected) ->
+      case CommitStateUnknownException rejected when isStoreUnreachableFromCatalog(rejected) ->
           new WeirException(
               ErrorCode.UNAVAILABLE,
-              "could not " + what + ": the catalog cannot reach the object store",
+              "could not " + operation + ": the catalog cannot reach the object store",
               "Nothing was committed. Check that the object store is reachable, then try again.",
               rejected);
       case CommitStateUnknownException unknown ->
@@ -74,26 +74,26 @@ public final class CommitFailures {
           new WeirException(ErrorCode.TABLE_NOT_FOUND, message, null, missing);
       case NoSuchNamespaceException missing ->
           new WeirException(ErrorCode.NAMESPACE_NOT_FOUND, message, null, missing);
-      case NamespaceNotEmptyException full ->
+      case NamespaceNotEmptyException notEmpty ->
           new WeirException(
               ErrorCode.NAMESPACE_NOT_EMPTY,
               message,
               "Drop the tables and views in the namespace first.",
-              full);
-      case AlreadyExistsException there ->
-          new WeirException(ErrorCode.ALREADY_EXISTS, message, null, there);
+              notEmpty);
+      case AlreadyExistsException exists ->
+          new WeirException(ErrorCode.ALREADY_EXISTS, message, null, exists);
       case ForbiddenException forbidden ->
           new WeirException(ErrorCode.PERMISSION_DENIED, message, null, forbidden);
-      case NotAuthorizedException stranger ->
-          new WeirException(ErrorCode.UNAUTHENTICATED, message, null, stranger);
+      case NotAuthorizedException unauthenticated ->
+          new WeirException(ErrorCode.UNAUTHENTICATED, message, null, unauthenticated);
       case RESTException unreachable ->
           new WeirException(ErrorCode.UNAVAILABLE, message, "Try again in a moment.", unreachable);
-      default -> other(failure, what, message);
+      default -> other(failure, operation, message);
     };
   }
 
   // Iceberg wraps errors from its FileIO and catalog, so look for a more specific cause.
-  private static WeirException other(RuntimeException failure, String what, String message) {
+  private static WeirException other(RuntimeException failure, String operation, String message) {
     Throwable cause = failure.getCause();
     for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
       if (cause instanceof WeirException coded) {
@@ -102,7 +102,7 @@ public final class CommitFailures {
       cause = cause.getCause();
     }
     if (StorageFailures.isUnavailable(failure) && !StorageFailures.isDiskFull(failure)) {
-      return StorageFailures.toWeirException("the attempt to " + what, failure);
+      return StorageFailures.toWeirException("the attempt to " + operation, failure);
     }
     return StorageFailures.isDiskFull(failure)
         ? SqlFailures.diskFull(failure)

@@ -3,7 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.script.StatementText;
+import dev.weir.contracts.script.StatementSource;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.session.QueryContext;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class ComposedSql {
   private final @Nullable ParameterRows rows;
   private final StringBuilder text = new StringBuilder();
-  private final List<Part> parts = new ArrayList<>();
+  private final List<Segment> segments = new ArrayList<>();
 
   /** The query's parameters; each one's number is its one-based position in this list. */
   private final List<Parameter> parameters = new ArrayList<>();
@@ -32,10 +32,10 @@ public final class ComposedSql {
   private final Map<Integer, Integer> numbers = new HashMap<>();
 
   /** A statement parameter: its zero-based index and its first occurrence. */
-  private record Parameter(int index, StatementText statement, int offset, int length) {}
+  private record Parameter(int index, StatementSource statement, int offset, int length) {}
 
   /** A range of the query that corresponds to the statement's text at {@code offset}. */
-  private record Part(int start, int end, StatementText statement, int offset) {}
+  private record Segment(int start, int end, StatementSource statement, int offset) {}
 
   /** Creates a query for a single execution. */
   public ComposedSql() {
@@ -49,29 +49,29 @@ public final class ComposedSql {
     this.rows = rows;
   }
 
-  public ComposedSql add(String own) {
-    text.append(own);
+  public ComposedSql add(String generated) {
+    text.append(generated);
     return this;
   }
 
   public ComposedSql add(SqlSlice slice) {
     int from = 0;
     for (SqlSlice.Parameter parameter : slice.parameters()) {
-      addPart(slice, from, slice.text().substring(from, parameter.offset()));
-      addPart(slice, parameter.offset(), written(slice, parameter));
+      addSegment(slice, from, slice.text().substring(from, parameter.offset()));
+      addSegment(slice, parameter.offset(), parameterSql(slice, parameter));
       from = parameter.offset() + parameter.length();
     }
-    addPart(slice, from, slice.text().substring(from));
+    addSegment(slice, from, slice.text().substring(from));
     return this;
   }
 
-  private void addPart(SqlSlice slice, int from, String written) {
+  private void addSegment(SqlSlice slice, int from, String written) {
     int start = text.length();
     text.append(written);
-    parts.add(new Part(start, text.length(), slice.statement(), slice.offset() + from));
+    segments.add(new Segment(start, text.length(), slice.statement(), slice.offset() + from));
   }
 
-  private String written(SqlSlice slice, SqlSlice.Parameter parameter) {
+  private String parameterSql(SqlSlice slice, SqlSlice.Parameter parameter) {
     if (rows == null) {
       return "$" + numberOf(slice, parameter);
     }
@@ -87,7 +87,7 @@ public final class ComposedSql {
   }
 
   private static WeirException missing(
-      StatementText statement, int offset, int length, int index, int given) {
+      StatementSource statement, int offset, int length, int index, int given) {
     return statement.error(
         ErrorCode.BAD_REQUEST,
         offset,
@@ -148,16 +148,16 @@ public final class ComposedSql {
   /**
    * Maps the failure's position to the user's statement, or removes it if it lies in generated SQL.
    */
-  WeirException placed(WeirException failure) {
+  WeirException mapPosition(WeirException failure) {
     SourcePosition position = failure.position();
     if (position == null) {
       return failure;
     }
-    int offset = new StatementText(text()).offset(position);
-    for (Part part : parts) {
-      if (offset >= part.start() && offset <= part.end()) {
-        int place = part.offset() + offset - part.start();
-        return with(failure, part.statement().position(place, position.length()));
+    int offset = new StatementSource(text()).offset(position);
+    for (Segment segment : segments) {
+      if (offset >= segment.start() && offset <= segment.end()) {
+        int statementOffset = segment.offset() + offset - segment.start();
+        return with(failure, segment.statement().position(statementOffset, position.length()));
       }
     }
     return with(failure, null);

@@ -27,7 +27,7 @@ public final class DataFileWriter {
   /**
    * Above this number of files, DuckDB splits the output while writing, which loses the sort order.
    */
-  private static final int CUTS_MAX = 64;
+  private static final int ORDERED_SPLITS_MAX = 64;
 
   /**
    * DuckDB's virtual column for a row's position in its file. A real column with this name hides
@@ -44,7 +44,11 @@ public final class DataFileWriter {
    * @return the files in row order; empty if there are no rows
    */
   public static List<WrittenFile> write(
-      StatementRun run, DuckDBConnection connection, String source, TableLayout layout, Path folder)
+      CancellableSqlRunner run,
+      DuckDBConnection connection,
+      String source,
+      TableLayout layout,
+      Path folder)
       throws SQLException, InterruptedException {
     String order =
         layout.orderBy().isEmpty() ? "" : " ORDER BY " + String.join(", ", layout.orderBy());
@@ -58,7 +62,7 @@ public final class DataFileWriter {
     }
     long parts = Math.ceilDiv(whole.bytes(), layout.fileBytes());
     if (parts > 1 && whole.rows() > layout.rowGroupRows()) {
-      files = cut(run, connection, whole, columns, layout, folder, parts);
+      files = split(run, connection, whole, columns, layout, folder, parts);
     }
     List<WrittenFile> written = new ArrayList<>();
     for (Statistics file : files) {
@@ -79,8 +83,8 @@ public final class DataFileWriter {
    * Splits an oversized file. DuckDB can roll over to a new file at a size limit, but its threads
    * then write row groups in arbitrary order, which loses the key order.
    */
-  private static List<Statistics> cut(
-      StatementRun run,
+  private static List<Statistics> split(
+      CancellableSqlRunner run,
       DuckDBConnection connection,
       Statistics whole,
       String columns,
@@ -91,7 +95,7 @@ public final class DataFileWriter {
     String rows = "SELECT " + columns + " FROM read_parquet(" + SqlText.string(whole.file()) + ")";
     List<Statistics> files = new ArrayList<>();
     boolean hidden = layout.schema().caseInsensitiveFindField(ROW_NUMBER) != null;
-    if (parts > CUTS_MAX || hidden) {
+    if (parts > ORDERED_SPLITS_MAX || hidden) {
       String limit = ", FILE_SIZE_BYTES '" + layout.fileBytes() + "B', FILENAME_PATTERN 'part-{i}'";
       files.addAll(copy(run, connection, rows, layout, folder.resolve("parts"), limit));
       files.sort(Comparator.comparingInt(file -> partNumber(Path.of(file.file()))));
@@ -121,14 +125,18 @@ public final class DataFileWriter {
    * @return the file size in bytes
    */
   static long stage(
-      StatementRun run, DuckDBConnection connection, String rows, TableLayout layout, Path target)
+      CancellableSqlRunner run,
+      DuckDBConnection connection,
+      String rows,
+      TableLayout layout,
+      Path target)
       throws SQLException, InterruptedException {
     return copy(run, connection, rows, layout, target, "").getFirst().bytes();
   }
 
   /** Writes a contiguous range of rows from a staged file to a separate file. */
-  static WrittenFile part(
-      StatementRun run,
+  static WrittenFile writeRange(
+      CancellableSqlRunner run,
       DuckDBConnection connection,
       Path staged,
       long first,
@@ -136,18 +144,18 @@ public final class DataFileWriter {
       TableLayout layout,
       Path target)
       throws SQLException, InterruptedException {
-    String some =
+    String range =
         "SELECT "
             + SqlText.names(names(layout.schema()))
             + " FROM "
-            + StoredFiles.written(List.of(staged))
+            + StoredFiles.writtenRelation(List.of(staged))
             + between(first, rows);
-    Statistics file = copy(run, connection, some, layout, target, "").getFirst();
+    Statistics file = copy(run, connection, range, layout, target, "").getFirst();
     return complete(run, connection, file, layout);
   }
 
   private static List<Statistics> copy(
-      StatementRun run,
+      CancellableSqlRunner run,
       DuckDBConnection connection,
       String rows,
       TableLayout layout,
@@ -160,12 +168,12 @@ public final class DataFileWriter {
             + ") TO "
             + SqlText.string(target.toString())
             + " (FORMAT parquet, PARQUET_VERSION "
-            + layout.pages()
+            + layout.pageVersion()
             + ", COMPRESSION zstd, ROW_GROUP_SIZE "
             + layout.rowGroupRows()
             + limit
             + ", RETURN_STATS, FIELD_IDS "
-            + FieldPaths.fieldIds(layout.schema())
+            + NestedFieldPaths.fieldIds(layout.schema())
             + ")";
     return run.query(
         connection,
@@ -189,11 +197,11 @@ public final class DataFileWriter {
   }
 
   private static WrittenFile complete(
-      StatementRun run, DuckDBConnection connection, Statistics file, TableLayout layout)
+      CancellableSqlRunner run, DuckDBConnection connection, Statistics file, TableLayout layout)
       throws SQLException, InterruptedException {
     Map<Integer, FieldStatistics> fields = new HashMap<>(file.fields());
     if (!file.missing().isEmpty()) {
-      addMissingBounds(run, connection, file, FieldPaths.leaves(layout.schema()), fields);
+      addMissingBounds(run, connection, file, NestedFieldPaths.leaves(layout.schema()), fields);
     }
     List<Long> offsets =
         run.query(
@@ -223,10 +231,10 @@ public final class DataFileWriter {
   // DuckDB's writer omits bounds for very long strings, so compute them by reading the column
   // again.
   private static void addMissingBounds(
-      StatementRun run,
+      CancellableSqlRunner run,
       DuckDBConnection connection,
       Statistics file,
-      Map<String, FieldPaths.Leaf> leaves,
+      Map<String, NestedFieldPaths.Leaf> leaves,
       Map<Integer, FieldStatistics> fields)
       throws SQLException, InterruptedException {
     String bounds =
@@ -240,7 +248,7 @@ public final class DataFileWriter {
           rows.next();
           int column = 1;
           for (String path : file.missing()) {
-            FieldPaths.Leaf leaf = leaves.get(path);
+            NestedFieldPaths.Leaf leaf = leaves.get(path);
             Object lower = FileStatistics.nullable(rows.getString(column++), leaf);
             Object upper = FileStatistics.nullable(rows.getString(column++), leaf);
             fields.computeIfPresent(
@@ -250,7 +258,8 @@ public final class DataFileWriter {
         });
   }
 
-  private static String printed(String function, String path, Map<String, FieldPaths.Leaf> leaves) {
+  private static String printed(
+      String function, String path, Map<String, NestedFieldPaths.Leaf> leaves) {
     String value = function + "(" + path + ")";
     TypeID type = leaves.get(path).field().type().typeId();
     return type == TypeID.STRING ? value : "hex(" + value + ")";

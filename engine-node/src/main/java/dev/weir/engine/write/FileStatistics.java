@@ -37,7 +37,7 @@ final class FileStatistics {
     Map<?, ?> columns = (Map<?, ?>) row.getObject("column_statistics");
     Map<Integer, FieldStatistics> fields = new HashMap<>();
     List<String> missing = new ArrayList<>();
-    FieldPaths.leaves(schema)
+    NestedFieldPaths.leaves(schema)
         .forEach(
             (path, leaf) -> {
               Map<?, ?> column = (Map<?, ?>) columns.get(path);
@@ -57,7 +57,7 @@ final class FileStatistics {
         missing);
   }
 
-  private static FieldStatistics field(Map<?, ?> column, FieldPaths.Leaf leaf) {
+  private static FieldStatistics field(Map<?, ?> column, NestedFieldPaths.Leaf leaf) {
     FieldStatistics counts =
         new FieldStatistics(
             number(column, "column_size_bytes"),
@@ -75,7 +75,8 @@ final class FileStatistics {
         : counts;
   }
 
-  private static boolean isMissing(Map<?, ?> column, FieldPaths.Leaf leaf, FieldStatistics field) {
+  private static boolean isMissing(
+      Map<?, ?> column, NestedFieldPaths.Leaf leaf, FieldStatistics field) {
     TypeID type = leaf.field().type().typeId();
     boolean text = type == TypeID.STRING || type == TypeID.BINARY || type == TypeID.FIXED;
     boolean exact =
@@ -107,7 +108,7 @@ final class FileStatistics {
     };
   }
 
-  static @Nullable Object nullable(@Nullable String text, FieldPaths.Leaf leaf) {
+  static @Nullable Object nullable(@Nullable String text, NestedFieldPaths.Leaf leaf) {
     return text == null ? null : PrintedValue.of(leaf.field().type(), text);
   }
 }

@@ -77,14 +77,14 @@ public final class InsertRows {
       for (int column = mixed.nextSetBit(0); column >= 0; column = mixed.nextSetBit(column + 1)) {
         SqlSlice value = row.get(column);
         int start = value.offset() - query.offset();
-        sql.add(query.part(copied, start))
+        sql.add(query.subSlice(copied, start))
             .add("CAST(")
             .add(value)
             .add(" AS " + types.get(column) + ")");
         copied = start + value.text().length();
       }
     }
-    return sql.add(query.part(copied, query.text().length()));
+    return sql.add(query.subSlice(copied, query.text().length()));
   }
 
   /**
@@ -105,7 +105,7 @@ public final class InsertRows {
     }
     ComposedSql probe = probe(values);
     QueryContext bound = probe.bind(context);
-    StatementRun run = new StatementRun(bound, (rows, bytes, percent) -> {});
+    CancellableSqlRunner run = new CancellableSqlRunner(bound, (rows, bytes, percent) -> {});
     try {
       OpenQuery open = QuerySource.open(sessions, bound, probe, run);
       try (SqlSession session = open.session()) {

@@ -50,7 +50,7 @@ public final class KeyCheck {
    * key columns is enough.
    */
   static Optional<DuplicateKey> duplicateWithin(
-      StatementRun run, DuckDBConnection connection, List<Path> files, List<String> key)
+      CancellableSqlRunner run, DuckDBConnection connection, List<Path> files, List<String> key)
       throws SQLException, InterruptedException {
     String columns =
         IntStream.range(0, key.size())
@@ -87,7 +87,7 @@ public final class KeyCheck {
 
   /** Returns the first key that the query yields, if any. */
   static Optional<DuplicateKey> first(
-      StatementRun run, DuckDBConnection connection, String query, List<String> key)
+      CancellableSqlRunner run, DuckDBConnection connection, String query, List<String> key)
       throws SQLException, InterruptedException {
     return run.query(
         connection,
@@ -97,7 +97,11 @@ public final class KeyCheck {
 
   /** Returns a key that occurs in both relations, if any. */
   static Optional<DuplicateKey> inBoth(
-      StatementRun run, DuckDBConnection connection, String one, String other, List<String> key)
+      CancellableSqlRunner run,
+      DuckDBConnection connection,
+      String one,
+      String other,
+      List<String> key)
       throws SQLException, InterruptedException {
     String keys = SqlText.names(key);
     return first(

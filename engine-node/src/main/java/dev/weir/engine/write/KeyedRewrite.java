@@ -54,7 +54,7 @@ final class KeyedRewrite {
    */
   record Outcome(
       List<DataFile> removed, DeleteFileSet deletes, List<WrittenFile> written, long rows) {
-    static final Outcome NOTHING = new Outcome(List.of(), DeleteFileSet.create(), List.of(), 0);
+    static final Outcome EMPTY = new Outcome(List.of(), DeleteFileSet.create(), List.of(), 0);
   }
 
   static String keyName(int index) {
@@ -69,7 +69,7 @@ final class KeyedRewrite {
   }
 
   Outcome rewrite(
-      StatementRun run,
+      CancellableSqlRunner run,
       DuckDBConnection connection,
       Table table,
       long snapshotId,
@@ -80,16 +80,16 @@ final class KeyedRewrite {
     Map<String, FileScanTask> files = new HashMap<>();
     List<FileScanTask> planned = StoredFiles.plan(table, snapshotId, keys.range());
     if (planned.isEmpty()) {
-      return Outcome.NOTHING;
+      return Outcome.EMPTY;
     }
     List<Source> sources = stored.fetch(table, planned, work);
     for (int i = 0; i < planned.size(); i++) {
       files.put(sources.get(i).paths().getFirst(), planned.get(i));
     }
-    Map<String, Long> hits = hits(run, connection, table, sources, layout, keys);
+    Map<String, Long> hits = countMatches(run, connection, table, sources, layout, keys);
     List<FileScanTask> removed = new ArrayList<>();
     List<WrittenFile> written = new ArrayList<>();
-    TableLayout kept = layout.withHistory(table);
+    TableLayout output = layout.withRowLineage(table);
     long rows = 0;
     for (Source source : sources) {
       String path = source.paths().getFirst();
@@ -98,24 +98,25 @@ final class KeyedRewrite {
         removed.add(Objects.requireNonNull(files.get(path)));
         rows += hit;
         if (keys.replacement() != null || hit < source.file().recordCount()) {
-          String query = query(table, source, layout, kept, keys);
+          String query = query(table, source, layout, output, keys);
           List<WrittenFile> rewritten =
-              DataFileWriter.write(run, connection, query, kept, work.newPath("rewritten"));
+              DataFileWriter.write(run, connection, query, output, work.newPath("rewritten"));
           written.addAll(
-              Partitions.split(run, connection, rewritten, kept, work.newPath("partitions")));
+              PartitionSplitter.split(
+                  run, connection, rewritten, output, work.newPath("partitions")));
         }
       }
     }
     return new Outcome(
         removed.stream().map(FileScanTask::file).toList(),
-        StoredFiles.outlived(table, table.snapshot(snapshotId), removed),
+        StoredFiles.obsoleteDeletes(table, table.snapshot(snapshotId), removed),
         written,
         rows);
   }
 
   /** Counts the matching rows in each file, by path. Files without a match are omitted. */
-  private static Map<String, Long> hits(
-      StatementRun run,
+  private static Map<String, Long> countMatches(
+      CancellableSqlRunner run,
       DuckDBConnection connection,
       Table table,
       List<Source> files,
@@ -145,11 +146,11 @@ final class KeyedRewrite {
   }
 
   private static List<Types.NestedField> keyFields(TableLayout layout) {
-    return layout.identity().stream().map(layout::column).toList();
+    return layout.identityColumns().stream().map(layout::column).toList();
   }
 
   private static String sameKey(TableLayout layout) {
-    List<String> key = layout.identity();
+    List<String> key = layout.identityColumns();
     // Without a primary key, the identifying columns may be NULL, and two NULLs must match.
     String same = layout.keyColumns().isEmpty() ? " IS NOT DISTINCT FROM k." : " = k.";
     return IntStream.range(0, key.size())
@@ -160,14 +161,14 @@ final class KeyedRewrite {
   /**
    * Returns a query for a file's rows after the change.
    *
-   * @param kept the output layout: the table's columns, plus the row lineage columns if the table
+   * @param output the output layout: the table's columns, plus the row lineage columns if the table
    *     has them
    */
   private static String query(
-      Table table, Source file, TableLayout layout, TableLayout kept, Keys keys) {
-    List<Types.NestedField> columns = kept.schema().columns();
+      Table table, Source file, TableLayout layout, TableLayout output, Keys keys) {
+    List<Types.NestedField> columns = output.schema().columns();
     String names = SqlText.names(columns.stream().map(Types.NestedField::name).toList());
-    String staying =
+    String unchanged =
         "SELECT "
             + names
             + " FROM "
@@ -177,13 +178,15 @@ final class KeyedRewrite {
             + " AS k ON "
             + sameKey(layout);
     if (keys.replacement() == null) {
-      return staying;
+      return unchanged;
     }
     List<Types.NestedField> old = new ArrayList<>(keyFields(layout));
     columns.stream().filter(field -> isRowId(field)).forEach(old::add);
-    return staying
+    return unchanged
         + " UNION ALL SELECT "
-        + columns.stream().map(field -> changed(field, layout)).collect(Collectors.joining(", "))
+        + columns.stream()
+            .map(field -> updatedValue(field, layout))
+            .collect(Collectors.joining(", "))
         + " FROM "
         + keys.replacement()
         + " AS k JOIN "
@@ -200,7 +203,7 @@ final class KeyedRewrite {
    * An updated row keeps its row ID, and inherits its sequence number from the commit that updates
    * it.
    */
-  private static String changed(Types.NestedField field, TableLayout layout) {
+  private static String updatedValue(Types.NestedField field, TableLayout layout) {
     String name = SqlText.name(field.name());
     return layout.schema().findField(field.fieldId()) != null
         ? "k." + name

@@ -42,7 +42,7 @@ public record LoadRecord(@Nullable String id) {
    *
    * @throws WeirException BAD_REQUEST if it has not and the table has reached its limit of load IDs
    */
-  public boolean isIn(Table table) {
+  public boolean isCommitted(Table table) {
     if (id == null) {
       return false;
     }
@@ -69,13 +69,15 @@ public record LoadRecord(@Nullable String id) {
    */
   void commit(Table table, String queryId, Consumer<OverwriteFiles> changes) {
     if (id == null) {
-      OverwriteFiles overwrite = table.newOverwrite().scanManifestsWith(ManifestWork.of(table));
+      OverwriteFiles overwrite =
+          table.newOverwrite().scanManifestsWith(ManifestExecutors.of(table));
       changes.accept(overwrite);
       overwrite.commit();
       return;
     }
     Transaction transaction = table.newTransaction();
-    OverwriteFiles overwrite = transaction.newOverwrite().scanManifestsWith(ManifestWork.of(table));
+    OverwriteFiles overwrite =
+        transaction.newOverwrite().scanManifestsWith(ManifestExecutors.of(table));
     changes.accept(overwrite);
     overwrite
         .conflictDetectionFilter(Expressions.alwaysTrue())
@@ -86,9 +88,9 @@ public record LoadRecord(@Nullable String id) {
   }
 
   /** Commits the ID of a load that has no rows. */
-  void commitAlone(Table table, String queryId) {
+  void commitWithoutRows(Table table, String queryId) {
     if (id != null) {
-      CatalogCalls.run(
+      IcebergCatalogCalls.run(
           "record the load in " + table.name(),
           () -> table.updateProperties().set(PREFIX + id, queryId).commit());
     }

@@ -4,7 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Origin;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.analyzer.command.SqlTypes;
+import dev.weir.engine.analyzer.command.IcebergTypeMapping;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.session.QueryContext;
 import java.sql.SQLException;
@@ -21,11 +21,11 @@ import org.duckdb.DuckDBConnection;
  * warnings.
  *
  * @param relation SQL for a FROM clause
- * @param place a SQL expression for a row's position, such as {@code line 4}
- * @param sent SQL expressions for the unconverted values, by table column
+ * @param position a SQL expression for a row's position, such as {@code line 4}
+ * @param rawValues SQL expressions for the unconverted values, by table column
  */
 record LossCheck(
-    DuckDBConnection connection, String relation, String place, Map<String, String> sent) {
+    DuckDBConnection connection, String relation, String position, Map<String, String> rawValues) {
 
   private record Probe(Types.NestedField column, ValueLoss loss, String expression) {}
 
@@ -36,7 +36,7 @@ record LossCheck(
    */
   void run(TableLayout layout, QueryContext context, Progress progress)
       throws SQLException, InterruptedException {
-    StatementRun run = new StatementRun(context, (rows, bytes, percent) -> {});
+    CancellableSqlRunner run = new CancellableSqlRunner(context, (rows, bytes, percent) -> {});
     List<Probe> probes = probes(run, layout);
     if (probes.isEmpty()) {
       return;
@@ -64,16 +64,20 @@ record LossCheck(
     }
   }
 
-  private List<Probe> probes(StatementRun run, TableLayout layout)
+  private List<Probe> probes(CancellableSqlRunner run, TableLayout layout)
       throws SQLException, InterruptedException {
     List<Probe> probes = new ArrayList<>();
-    if (sent.isEmpty()) {
+    if (rawValues.isEmpty()) {
       return probes;
     }
     List<Types.NestedField> columns =
-        layout.schema().columns().stream().filter(field -> sent.containsKey(field.name())).toList();
+        layout.schema().columns().stream()
+            .filter(field -> rawValues.containsKey(field.name()))
+            .toList();
     String values =
-        columns.stream().map(field -> sent.get(field.name())).collect(Collectors.joining(", "));
+        columns.stream()
+            .map(field -> rawValues.get(field.name()))
+            .collect(Collectors.joining(", "));
     List<Map.Entry<String, String>> types =
         MappedSource.describe(run, connection, "SELECT " + values + " FROM " + relation);
     for (ValueLoss loss : ValueLoss.values()) {
@@ -81,8 +85,8 @@ record LossCheck(
         Types.NestedField column = columns.get(i);
         String expression =
             loss.find(
-                "(" + sent.get(column.name()) + ")",
-                SqlTypes.parse(types.get(i).getValue()),
+                "(" + rawValues.get(column.name()) + ")",
+                IcebergTypeMapping.parse(types.get(i).getValue()),
                 column.type());
         if (expression != null) {
           probes.add(new Probe(column, loss, expression));
@@ -92,11 +96,12 @@ record LossCheck(
     return probes;
   }
 
-  private String locate(StatementRun run, Probe probe) throws SQLException, InterruptedException {
+  private String locate(CancellableSqlRunner run, Probe probe)
+      throws SQLException, InterruptedException {
     return run.query(
         connection,
         "SELECT * FROM (SELECT %s AS p, %s AS v FROM %s) WHERE v IS NOT NULL LIMIT 1"
-            .formatted(place, probe.expression(), relation),
+            .formatted(position, probe.expression(), relation),
         rows -> {
           rows.next();
           return "%s, column %s: '%s'"

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * omitted columns get their defaults. If a cast fails, the offending row and column are located for
  * the error message.
  */
-public class MappedSource implements RowSource {
+public class MappedSource implements WriteSource {
   private final DuckDBConnection connection;
   private final String relation;
   private final @Nullable String line;
@@ -37,10 +37,10 @@ public class MappedSource implements RowSource {
    *
    * @param expression a SQL expression over the relation
    * @param engineType the type as reported by DuckDB's DESCRIBE
-   * @param sent an expression for the value before any conversion; null to skip the loss check, as
-   *     for values from SQL statements
+   * @param rawValue an expression for the value before any conversion; null to skip the loss check,
+   *     as for values from SQL statements
    */
-  public record Column(String expression, String engineType, @Nullable String sent) {
+  public record Column(String expression, String engineType, @Nullable String rawValue) {
     public Column(String expression, String engineType) {
       this(expression, engineType, null);
     }
@@ -109,11 +109,11 @@ public class MappedSource implements RowSource {
     Map<String, String> sent = new HashMap<>();
     columns.forEach(
         (name, column) -> {
-          if (column.sent() != null) {
-            sent.put(name, column.sent());
+          if (column.rawValue() != null) {
+            sent.put(name, column.rawValue());
           }
         });
-    String place = (line == null ? "'row ' || " : "'line ' || ") + "(" + place() + ")";
+    String place = (line == null ? "'row ' || " : "'line ' || ") + "(" + positionExpression() + ")";
     new LossCheck(connection, relation, place, sent).run(layout, context, progress);
   }
 
@@ -123,7 +123,7 @@ public class MappedSource implements RowSource {
   }
 
   @Override
-  public WeirException explain(StatementRun run, TableLayout layout, SQLException failure)
+  public WeirException explain(CancellableSqlRunner run, TableLayout layout, SQLException failure)
       throws InterruptedException {
     return switch (SqlFailures.kindOf(failure)) {
       case CONVERSION, BINDER, INPUT ->
@@ -138,7 +138,8 @@ public class MappedSource implements RowSource {
   }
 
   private Optional<WeirException> findBadColumn(
-      StatementRun run, TableLayout layout, SQLException failure) throws InterruptedException {
+      CancellableSqlRunner run, TableLayout layout, SQLException failure)
+      throws InterruptedException {
     for (Types.NestedField field : layout.schema().columns()) {
       Column column = columns.get(field.name());
       String type = SqlTypeNames.of(field.type());
@@ -163,11 +164,15 @@ public class MappedSource implements RowSource {
   }
 
   private Optional<WeirException> findBadValue(
-      StatementRun run, Types.NestedField field, Column column, String type, SQLException failure)
+      CancellableSqlRunner run,
+      Types.NestedField field,
+      Column column,
+      String type,
+      SQLException failure)
       throws SQLException, InterruptedException {
     String bad =
         "SELECT row_number, CAST(v AS VARCHAR) FROM (SELECT "
-            + place()
+            + positionExpression()
             + " AS row_number, "
             + column.expression()
             + " AS v FROM "
@@ -190,7 +195,8 @@ public class MappedSource implements RowSource {
   }
 
   /** The positions, such as {@code line 4}, of the first rows that have the key. */
-  public List<String> findRows(StatementRun run, TableLayout layout, DuplicateKey key, int rowsMax)
+  public List<String> findRows(
+      CancellableSqlRunner run, TableLayout layout, DuplicateKey key, int rowsMax)
       throws SQLException, InterruptedException {
     List<String> conditions = new ArrayList<>();
     for (int i = 0; i < key.columns().size(); i++) {
@@ -206,7 +212,7 @@ public class MappedSource implements RowSource {
     return run.query(
         connection,
         "SELECT p FROM (SELECT %s AS p, %s AS found FROM %s) WHERE found ORDER BY p LIMIT %d"
-            .formatted(place(), String.join(" AND ", conditions), relation, rowsMax),
+            .formatted(positionExpression(), String.join(" AND ", conditions), relation, rowsMax),
         rows -> {
           List<String> places = new ArrayList<>();
           while (rows.next()) {
@@ -216,12 +222,12 @@ public class MappedSource implements RowSource {
         });
   }
 
-  private String place() {
+  private String positionExpression() {
     return line == null ? rowNumber() : line;
   }
 
   @Override
-  public long firstNull(StatementRun run, TableLayout layout, String column)
+  public long firstNull(CancellableSqlRunner run, TableLayout layout, String column)
       throws InterruptedException {
     Column source = columns.get(column);
     if (source == null) {
@@ -245,7 +251,7 @@ public class MappedSource implements RowSource {
 
   /** Returns the names and types of a query's columns, in order. */
   public static List<Map.Entry<String, String>> describe(
-      StatementRun run, DuckDBConnection connection, String query)
+      CancellableSqlRunner run, DuckDBConnection connection, String query)
       throws SQLException, InterruptedException {
     return run.query(
         connection,

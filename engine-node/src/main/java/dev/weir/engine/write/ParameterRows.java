@@ -36,24 +36,24 @@ public record ParameterRows(Path file, List<String> types) {
    * Returns whether executing the statement once for all rows is equivalent to executing it row by
    * row. It must not read anything that it wrote for an earlier row.
    */
-  public static boolean suits(Command command) {
+  public static boolean supports(Command command) {
     return switch (command) {
       case DataCommand.Insert insert ->
           insert.conflict() == null
               && SingleRow.of(insert.query()) != null
-              && !asksTables(insert.query());
-      case DataCommand.Delete delete -> delete.where() != null && !asksTables(delete.where());
+              && !hasSubquery(insert.query());
+      case DataCommand.Delete delete -> delete.where() != null && !hasSubquery(delete.where());
       case DataCommand.Update update ->
-          update.where() != null && readsOnlyOthers(update.assignments(), update.where());
+          update.where() != null && readsNoAssignedColumn(update.assignments(), update.where());
       default -> false;
     };
   }
 
-  private static boolean asksTables(SqlSlice slice) {
+  private static boolean hasSubquery(SqlSlice slice) {
     return names(slice).contains("select") || names(slice).contains("from");
   }
 
-  private static boolean readsOnlyOthers(List<Assignment> assignments, SqlSlice where) {
+  private static boolean readsNoAssignedColumn(List<Assignment> assignments, SqlSlice where) {
     Set<String> read = new HashSet<>(names(where));
     assignments.forEach(assignment -> read.addAll(names(assignment.value())));
     return !read.contains("select")
@@ -79,7 +79,7 @@ public record ParameterRows(Path file, List<String> types) {
   }
 
   /** Returns a placeholder relation with the same columns, used to validate the query. */
-  public String standIn() {
+  public String placeholder() {
     return "(SELECT "
         + IntStream.range(0, types.size())
             .mapToObj(i -> "CAST(NULL AS " + types.get(i) + ") AS " + COLUMN + i + ", ")
@@ -90,14 +90,14 @@ public record ParameterRows(Path file, List<String> types) {
         + NAME;
   }
 
-  /** Replaces {@link #standIn} in a validated query with the actual rows. */
-  String placed(String sql) {
+  /** Replaces {@link #placeholder} in a validated query with the actual rows. */
+  String substitute(String sql) {
     String names =
         IntStream.range(0, types.size())
             .mapToObj(i -> COLUMN + i)
             .collect(Collectors.joining(", "));
     return sql.replace(
-        standIn(),
+        placeholder(),
         "(SELECT *, file_row_number AS "
             + ROW
             + " FROM read_parquet("

@@ -34,7 +34,8 @@ final class PartitionSql {
   private PartitionSql() {}
 
   /** Registers the functions that the expressions need. Idempotent. */
-  static void prepare(DuckDBConnection connection, List<String> terms) throws SQLException {
+  static void registerFunctions(DuckDBConnection connection, List<String> terms)
+      throws SQLException {
     if (terms.stream().noneMatch(term -> term.startsWith(HASH))) {
       return;
     }
@@ -95,18 +96,18 @@ final class PartitionSql {
     return switch (type.typeId()) {
       case STRING -> "left(" + column + ", " + width + ")";
       case BINARY -> "left(hex(" + column + "), 2 * " + width + ")";
-      case DECIMAL -> stripe(digits(column), width);
-      default -> stripe(column, width);
+      case DECIMAL -> floorDiv(unscaled(column), width);
+      default -> floorDiv(column, width);
     };
   }
 
   /** Returns an expression for floor division, which rounds down for negative numbers too. */
-  private static String stripe(String number, String width) {
+  private static String floorDiv(String number, String width) {
     return "(" + number + " // " + width + " - (" + number + " % " + width + " < 0)::INTEGER)";
   }
 
   /** Returns an expression for a decimal's unscaled value. */
-  private static String digits(String column) {
+  private static String unscaled(String column) {
     return "replace(" + column + "::VARCHAR, '.', '')::HUGEINT";
   }
 

@@ -41,7 +41,7 @@ public final class QueryColumns {
       throws InterruptedException {
     ComposedSql text = composed(query, names);
     QueryContext bound = text.bind(context);
-    StatementRun run = new StatementRun(bound, (rows, bytes, percent) -> {});
+    CancellableSqlRunner run = new CancellableSqlRunner(bound, (rows, bytes, percent) -> {});
     QuerySource.OpenQuery open = QuerySource.open(sessions, bound, text, run);
     try (SqlSession session = open.session()) {
       check.accept(session);

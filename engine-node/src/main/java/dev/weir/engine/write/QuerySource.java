@@ -50,10 +50,10 @@ public final class QuerySource {
     /**
      * Returns whether the query reads the table at exactly this snapshot.
      *
-     * @param state null if the table has no snapshot
+     * @param snapshot null if the table has no snapshot
      */
-    boolean isPinnedTo(TableIdentifier name, @Nullable Snapshot state) {
-      String id = state == null ? null : Long.toString(state.snapshotId());
+    boolean isPinnedTo(TableIdentifier name, @Nullable Snapshot snapshot) {
+      String id = snapshot == null ? null : Long.toString(snapshot.snapshotId());
       return session.tables().stream()
           .filter(table -> table.name().equalsIgnoreCase(name.toString()))
           .anyMatch(table -> Objects.equals(table.snapshotId(), id));
@@ -65,17 +65,18 @@ public final class QuerySource {
      * @param replaced whether the table's existing content is replaced
      * @param tableColumns the target of each query column; null for a column that is not written
      */
-    public void tell(
+    public void reportLineage(
         Progress progress,
         TableIdentifier table,
         boolean replaced,
         List<? extends @Nullable String> tableColumns) {
       QuerySources sources = session.sources();
-      progress.makes(sources.derive(table.toString(), replaced, tableColumns), sources.views());
+      progress.reportLineage(
+          sources.derive(table.toString(), replaced, tableColumns), sources.views());
     }
 
     /** Returns a source that maps the query's columns, in order, to the given table columns. */
-    public MappedSource to(List<String> tableColumns) {
+    public MappedSource mapTo(List<String> tableColumns) {
       Map<String, MappedSource.Column> mapped = new LinkedHashMap<>();
       for (int i = 0; i < tableColumns.size(); i++) {
         mapped.put(
@@ -107,24 +108,24 @@ public final class QuerySource {
 
   /** Opens the query. Errors carry their position in the whole statement. */
   public static OpenQuery open(
-      SessionOpener opener, QueryContext context, ComposedSql query, StatementRun run)
+      SessionOpener opener, QueryContext context, ComposedSql query, CancellableSqlRunner run)
       throws InterruptedException {
     SqlSession session;
     try {
       session = opener.open(context, query.text());
     } catch (WeirException failure) {
-      throw query.placed(failure);
+      throw query.mapPosition(failure);
     }
-    return described(session, query, run);
+    return describe(session, query, run);
   }
 
-  private static OpenQuery described(SqlSession session, ComposedSql query, StatementRun run)
+  private static OpenQuery describe(SqlSession session, ComposedSql query, CancellableSqlRunner run)
       throws InterruptedException {
     try {
       // Bind the bare query first, because DESCRIBE would shift error positions.
       requireBound(session, query);
       boolean numbered = query.rows() != null;
-      String sql = query.rows() == null ? session.sql() : query.rows().placed(session.sql());
+      String sql = query.rows() == null ? session.sql() : query.rows().substitute(session.sql());
       List<Map.Entry<String, String>> columns =
           MappedSource.describe(run, session.connection(), sql);
       session.warnings().forEach(run::warn);
@@ -145,7 +146,7 @@ public final class QuerySource {
     try (PreparedStatement bound = session.connection().prepareStatement(session.sql())) {
       bound.getMetaData();
     } catch (SQLException failure) {
-      throw query.placed(session.failure(failure));
+      throw query.mapPosition(session.failure(failure));
     }
   }
 }

@@ -9,10 +9,10 @@ import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Finds the commit of an earlier execution of a background statement. Thread-safe. */
 public final class ResubmittedWrites {
-  private final Catalogs catalogs;
+  private final CatalogProvider catalogs;
   private final TableAccess access;
 
-  public ResubmittedWrites(Catalogs catalogs, TableAccess access) {
+  public ResubmittedWrites(CatalogProvider catalogs, TableAccess access) {
     this.catalogs = catalogs;
     this.access = access;
   }

@@ -50,7 +50,7 @@ public final class RowReplacement {
    * @return the result, with the number of rows written
    */
   public WriteResult replace(
-      Table table, RowSource source, LoadRecord record, QueryContext context, Progress progress)
+      Table table, WriteSource source, LoadRecord record, QueryContext context, Progress progress)
       throws InterruptedException {
     List<String> omitted = source.omittedColumns(TableLayout.of(table));
     if (!omitted.isEmpty()) {
@@ -68,15 +68,15 @@ public final class RowReplacement {
    *
    * @throws CommitFailedException if it has changed; nothing was written
    */
-  WriteResult replaceUnchanged(
-      Table table, RowSource source, QueryContext context, Progress progress)
+  WriteResult replaceIfUnchanged(
+      Table table, WriteSource source, QueryContext context, Progress progress)
       throws InterruptedException {
     return replace(table, source, LoadRecord.NONE, true, context, progress);
   }
 
   private WriteResult replace(
       Table table,
-      RowSource source,
+      WriteSource source,
       LoadRecord record,
       boolean unchanged,
       QueryContext context,
@@ -87,8 +87,8 @@ public final class RowReplacement {
     try (StagedWork work = writer.begin(context)) {
       List<WrittenFile> files = writer.write(source, layout, work, context, progress);
       if (files.isEmpty()) {
-        record.commitAlone(table, context.queryId());
-        return WriteResult.NOTHING;
+        record.commitWithoutRows(table, context.queryId());
+        return WriteResult.EMPTY;
       }
       List<Types.NestedField> key = layout.keyColumns().stream().map(layout::column).toList();
       Expression range = KeyRange.of(files, key);
@@ -96,7 +96,7 @@ public final class RowReplacement {
       try {
         if (!commit(table, layout, added, range, record, unchanged, context, work)) {
           writer.publisher().withdraw(added);
-          return WriteResult.NOTHING;
+          return WriteResult.EMPTY;
         }
       } catch (CommitStateUnknownException unknown) {
         throw unknown;
@@ -144,9 +144,7 @@ public final class RowReplacement {
     for (int attempt = 1; ; attempt++) {
       Snapshot base = table.currentSnapshot();
       Outcome outcome =
-          base == null
-              ? Outcome.NOTHING
-              : outcome(table, base, layout, added, range, context, work);
+          base == null ? Outcome.EMPTY : outcome(table, base, layout, added, range, context, work);
       try {
         Expression conflicts = unchanged ? Expressions.alwaysTrue() : range;
         commitOnce(table, base, outcome, added, conflicts, record, context, work);
@@ -158,7 +156,7 @@ public final class RowReplacement {
           throw failure;
         }
         table.refresh();
-        if (record.isIn(table)) {
+        if (record.isCommitted(table)) {
           return false;
         }
       }
@@ -174,19 +172,19 @@ public final class RowReplacement {
       QueryContext context,
       StagedWork work)
       throws SQLException, IOException, InterruptedException {
-    try (WriteEngine.Lent lent = writer.engine().lend()) {
-      DuckDBConnection connection = lent.connection();
+    try (WriteEnginePool.Lease lease = writer.engine().lease()) {
+      DuckDBConnection connection = lease.connection();
       List<Path> paths = new ArrayList<>();
       for (DataFile file : added) {
-        paths.add(writer.stored().local(file.location(), work));
+        paths.add(writer.stored().localPath(file.location(), work));
       }
       String keys =
           "(SELECT "
               + KeyedRewrite.renamedKeys(layout.keyColumns())
               + " FROM "
-              + StoredFiles.written(paths)
+              + StoredFiles.writtenRelation(paths)
               + ")";
-      StatementRun run = new StatementRun(context, (rows, bytes, percent) -> {});
+      CancellableSqlRunner run = new CancellableSqlRunner(context, (rows, bytes, percent) -> {});
       return rewrite.rewrite(
           run, connection, table, base.snapshotId(), layout, new Keys(keys, range, null), work);
     }
@@ -225,7 +223,8 @@ public final class RowReplacement {
             }
           }
         };
-    writer.committing(rewritten, work, () -> record.commit(table, context.queryId(), changes));
+    writer.commitOrWithdraw(
+        rewritten, work, () -> record.commit(table, context.queryId(), changes));
   }
 
   /**

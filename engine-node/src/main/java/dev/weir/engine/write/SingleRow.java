@@ -29,6 +29,6 @@ public final class SingleRow {
         return null;
       }
     }
-    return query.part(tokens.get(1).end(), tokens.getLast().start());
+    return query.subSlice(tokens.get(1).end(), tokens.getLast().start());
   }
 }

@@ -50,13 +50,13 @@ public final class StagedWork implements AutoCloseable {
   /**
    * Reads the journal in a statement's directory. Older versions wrote locations instead of keys.
    */
-  public static List<String> journalled(Path folder) throws IOException {
+  public static List<String> readJournal(Path folder) throws IOException {
     Path journal = folder.resolve(JOURNAL);
     return Files.exists(journal) ? Files.readAllLines(journal) : List.of();
   }
 
   /** Retains the journal for the next start, because the outcome of the commit is unknown. */
-  void keepJournal() throws IOException {
+  void retainJournal() throws IOException {
     Files.writeString(folder.resolve(UNDECIDED), "");
   }
 
@@ -64,7 +64,7 @@ public final class StagedWork implements AutoCloseable {
   public void close() {
     try {
       if (!Files.exists(folder.resolve(UNDECIDED))) {
-        Staging.deleteFolder(folder);
+        StagingArea.deleteDirectory(folder);
       }
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);

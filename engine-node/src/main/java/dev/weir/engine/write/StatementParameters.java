@@ -28,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  * assigned to, or else the type that DuckDB infers. Thread-safe.
  */
 public final class StatementParameters {
-  private final Catalogs catalogs;
+  private final CatalogProvider catalogs;
   private final TableAccess access;
   private final SessionOpener sessions;
 
-  public StatementParameters(Catalogs catalogs, TableAccess access, SessionOpener sessions) {
+  public StatementParameters(CatalogProvider catalogs, TableAccess access, SessionOpener sessions) {
     this.catalogs = catalogs;
     this.access = access;
     this.sessions = sessions;
@@ -54,7 +54,7 @@ public final class StatementParameters {
           change(
               delete.table(), delete.alias(), List.of(), delete.where(), Privilege.DELETE, context);
       case TableCommand.CreateTableAs create when !create.query().parameters().isEmpty() ->
-          ask(new ComposedSql().add(create.query()), Map.of(), context);
+          inferTypes(new ComposedSql().add(create.query()), Map.of(), context);
       default -> List.of();
     };
   }
@@ -71,11 +71,11 @@ public final class StatementParameters {
   }
 
   private List<String> insert(DataCommand.Insert insert, QueryContext context) {
-    Target target = target(insert.table(), Privilege.INSERT, context);
+    TargetTable target = target(insert.table(), Privilege.INSERT, context);
     TableLayout layout = target.layout();
     List<String> columns = InsertColumns.of(insert, layout);
     Map<Integer, String> known = new HashMap<>();
-    LoneParameters.of(insert.query())
+    BareParameters.of(insert.query())
         .forEach(
             (parameter, column) -> {
               if (column < columns.size()) {
@@ -84,19 +84,19 @@ public final class StatementParameters {
             });
     InsertRows rows = new InsertRows(insert, layout);
     if (insert.conflict() == null) {
-      return ask(rows.addTo(new ComposedSql()), known, context);
+      return inferTypes(rows.addTo(new ComposedSql()), known, context);
     }
     known.putAll(assigned(insert.conflict().assignments(), layout));
     UpsertStatement statement =
         new UpsertStatement(target.name(), insert, insert.conflict(), columns, rows, layout);
-    return ask(statement.query(), known, context);
+    return inferTypes(statement.query(), known, context);
   }
 
   /** Returns the types of the parameters that are assigned directly to a column. */
   private static Map<Integer, String> assigned(List<Assignment> assignments, TableLayout layout) {
     Map<Integer, String> types = new HashMap<>();
     for (Assignment assignment : assignments) {
-      if (LoneParameters.isLone(assignment.value())) {
+      if (BareParameters.isBare(assignment.value())) {
         types.put(
             assignment.value().parameters().getFirst().index(),
             typeOf(assignment.column(), layout));
@@ -116,7 +116,7 @@ public final class StatementParameters {
     if (!any && assignments.stream().allMatch(each -> each.value().parameters().isEmpty())) {
       return List.of();
     }
-    Target target = target(name, privilege, context);
+    TargetTable target = target(name, privilege, context);
     ChangeStatement statement =
         new ChangeStatement(
             target.name(),
@@ -124,20 +124,20 @@ public final class StatementParameters {
             assignments,
             where,
             target.layout(),
-            new RowCheck(target.name(), ""),
+            new RowPolicyCheck(target.name(), ""),
             null);
-    return ask(statement.query(), assigned(assignments, target.layout()), context);
+    return inferTypes(statement.query(), assigned(assignments, target.layout()), context);
   }
 
-  private record Target(TableIdentifier name, TableLayout layout) {}
+  private record TargetTable(TableIdentifier name, TableLayout layout) {}
 
-  private Target target(TableIdentifier name, Privilege privilege, QueryContext context) {
+  private TargetTable target(TableIdentifier name, Privilege privilege, QueryContext context) {
     Relation relation = access.require(name, RelationKind.TABLE, privilege, context);
     TableIdentifier exact = TableAccess.identifier(relation);
-    return new Target(
+    return new TargetTable(
         exact,
         TableLayout.of(
-            CatalogCalls.call(
+            IcebergCatalogCalls.call(
                 "load the table " + exact,
                 () -> catalogs.tables(context.caller()).loadTable(exact))));
   }
@@ -149,7 +149,8 @@ public final class StatementParameters {
   /**
    * @param known the known types, by zero-based parameter index in the statement
    */
-  private List<String> ask(ComposedSql query, Map<Integer, String> known, QueryContext context) {
+  private List<String> inferTypes(
+      ComposedSql query, Map<Integer, String> known, QueryContext context) {
     List<Integer> indexes = query.indexes();
     Map<Integer, String> byNumber = new HashMap<>();
     for (int i = 0; i < indexes.size(); i++) {
@@ -161,7 +162,7 @@ public final class StatementParameters {
     try (SqlSession session = sessions.openEmpty(context, query.text())) {
       found = types(session, byNumber);
     } catch (WeirException failure) {
-      throw query.placed(failure);
+      throw query.mapPosition(failure);
     }
     // A parameter number that the statement skips still takes a value, which is ignored.
     List<String> types =

@@ -85,15 +85,15 @@ public final class StoredFiles {
   }
 
   /** Returns the delete files that apply only to the removed data files. */
-  public static DeleteFileSet outlived(
+  public static DeleteFileSet obsoleteDeletes(
       Table table, Snapshot snapshot, Collection<FileScanTask> removed) {
     DeleteFileSet deletes = DeleteFileSet.create();
     removed.forEach(file -> deletes.addAll(file.deletes()));
     if (!deletes.isEmpty()) {
-      Set<String> gone =
+      Set<String> removedLocations =
           removed.stream().map(file -> file.file().location()).collect(Collectors.toSet());
       for (FileScanTask file : all(table, snapshot)) {
-        if (!gone.contains(file.file().location())) {
+        if (!removedLocations.contains(file.file().location())) {
           file.deletes().forEach(deletes::remove);
         }
       }
@@ -112,7 +112,7 @@ public final class StoredFiles {
         .useSnapshot(snapshotId)
         .includeColumnStats()
         .ignoreResiduals()
-        .planWith(ManifestWork.of(table));
+        .planWith(ManifestExecutors.of(table));
   }
 
   private static void requireParquet(FileScanTask file) {
@@ -134,7 +134,7 @@ public final class StoredFiles {
     ResolvedTable resolved = resolved(table);
     List<Source> sources = new ArrayList<>(files.size());
     for (FileScanTask file : files) {
-      Path path = local(file.file().location(), work);
+      Path path = localPath(file.file().location(), work);
       List<String> names = ParquetNames.ofFileWithoutIds(path);
       sources.add(
           new Source(
@@ -159,7 +159,7 @@ public final class StoredFiles {
   }
 
   /** Returns the local path of a file, downloading it into {@code work} if the store is remote. */
-  Path local(String location, StagedWork work) throws IOException {
+  Path localPath(String location, StagedWork work) throws IOException {
     String key = store.keyOf(location);
     Optional<Path> inPlace = store.localPath(key);
     return inPlace.isPresent() ? inPlace.get() : fetch(key, work);
@@ -194,7 +194,7 @@ public final class StoredFiles {
    * Returns SQL for a relation with the rows of newly written files, without schema mapping or
    * deletes.
    */
-  static String written(Collection<Path> files) {
+  static String writtenRelation(Collection<Path> files) {
     return "read_parquet("
         + SqlText.strings(files.stream().map(Path::toString).toList())
         + ", hive_partitioning = false)";

@@ -27,9 +27,9 @@ public final class TableAccess {
   /** The name of the only catalog, allowed as the first part of a name. */
   private static final String CATALOG = "weir";
 
-  private final MetaCalls meta;
+  private final MetaServiceCalls meta;
 
-  public TableAccess(MetaCalls meta) {
+  public TableAccess(MetaServiceCalls meta) {
     this.meta = meta;
   }
 
@@ -158,11 +158,11 @@ public final class TableAccess {
   }
 
   /** Throws PERMISSION_DENIED unless the caller is an administrator. */
-  public static void requireAdmin(Caller caller, String what) {
+  public static void requireAdmin(Caller caller, String operation) {
     if (!caller.admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
-          what + " is restricted to administrators",
+          operation + " is restricted to administrators",
           "Ask an administrator to do it.");
     }
   }

@@ -2,7 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.command.SqlTypes;
+import dev.weir.engine.analyzer.command.IcebergTypeMapping;
 import dev.weir.engine.analyzer.command.TableCommand.ColumnDefinition;
 import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
@@ -54,7 +54,7 @@ public record TableDefinition(
       typed.add(
           new Column(
               column.name(),
-              SqlTypes.declared(column.name(), column.type(), ids),
+              IcebergTypeMapping.declared(column.name(), column.type(), ids),
               column.required(),
               column.comment()));
     }
@@ -72,7 +72,7 @@ public record TableDefinition(
     AtomicInteger ids = new AtomicInteger(columns.size());
     List<Column> typed = new ArrayList<>();
     for (Map.Entry<String, String> column : columns) {
-      Type type = SqlTypes.derived(column.getKey(), column.getValue(), ids);
+      Type type = IcebergTypeMapping.derived(column.getKey(), column.getValue(), ids);
       typed.add(new Column(column.getKey(), type, false, null));
     }
     return of(typed, clauses);
@@ -160,7 +160,7 @@ public record TableDefinition(
     }
   }
 
-  private static List<String> exactNames(List<String> names, List<Column> columns, String what) {
+  private static List<String> exactNames(List<String> names, List<Column> columns, String clause) {
     List<String> exact = new ArrayList<>();
     for (String name : names) {
       String found =
@@ -168,21 +168,21 @@ public record TableDefinition(
               .map(Column::name)
               .filter(column -> column.equalsIgnoreCase(name))
               .findFirst()
-              .orElseThrow(() -> unknown(name, columns, what));
+              .orElseThrow(() -> unknown(name, columns, clause));
       if (exact.contains(found)) {
         throw new WeirException(
-            ErrorCode.ALREADY_EXISTS, what + " lists the column " + found + " twice");
+            ErrorCode.ALREADY_EXISTS, clause + " lists the column " + found + " twice");
       }
       exact.add(found);
     }
     return exact;
   }
 
-  private static WeirException unknown(String name, List<Column> columns, String what) {
+  private static WeirException unknown(String name, List<Column> columns, String clause) {
     List<String> names = columns.stream().map(Column::name).toList();
     return new WeirException(
         ErrorCode.COLUMN_NOT_FOUND,
-        what + " refers to the column " + name + ", which the table does not have",
+        clause + " refers to the column " + name + ", which the table does not have",
         NearestName.of(name, names).map(nearest -> "Did you mean " + nearest + "?").orElse(null));
   }
 
@@ -202,7 +202,7 @@ public record TableDefinition(
           case TRUNCATE -> spec.truncate(name, column.width());
         }
         spec.build();
-      } catch (IllegalArgumentException | ValidationException refused) {
+      } catch (IllegalArgumentException | ValidationException invalid) {
         throw new WeirException(
             ErrorCode.TYPE_MISMATCH,
             "the table cannot be partitioned by "
@@ -212,10 +212,10 @@ public record TableDefinition(
                 + ", which is "
                 + SqlTypeNames.of(schema.findType(name))
                 + ": "
-                + refused.getMessage(),
+                + invalid.getMessage(),
             "Use year, month or day for dates and timestamps, and hour only for "
                 + "timestamps. Use only one transform per column.",
-            refused);
+            invalid);
       }
     }
     return spec.build();

@@ -33,7 +33,7 @@ import org.apache.iceberg.util.PropertyUtil;
  * @param orderBy the ORDER BY terms of every file, key first; empty for no sorting
  * @param fileBytes the target file size
  * @param rowGroupRows the number of rows per row group
- * @param pages the Parquet data page version, {@code V1} or {@code V2}
+ * @param pageVersion the Parquet data page version, {@code V1} or {@code V2}
  */
 public record TableLayout(
     Schema schema,
@@ -42,7 +42,7 @@ public record TableLayout(
     List<String> orderBy,
     long fileBytes,
     int rowGroupRows,
-    String pages) {
+    String pageVersion) {
   /** The table property for the number of rows per row group. */
   static final String ROW_GROUP_ROWS = "weir.row-group-rows";
 
@@ -88,7 +88,7 @@ public record TableLayout(
    * Returns the layout for rewriting existing rows, which adds the row lineage columns if the table
    * supports them.
    */
-  public TableLayout withHistory(Table table) {
+  public TableLayout withRowLineage(Table table) {
     return TableUtil.supportsRowLineage(table)
         ? new TableLayout(
             MetadataColumns.schemaWithRowLineage(schema),
@@ -97,12 +97,12 @@ public record TableLayout(
             orderBy,
             fileBytes,
             rowGroupRows,
-            pages)
+            pageVersion)
         : this;
   }
 
   TableLayout withRowGroupRows(int rows) {
-    return new TableLayout(schema, partitioning, keyColumns, orderBy, fileBytes, rows, pages);
+    return new TableLayout(schema, partitioning, keyColumns, orderBy, fileBytes, rows, pageVersion);
   }
 
   // Iceberg stores the key columns as a set, so their order is taken from the sort order.
@@ -166,7 +166,7 @@ public record TableLayout(
    * Identical rows are then changed together, which is correct because no condition can distinguish
    * them.
    */
-  List<String> identity() {
+  List<String> identityColumns() {
     return keyColumns.isEmpty()
         ? schema.columns().stream().map(Types.NestedField::name).toList()
         : keyColumns;

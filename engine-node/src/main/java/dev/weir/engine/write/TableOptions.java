@@ -24,7 +24,7 @@ public final class TableOptions {
    * Prefixes of properties that are passed through unchanged. {@code weir.managed} marks a table
    * that is managed by a Table resource.
    */
-  private static final List<String> PASSED_ON =
+  private static final List<String> PASS_THROUGH_PREFIXES =
       List.of("write.", "commit.", "history.", "read.", "gc.", "weir.managed");
 
   private static final Pattern SIZE =
@@ -82,7 +82,7 @@ public final class TableOptions {
       case "format_version" -> properties.put(TableProperties.FORMAT_VERSION, version(value));
       case "comment" -> properties.put("comment", value);
       default -> {
-        if (PASSED_ON.stream().noneMatch(name::startsWith)) {
+        if (PASS_THROUGH_PREFIXES.stream().noneMatch(name::startsWith)) {
           throw new WeirException(
               ErrorCode.BAD_REQUEST,
               "unknown table option " + name,
@@ -114,7 +114,7 @@ public final class TableOptions {
         return bytes.longValue();
       }
     }
-    throw wrong(name, value, "Specify a size from 1KB to 100GB, such as '500MB'.");
+    throw invalidValue(name, value, "Specify a size from 1KB to 100GB, such as '500MB'.");
   }
 
   private static String rows(String name, String value) {
@@ -125,7 +125,7 @@ public final class TableOptions {
         return digits;
       }
     }
-    throw wrong(
+    throw invalidValue(
         name, value, "Specify from " + ROW_GROUP_ROWS_MIN + " to " + ROW_GROUP_ROWS_MAX + " rows.");
   }
 
@@ -133,10 +133,10 @@ public final class TableOptions {
     if (value.equals("2") || value.equals("3")) {
       return value;
     }
-    throw wrong("format_version", value, "Specify 2 or 3.");
+    throw invalidValue("format_version", value, "Specify 2 or 3.");
   }
 
-  private static WeirException wrong(String name, String value, String hint) {
+  private static WeirException invalidValue(String name, String value, String hint) {
     return new WeirException(ErrorCode.BAD_REQUEST, name + " cannot be " + value, hint);
   }
 }

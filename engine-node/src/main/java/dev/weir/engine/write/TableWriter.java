@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
  * check is repeated against the new snapshot. Thread-safe.
  */
 public final class TableWriter {
-  private final WriteEngine engine;
-  private final Staging staging;
+  private final WriteEnginePool engine;
+  private final StagingArea staging;
   private final StoredFiles stored;
   private final FilePublisher publisher;
 
   public TableWriter(
-      WriteEngine engine, Staging staging, ObjectStore store, SessionOpener sessions) {
+      WriteEnginePool engine, StagingArea staging, ObjectStore store, SessionOpener sessions) {
     this.engine = engine;
     this.staging = staging;
     this.stored = new StoredFiles(store, sessions);
@@ -52,7 +52,7 @@ public final class TableWriter {
     return publisher;
   }
 
-  public WriteEngine engine() {
+  public WriteEnginePool engine() {
     return engine;
   }
 
@@ -78,8 +78,8 @@ public final class TableWriter {
    */
   public WriteResult append(
       Table table,
-      RowSource source,
-      RowCheck check,
+      WriteSource source,
+      RowPolicyCheck check,
       LoadRecord record,
       QueryContext context,
       Progress progress)
@@ -89,19 +89,19 @@ public final class TableWriter {
       List<WrittenFile> files = write(source, layout, work, context, progress);
       requireVisible(check, files, layout, context);
       if (files.isEmpty()) {
-        record.commitAlone(table, context.queryId());
-        return WriteResult.NOTHING;
+        record.commitWithoutRows(table, context.queryId());
+        return WriteResult.EMPTY;
       }
       return commitAppend(table, layout, files, record, context, work)
           ? WriteResult.of(rowsOf(files), files)
-          : WriteResult.NOTHING;
+          : WriteResult.EMPTY;
     }
   }
 
   /** Writes the rows of {@code source} to a table that the same transaction creates. */
   public WriteResult create(
       Transaction creation,
-      RowSource source,
+      WriteSource source,
       LoadRecord record,
       QueryContext context,
       Progress progress)
@@ -111,14 +111,15 @@ public final class TableWriter {
     try (StagedWork work = begin(context)) {
       List<WrittenFile> files = write(source, layout, work, context, progress);
       List<DataFile> published = publisher.publish(table, files, context.queryId(), work);
-      committing(
+      commitOrWithdraw(
           published,
           work,
           () -> {
             // Even without rows, a snapshot is needed to record the write ID.
             WriteId writeId = WriteId.of(context);
             if (!published.isEmpty() || writeId.value() != null) {
-              AppendFiles append = creation.newAppend().scanManifestsWith(ManifestWork.of(table));
+              AppendFiles append =
+                  creation.newAppend().scanManifestsWith(ManifestExecutors.of(table));
               published.forEach(append::appendFile);
               writeId.recordIn(append, rowsOf(files));
               append.commit();
@@ -138,13 +139,13 @@ public final class TableWriter {
 
   /** Writes the rows to staged files and checks them for NOT NULL violations and duplicate keys. */
   List<WrittenFile> write(
-      RowSource source,
+      WriteSource source,
       TableLayout layout,
       StagedWork work,
       QueryContext context,
       Progress progress)
       throws InterruptedException {
-    StatementRun run = new StatementRun(context, progress);
+    CancellableSqlRunner run = new CancellableSqlRunner(context, progress);
     List<WrittenFile> files;
     try {
       files =
@@ -167,10 +168,11 @@ public final class TableWriter {
   }
 
   private List<WrittenFile> split(
-      StatementRun run, List<WrittenFile> files, TableLayout layout, StagedWork work)
+      CancellableSqlRunner run, List<WrittenFile> files, TableLayout layout, StagedWork work)
       throws InterruptedException {
-    try (WriteEngine.Lent lent = engine.lend()) {
-      return Partitions.split(run, lent.connection(), files, layout, work.newPath("partitions"));
+    try (WriteEnginePool.Lease lease = engine.lease()) {
+      return PartitionSplitter.split(
+          run, lease.connection(), files, layout, work.newPath("partitions"));
     } catch (SQLException failure) {
       throw SqlFailures.of(failure, config().stagingFolder());
     } catch (IOException failure) {
@@ -178,10 +180,10 @@ public final class TableWriter {
     }
   }
 
-  private void requireUnique(StatementRun run, List<WrittenFile> files, TableLayout layout)
+  private void requireUnique(CancellableSqlRunner run, List<WrittenFile> files, TableLayout layout)
       throws InterruptedException {
-    try (WriteEngine.Lent lent = engine.lend()) {
-      DuckDBConnection connection = lent.connection();
+    try (WriteEnginePool.Lease lease = engine.lease()) {
+      DuckDBConnection connection = lease.connection();
       List<Path> paths = files.stream().map(WrittenFile::path).toList();
       KeyCheck.duplicateWithin(run, connection, paths, layout.keyColumns())
           .ifPresent(
@@ -194,7 +196,7 @@ public final class TableWriter {
   }
 
   private void requireVisible(
-      RowCheck check, List<WrittenFile> files, TableLayout layout, QueryContext context)
+      RowPolicyCheck check, List<WrittenFile> files, TableLayout layout, QueryContext context)
       throws InterruptedException {
     if (check.filter().isEmpty()) {
       return;
@@ -203,10 +205,13 @@ public final class TableWriter {
         layout.keyColumns().isEmpty()
             ? List.of(layout.schema().columns().getFirst().name())
             : layout.keyColumns();
-    try (WriteEngine.Lent lent = engine.lend()) {
-      DuckDBConnection connection = lent.connection();
+    try (WriteEnginePool.Lease lease = engine.lease()) {
+      DuckDBConnection connection = lease.connection();
       check.require(
-          new StatementRun(context, (rows, bytes, percent) -> {}), connection, files, named);
+          new CancellableSqlRunner(context, (rows, bytes, percent) -> {}),
+          connection,
+          files,
+          named);
     } catch (SQLException failure) {
       throw SqlFailures.of(failure, config().stagingFolder());
     }
@@ -228,23 +233,23 @@ public final class TableWriter {
     Expression range = KeyRange.of(files, key);
     List<Path> paths = files.stream().map(WrittenFile::path).toList();
     List<DataFile> published = List.of();
-    RuntimeException lost = null;
+    RuntimeException conflict = null;
     try {
       for (int attempt = 0; attempt < config().commitAttemptsMax(); attempt++) {
         if (attempt > 0) {
           table.refresh();
-          if (record.isIn(table)) {
+          if (record.isCommitted(table)) {
             publisher.withdraw(published);
             return false;
           }
         }
         Snapshot base = table.currentSnapshot();
-        requireNew(table, base, range, layout, paths, context, work);
+        requireKeysAbsent(table, base, range, layout, paths, context, work);
         if (published.isEmpty()) {
           published = publisher.publish(table, files, context.queryId(), work);
           paths = new ArrayList<>();
           for (DataFile file : published) {
-            paths.add(stored.local(file.location(), work));
+            paths.add(stored.localPath(file.location(), work));
           }
         }
         List<DataFile> added = published;
@@ -260,16 +265,16 @@ public final class TableWriter {
           return true;
         } catch (CommitStateUnknownException unknown) {
           published = List.of();
-          work.keepJournal();
+          work.retainJournal();
           throw unknown;
         } catch (RuntimeException failure) {
           if (!CommitFailures.isConflict(failure)) {
             throw failure;
           }
-          lost = failure;
+          conflict = failure;
         }
       }
-      throw lost == null ? new IllegalStateException("no commit was attempted") : lost;
+      throw conflict == null ? new IllegalStateException("no commit was attempted") : conflict;
     } catch (IOException failure) {
       withdraw(published, failure);
       throw SqlFailures.of(failure);
@@ -295,7 +300,7 @@ public final class TableWriter {
     }
   }
 
-  private void requireNew(
+  private void requireKeysAbsent(
       Table table,
       @Nullable Snapshot base,
       Expression range,
@@ -313,12 +318,12 @@ public final class TableWriter {
     }
     List<Source> stored = this.stored.fetch(table, overlapping, work);
     List<Types.NestedField> key = layout.keyColumns().stream().map(layout::column).toList();
-    try (WriteEngine.Lent lent = engine.lend()) {
-      DuckDBConnection connection = lent.connection();
+    try (WriteEnginePool.Lease lease = engine.lease()) {
+      DuckDBConnection connection = lease.connection();
       KeyCheck.inBoth(
-              new StatementRun(context, (rows, bytes, percent) -> {}),
+              new CancellableSqlRunner(context, (rows, bytes, percent) -> {}),
               connection,
-              StoredFiles.written(paths),
+              StoredFiles.writtenRelation(paths),
               StoredFiles.relation(table, stored, key, false),
               layout.keyColumns())
           .ifPresent(
@@ -334,12 +339,12 @@ public final class TableWriter {
    * Runs a commit of published files. They are deleted if it fails, and left in the journal if its
    * outcome is unknown.
    */
-  public void committing(List<DataFile> published, StagedWork work, Runnable commit) {
+  public void commitOrWithdraw(List<DataFile> published, StagedWork work, Runnable commit) {
     try {
       commit.run();
     } catch (CommitStateUnknownException unknown) {
       try {
-        work.keepJournal();
+        work.retainJournal();
       } catch (IOException failure) {
         unknown.addSuppressed(failure);
       }
@@ -355,7 +360,7 @@ public final class TableWriter {
    * VACUUM.
    */
   void withdraw(List<DataFile> published, Exception cause) {
-    if (CommitFailures.isCatalogWithoutStore(cause)) {
+    if (CommitFailures.isStoreUnreachableFromCatalog(cause)) {
       return;
     }
     try {

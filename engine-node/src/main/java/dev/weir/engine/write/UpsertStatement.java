@@ -41,7 +41,7 @@ record UpsertStatement(
     Set<String> wanted = new HashSet<>();
     conflict.key().forEach(column -> wanted.add(layout.column(column).name()));
     if (!wanted.isEmpty() && !wanted.equals(key)) {
-      throw refusal(
+      throw unsupported(
           insert,
           conflict.offset(),
           "the ON CONFLICT target must be the primary key",
@@ -52,7 +52,7 @@ record UpsertStatement(
         .findFirst()
         .ifPresent(
             each -> {
-              throw refusal(
+              throw unsupported(
                   insert,
                   each.offset(),
                   "ON CONFLICT cannot change the column "
@@ -62,7 +62,7 @@ record UpsertStatement(
             });
   }
 
-  private static WeirException refusal(Insert insert, int offset, String message, String hint) {
+  private static WeirException unsupported(Insert insert, int offset, String message, String hint) {
     return insert
         .query()
         .statement()
@@ -82,7 +82,8 @@ record UpsertStatement(
     query.add("SELECT " + join(layout.schema().columns(), this::given));
     query.add(" FROM (SELECT *, row_number() OVER () AS weir_row FROM (");
     rows.addTo(query);
-    query.add("\n) AS weir_rows(" + places() + ")) AS weir_new ANTI JOIN " + table() + " ON ");
+    query.add(
+        "\n) AS weir_rows(" + columnAliases() + ")) AS weir_new ANTI JOIN " + table() + " ON ");
     query.add(sameKey(this::given));
     return query
         .add(" QUALIFY row_number() OVER (PARTITION BY " + join(key(), this::given))
@@ -116,7 +117,7 @@ record UpsertStatement(
                 layout.schema().columns(),
                 field -> SqlText.name(field.name()) + " := " + given(field))
             + ") AS excluded FROM (");
-    rows.addTo(query).add("\n) AS weir_rows(" + places() + ")) AS weir_new LEFT JOIN ");
+    rows.addTo(query).add("\n) AS weir_rows(" + columnAliases() + ")) AS weir_new LEFT JOIN ");
     query.add(table() + " ON " + sameKey(this::excluded));
     if (conflict.where() != null) {
       query.add(" WHERE " + isNew + " OR (").add(conflict.where()).add("\n)");
@@ -128,13 +129,13 @@ record UpsertStatement(
     return layout.keyColumns().stream().map(layout::column).toList();
   }
 
-  private String places() {
+  private String columnAliases() {
     return IntStream.range(0, columns.size())
-        .mapToObj(UpsertStatement::place)
+        .mapToObj(UpsertStatement::columnAlias)
         .collect(Collectors.joining(", "));
   }
 
-  private static String place(int index) {
+  private static String columnAlias(int index) {
     return "weir_" + index;
   }
 
@@ -145,7 +146,7 @@ record UpsertStatement(
    */
   private String given(Types.NestedField field) {
     int index = columns.indexOf(field.name());
-    String value = index < 0 ? FieldMapping.writeDefault(field) : place(index);
+    String value = index < 0 ? FieldMapping.writeDefault(field) : columnAlias(index);
     return layout.isKey(field) || index < 0 || rows.isValuesList()
         ? "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ")"
         : value;

@@ -1,6 +1,6 @@
 package dev.weir.engine.write;
 
-import dev.weir.engine.analyzer.command.SqlTypes;
+import dev.weir.engine.analyzer.command.IcebergTypeMapping;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.SqlType;
@@ -111,7 +111,11 @@ public enum ValueLoss {
     if (target.isNestedType()) {
       String parsed = SqlTypeNames.of(withTextLeaves(target));
       return source.kind().equals("VARCHAR") || source.kind().equals("JSON")
-          ? find("TRY_CAST(" + value + " AS " + parsed + ")", SqlTypes.parse(parsed), target, depth)
+          ? find(
+              "TRY_CAST(" + value + " AS " + parsed + ")",
+              IcebergTypeMapping.parse(parsed),
+              target,
+              depth)
           : null;
     }
     String type =

@@ -59,7 +59,7 @@ record ValuesList(SqlSlice query, List<List<SqlSlice>> rows) {
       char symbol = symbol(query.text(), tokens, at);
       if (depth == 0 && (symbol == ',' || symbol == ')')) {
         if (first < at) {
-          row.add(query.part(tokens.get(first).start(), tokens.get(at - 1).end()));
+          row.add(query.subSlice(tokens.get(first).start(), tokens.get(at - 1).end()));
         }
         if (symbol == ')') {
           return at + 1;

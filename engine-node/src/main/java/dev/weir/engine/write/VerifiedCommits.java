@@ -52,9 +52,9 @@ public final class VerifiedCommits implements TableOperations {
   }
 
   /** Loads the table that a statement writes to. */
-  public static Table load(Catalogs catalogs, TableIdentifier name, QueryContext context) {
+  public static Table load(CatalogProvider catalogs, TableIdentifier name, QueryContext context) {
     BaseTable table =
-        CatalogCalls.call(
+        IcebergCatalogCalls.call(
             "load the table " + name,
             () -> (BaseTable) catalogs.tables(context.caller()).loadTable(name));
     // Check the manifest locations, because a commit that merges manifests copies their entries.
@@ -94,10 +94,10 @@ public final class VerifiedCommits implements TableOperations {
     try {
       catalog.commit(base, next);
     } catch (RuntimeException failure) {
-      if (!isUndecided(failure)) {
+      if (!isOutcomeUnknown(failure)) {
         throw failure;
       }
-      decide(base, next, failure);
+      resolveOutcome(base, next, failure);
     }
   }
 
@@ -105,7 +105,8 @@ public final class VerifiedCommits implements TableOperations {
    * Resolves a commit with an unknown outcome. Returns normally if it is applied, and throws
    * otherwise.
    */
-  private void decide(@Nullable TableMetadata base, TableMetadata next, RuntimeException first) {
+  private void resolveOutcome(
+      @Nullable TableMetadata base, TableMetadata next, RuntimeException first) {
     OptionalLong snapshot = addedSnapshot(next);
     if (snapshot.isEmpty()) {
       throw unknown(first);
@@ -118,7 +119,7 @@ public final class VerifiedCommits implements TableOperations {
         return;
       }
       if (presence == Presence.ABSENT) {
-        if (CommitFailures.isCatalogWithoutStore(first)) {
+        if (CommitFailures.isStoreUnreachableFromCatalog(first)) {
           throw CommitFailures.of(first, "commit");
         }
         if (CommitFailures.isConflict(last) || last instanceof AlreadyExistsException) {
@@ -161,7 +162,7 @@ public final class VerifiedCommits implements TableOperations {
   }
 
   /** Iceberg's client reports a timeout or a broken connection as a plain failure. */
-  private static boolean isUndecided(RuntimeException failure) {
+  private static boolean isOutcomeUnknown(RuntimeException failure) {
     return failure instanceof CommitStateUnknownException
         || (failure instanceof RESTException && failure.getCause() instanceof IOException);
   }

@@ -20,7 +20,7 @@ public record WriteResult(
     long rejectedRows,
     @Nullable String rejectReport,
     List<String> notes) {
-  public static final WriteResult NOTHING = new WriteResult(0, 0, 0, 0, null, List.of());
+  public static final WriteResult EMPTY = new WriteResult(0, 0, 0, 0, null, List.of());
 
   static WriteResult of(long rows, List<WrittenFile> files) {
     return new WriteResult(
@@ -28,7 +28,7 @@ public record WriteResult(
   }
 
   /** Returns this result with the given rejected rows and warnings. */
-  public WriteResult with(long rejected, @Nullable String report, List<String> told) {
-    return new WriteResult(rows, files, bytes, rejected, report, told);
+  public WriteResult with(long rejected, @Nullable String report, List<String> warnings) {
+    return new WriteResult(rows, files, bytes, rejected, report, warnings);
   }
 }

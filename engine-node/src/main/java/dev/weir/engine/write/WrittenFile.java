@@ -28,7 +28,7 @@ public record WrittenFile(
     PartitionSpec partitioning,
     @Nullable PartitionData partition) {
 
-  WrittenFile in(PartitionData partition) {
+  WrittenFile withPartition(PartitionData partition) {
     return new WrittenFile(path, rows, bytes, fields, rowGroupOffsets, partitioning, partition);
   }
 }

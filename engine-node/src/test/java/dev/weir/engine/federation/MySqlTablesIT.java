@@ -249,13 +249,13 @@ class MySqlTablesIT {
     String running =
         "SELECT count(*) FROM information_schema.processlist WHERE user = 'reader' AND command = 'Query'";
     QueryHandle query = node.gateway().submit(request("SELECT nothing FROM erp.shop.slow"));
-    while (!mariaDb.ask(running).equals("1")) {
+    while (!mariaDb.queryValue(running).equals("1")) {
       assertThat(query.status().state().isFinal()).isFalse();
       Thread.onSpinWait();
     }
     query.cancel();
     assertThat(query.await().state()).isEqualTo(QueryState.CANCELLED);
-    while (!mariaDb.ask(running).equals("0")) {
+    while (!mariaDb.queryValue(running).equals("0")) {
       Thread.onSpinWait();
     }
   }

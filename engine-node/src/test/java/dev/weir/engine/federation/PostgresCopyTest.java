@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how parameters are inlined as literals, because COPY does not accept parameters. */
 class PostgresCopyTest {
   private static String copied(String sql, Object... values) {
-    return PostgresCopy.statement(new OutsideQuery(sql, List.of(values)));
+    return PostgresCopy.statement(new ExternalQuery(sql, List.of(values)));
   }
 
   @Test

@@ -168,7 +168,7 @@ class PostgresCurrentStateIT {
       statement.execute(
           "ALTER TABLE races ALTER qty TYPE numeric(6,1); UPDATE races SET qty = 1.4");
       query = node.gateway().submit(request("FROM db.public.races"));
-      while (postgres.ask("SELECT count(*) FROM pg_locks WHERE NOT granted").equals("0")) {
+      while (postgres.queryValue("SELECT count(*) FROM pg_locks WHERE NOT granted").equals("0")) {
         assertThat(query.status().state().isFinal()).isFalse();
       }
       owner.commit();
@@ -215,7 +215,8 @@ class PostgresCurrentStateIT {
           .as(source)
           .isEqualTo(
               "[['"
-                  + postgres.ask("SELECT string_agg(id::text, ',' ORDER BY id) FROM " + source)
+                  + postgres.queryValue(
+                      "SELECT string_agg(id::text, ',' ORDER BY id) FROM " + source)
                   + "']]");
     }
     assertThat(rows("SELECT id, p FROM db.public.prices WHERE p IS NOT NULL"))

@@ -84,7 +84,7 @@ final class TestingMariaDb implements AutoCloseable {
                 "--port=" + port)
             .start();
     TestingMariaDb server = new TestingMariaDb(process, port);
-    while (!server.answers()) {
+    while (!server.isUp()) {
       if (!process.isAlive()) {
         throw new IOException("mariadbd ended with " + process.exitValue() + ": " + log(folder));
       }
@@ -117,7 +117,7 @@ final class TestingMariaDb implements AutoCloseable {
     return port;
   }
 
-  private boolean answers() {
+  private boolean isUp() {
     try (Connection connection = connect()) {
       return connection != null;
     } catch (SQLException notYet) {
@@ -142,7 +142,7 @@ final class TestingMariaDb implements AutoCloseable {
   }
 
   /** Returns the first value of a query's result. */
-  String ask(String sql) throws SQLException {
+  String queryValue(String sql) throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {

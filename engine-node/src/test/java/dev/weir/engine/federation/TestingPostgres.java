@@ -43,9 +43,9 @@ final class TestingPostgres implements AutoCloseable {
   /** Changes the server's configuration file and waits until new sessions see the value. */
   private void configure(String name, String value) throws SQLException {
     run("ALTER SYSTEM SET " + name + " = '" + value + "'");
-    String loaded = ask("SELECT pg_conf_load_time()");
+    String loaded = queryValue("SELECT pg_conf_load_time()");
     run("SELECT pg_reload_conf()");
-    while (ask("SELECT pg_conf_load_time()").equals(loaded)) {
+    while (queryValue("SELECT pg_conf_load_time()").equals(loaded)) {
       Thread.onSpinWait();
     }
   }
@@ -76,7 +76,7 @@ final class TestingPostgres implements AutoCloseable {
   }
 
   /** Returns the first value of a query's result. */
-  String ask(String sql) throws SQLException {
+  String queryValue(String sql) throws SQLException {
     try (Connection connection = connect();
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {

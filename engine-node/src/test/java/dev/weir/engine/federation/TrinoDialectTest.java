@@ -39,29 +39,30 @@ class TrinoDialectTest {
         "interval day to second | string | CAST(\"c\" AS varchar)"
       })
   void shouldMapTypes(String source, String type, String read) {
-    var column = new OutsideColumn("c", dialect.type(source, 0, 0, 1), source);
+    var column = new ExternalColumn("c", dialect.mapType(source, 0, 0, 1), source);
     assertThat(column.type()).hasToString(type);
-    assertThat(dialect.read(column)).isEqualTo(read);
+    assertThat(dialect.readExpression(column)).isEqualTo(read);
   }
 
   @Test
   void shouldMatchTheSameRowsAsDuckDb() {
-    var ratio = new OutsideColumn("r", Types.DoubleType.get(), "double");
-    assertThat(dialect.compared(ratio, DatabaseDialect.Comparison.LESS, List.of(1.0)))
+    var ratio = new ExternalColumn("r", Types.DoubleType.get(), "double");
+    assertThat(dialect.comparisonExpression(ratio, DatabaseDialect.Comparison.LESS, List.of(1.0)))
         .isEqualTo("\"r\"");
-    assertThat(dialect.compared(ratio, DatabaseDialect.Comparison.GREATER, List.of(1.0)))
+    assertThat(
+            dialect.comparisonExpression(ratio, DatabaseDialect.Comparison.GREATER, List.of(1.0)))
         .isEqualTo("IF(is_nan(\"r\"), infinity(), \"r\")");
   }
 
   /** The stub server's response points to another host name of the local machine. */
   @Test
   void shouldNotFollowAServerToAnotherHost() throws Exception {
-    assertRefused("\"nextUri\":\"http://localhost:%d/next\"", "another host: localhost");
+    assertRejected("\"nextUri\":\"http://localhost:%d/next\"", "another host: localhost");
   }
 
   @Test
   void shouldNeitherRequestNorFetchSpooledSegments() throws Exception {
-    assertRefused(
+    assertRejected(
         """
         "columns":[{"name":"n","type":"bigint","typeSignature":{"rawType":"bigint","arguments":[]}}],
         "data":{"encoding":"json","segments":[{"type":"spooled","uri":"http://localhost:%1$d/segment",
@@ -69,7 +70,7 @@ class TrinoDialectTest {
         "403");
   }
 
-  private void assertRefused(String fields, String reason) throws Exception {
+  private void assertRejected(String fields, String reason) throws Exception {
     List<String> asked = new CopyOnWriteArrayList<>();
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

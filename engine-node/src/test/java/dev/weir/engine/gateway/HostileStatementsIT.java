@@ -73,7 +73,7 @@ class HostileStatementsIT {
   @ParameterizedTest
   @MethodSource("statements")
   void shouldRejectStatement(String template) {
-    String sql = host.in(template.replace("@DATA@", data));
+    String sql = host.substitute(template.replace("@DATA@", data));
     for (boolean run : new boolean[] {true, false}) {
       assertThatThrownBy(
               () -> {

@@ -59,12 +59,12 @@ class NormalFormIT {
           SELECT id FROM t WHERE id IN (SELECT q.id FROM t q) | SELECT id FROM t WHERE id IN (SELECT r.id FROM t r)
           """)
   void shouldShareCacheEntryBetweenEquivalentStatements(String first, String second) {
-    QueryHandle asked = node.run(first);
+    QueryHandle firstRun = node.run(first);
     QueryHandle again = node.run(second);
 
     assertThat(again.status().stats().cacheHit()).isTrue();
-    assertSameAsAlone(again, second);
-    assertThat(json(again)).isEqualTo(json(asked));
+    assertSameAsUncached(again, second);
+    assertThat(json(again)).isEqualTo(json(firstRun));
   }
 
   @ParameterizedTest
@@ -85,15 +85,15 @@ class NormalFormIT {
           SELECT (SELECT max(o.id) FROM t o) | SELECT (SELECT max(p.id) FROM t p)
           """)
   void shouldNotShareCacheEntryBetweenDifferentStatements(String first, String second) {
-    QueryHandle asked = node.run(first);
+    QueryHandle firstRun = node.run(first);
     QueryHandle other = node.run(second);
 
     assertThat(other.status().stats().cacheHit()).isFalse();
-    assertThat(asked.status().columns()).isNotEmpty();
-    assertSameAsAlone(other, second);
+    assertThat(firstRun.status().columns()).isNotEmpty();
+    assertSameAsUncached(other, second);
   }
 
-  private static void assertSameAsAlone(QueryHandle answer, String sql) {
+  private static void assertSameAsUncached(QueryHandle result, String sql) {
     QueryRequest plain = TestingEngine.request(sql);
     QueryHandle alone =
         node.run(
@@ -109,7 +109,7 @@ class NormalFormIT {
                 plain.timeoutMillis(),
                 plain.rowsMax(),
                 false));
-    assertThat(answer.status().columns()).isEqualTo(alone.status().columns());
-    assertThat(json(answer)).isEqualTo(json(alone));
+    assertThat(result.status().columns()).isEqualTo(alone.status().columns());
+    assertThat(json(result)).isEqualTo(json(alone));
   }
 }

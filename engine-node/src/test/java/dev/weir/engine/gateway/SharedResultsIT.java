@@ -4,8 +4,8 @@ import static dev.weir.engine.testing.TestingNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.query.QueryHandle;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
-import dev.weir.engine.testing.TestingWarehouse;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.PutCondition;
 import java.io.IOException;
@@ -32,13 +32,13 @@ class SharedResultsIT {
       FROM t ORDER BY id""";
 
   @TempDir Path root;
-  private TestingWarehouse warehouse;
+  private TestingIcebergWarehouse warehouse;
   private TestingNode first;
   private TestingNode second;
 
   @BeforeEach
   void start() throws Exception {
-    warehouse = new TestingWarehouse(root);
+    warehouse = new TestingIcebergWarehouse(root);
     warehouse.table(
         "t",
         NestedField.required(1, "id", Types.LongType.get()),
@@ -69,23 +69,23 @@ class SharedResultsIT {
    * write.
    */
   private String share(String sql) throws Exception {
-    QueryHandle answer = first.run(sql);
+    QueryHandle result = first.run(sql);
     assertThat(first.run(sql).status().stats().cacheHit()).isTrue();
     while (shared().isEmpty()) {
       Thread.sleep(10);
     }
-    return json(answer);
+    return json(result);
   }
 
   @Test
   void shouldServeResultCachedByAnotherGateway() throws Exception {
-    String answer = share(EVERY_TYPE);
+    String result = share(EVERY_TYPE);
     second = node("second");
 
     QueryHandle again = second.run(EVERY_TYPE);
 
     assertThat(again.status().stats().cacheHit()).isTrue();
-    assertThat(json(again)).isEqualTo(answer);
+    assertThat(json(again)).isEqualTo(result);
     assertThat(again.status().columns()).isEqualTo(first.run(EVERY_TYPE).status().columns());
     assertThat(second.run(EVERY_TYPE).status().stats().cacheHit())
         .as("cache hit from memory")
@@ -108,7 +108,7 @@ class SharedResultsIT {
   @Test
   void shouldRerunQueryWhenSharedResultIsCorrupt() throws Exception {
     String sql = "SELECT id, s FROM t ORDER BY id";
-    String answer = share(sql);
+    String result = share(sql);
     ObjectInfo shared = shared().getFirst();
     byte[] damaged = warehouse.store().readRange(shared.key(), 0, (int) shared.size());
     Arrays.fill(damaged, damaged.length / 2, damaged.length, (byte) 0x5a);
@@ -118,6 +118,6 @@ class SharedResultsIT {
     QueryHandle again = second.run(sql);
 
     assertThat(again.status().stats().cacheHit()).isFalse();
-    assertThat(json(again)).isEqualTo(answer);
+    assertThat(json(again)).isEqualTo(result);
   }
 }

@@ -7,7 +7,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
-import dev.weir.engine.analyzer.lineage.StatementUse;
+import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.session.QueryContext;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +28,7 @@ class TrackedQueryTest {
         ExecutorService other = Executors.newSingleThreadExecutor()) {
       for (int round = 0; round < ROUNDS; round++) {
         TrackedQuery query = query(timer);
-        List<QueryState> told = new CopyOnWriteArrayList<>();
+        List<QueryState> received = new CopyOnWriteArrayList<>();
         CountDownLatch followed = new CountDownLatch(1);
         Future<?> ending =
             other.submit(
@@ -39,7 +39,7 @@ class TrackedQueryTest {
                 });
         query.follow(
             status -> {
-              told.add(status.state());
+              received.add(status.state());
               followed.countDown();
               while (!query.status().state().isFinal()) {
                 Thread.onSpinWait();
@@ -47,8 +47,8 @@ class TrackedQueryTest {
             });
         ending.get();
 
-        assertThat(told).isNotEmpty().endsWith(QueryState.SUCCEEDED);
-        assertThat(told).filteredOn(QueryState::isFinal).hasSize(1);
+        assertThat(received).isNotEmpty().endsWith(QueryState.SUCCEEDED);
+        assertThat(received).filteredOn(QueryState::isFinal).hasSize(1);
       }
     }
   }
@@ -57,22 +57,22 @@ class TrackedQueryTest {
   void shouldNotifySubscribersOnlyWhenProgressChanges() {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       TrackedQuery query = query(timer);
-      List<Double> told = new CopyOnWriteArrayList<>();
-      query.follow(status -> told.add(status.stats().percent()));
-      query.tellNews();
-      assertThat(told).as("updates while the query is queued").hasSize(1);
+      List<Double> received = new CopyOnWriteArrayList<>();
+      query.follow(status -> received.add(status.stats().percent()));
+      query.publishProgress();
+      assertThat(received).as("updates while the query is queued").hasSize(1);
 
       query.moveTo(QueryState.RUNNING);
       query.meter().percent(10);
       for (int tick = 0; tick < 5; tick++) {
-        query.tellNews();
+        query.publishProgress();
       }
       query.meter().percent(20);
-      query.tellNews();
+      query.publishProgress();
       query.succeed(null);
-      query.tellNews();
+      query.publishProgress();
 
-      assertThat(told).containsExactly(-1.0, -1.0, 10.0, 20.0, 100.0);
+      assertThat(received).containsExactly(-1.0, -1.0, 10.0, 20.0, 100.0);
     }
   }
 
@@ -83,6 +83,7 @@ class TrackedQueryTest {
     Instant now = Instant.now();
     QueryContext context = new QueryContext("q", request, now, now.plusSeconds(1));
     ClusterLimits limits = new ClusterLimits("default", null, new EngineConfig.Admission(1, 1, 1));
-    return new TrackedQuery(context, limits, new Stopper(timer), new StatementUse(), last -> {});
+    return new TrackedQuery(
+        context, limits, new QueryCanceller(timer), new StatementUsage(), last -> {});
   }
 }

@@ -3,7 +3,7 @@ package dev.weir.engine.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.engine.write.TestingStatements;
-import dev.weir.engine.write.Thrown;
+import dev.weir.engine.write.WeirExceptionAssert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,8 +51,10 @@ class LoadFilesIT {
   void shouldLoadNothingWhenOneFileFails() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER)");
 
-    Thrown.by(() -> load("", "id,n\n1,2\n", "id,n\n2,3\n3,x\n")).says("f1: line 3, column n: 'x'");
-    Thrown.by(() -> load("", "id,n\n1,2\n", "id,n\n,3\n")).says("f1: row 1 has no value in id");
+    WeirExceptionAssert.by(() -> load("", "id,n\n1,2\n", "id,n\n2,3\n3,x\n"))
+        .hasText("f1: line 3, column n: 'x'");
+    WeirExceptionAssert.by(() -> load("", "id,n\n1,2\n", "id,n\n,3\n"))
+        .hasText("f1: row 1 has no value in id");
 
     assertThat(db.rows("SELECT * FROM t")).isEmpty();
   }
@@ -66,14 +68,14 @@ class LoadFilesIT {
         "n,day\n2,2025-03-01 06:00:00Z\n2,2025-03-02 08:00:00Z\n01,2025-03-01 06:00:00Z\n";
     db.run("CREATE TABLE t (day TIMESTAMPTZ, n INTEGER, PRIMARY KEY (day, n))");
 
-    Thrown.by(() -> load("", first, second))
-        .says("day = 2025-03-01 06:00:00+00, n = 1: line 2 of " + f0 + " and line 4 of " + f1);
-    Thrown.by(() -> load("ON_CONFLICT replace", first + "2025-03-02 08:00:00Z,1\n"))
-        .says("line 3 of f0 and line 4 of f0");
-    Thrown.by(() -> load("PRIMARY_KEY n, IF_EXISTS 'replace'", first))
-        .says("n = 1: line 2 of f0 and line 3 of f0");
+    WeirExceptionAssert.by(() -> load("", first, second))
+        .hasText("day = 2025-03-01 06:00:00+00, n = 1: line 2 of " + f0 + " and line 4 of " + f1);
+    WeirExceptionAssert.by(() -> load("ON_CONFLICT replace", first + "2025-03-02 08:00:00Z,1\n"))
+        .hasText("line 3 of f0 and line 4 of f0");
+    WeirExceptionAssert.by(() -> load("PRIMARY_KEY n, IF_EXISTS 'replace'", first))
+        .hasText("n = 1: line 2 of f0 and line 3 of f0");
     load("", first);
-    Thrown.by(() -> load("", second)).says("n = 1 already: line 4 of f0");
+    WeirExceptionAssert.by(() -> load("", second)).hasText("n = 1 already: line 4 of f0");
   }
 
   @ParameterizedTest
@@ -135,7 +137,9 @@ class LoadFilesIT {
   void shouldKeepDifferentInstantsDistinct() throws Exception {
     String text = "id,seen\n1,2025-07-01 12:00:00\n2,2025-07-01T12:00:00-04:00\n";
 
-    Thrown.by(() -> load("PRIMARY_KEY id", text)).says("line 2").says("TIME_ZONE");
+    WeirExceptionAssert.by(() -> load("PRIMARY_KEY id", text))
+        .hasText("line 2")
+        .hasText("TIME_ZONE");
     load("PRIMARY_KEY id, TIME_ZONE 'Europe/Oslo'", text);
 
     assertThat(db.rows("SELECT epoch(seen)::BIGINT % 86400 // 3600 FROM t ORDER BY id"))

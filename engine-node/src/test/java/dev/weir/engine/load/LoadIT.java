@@ -8,7 +8,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.write.TestingStatements;
-import dev.weir.engine.write.Thrown;
+import dev.weir.engine.write.WeirExceptionAssert;
 import dev.weir.storage.PutCondition;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -78,8 +78,8 @@ class LoadIT {
     db.run("CREATE TABLE t (land VARCHAR PRIMARY KEY, \"2021\" BIGINT, \"2022\" BIGINT)");
 
     db.run(copy(file("years.csv", "land,2022,2021\nChile,8,7\n"), ""));
-    Thrown.by(() -> db.run(copy(file("c.csv", "land,2021,2022\nPeru,3.7,1\n"), "")))
-        .says("line 2, column 2021: '3.7' is not a valid BIGINT")
+    WeirExceptionAssert.by(() -> db.run(copy(file("c.csv", "land,2021,2022\nPeru,3.7,1\n"), "")))
+        .hasText("line 2, column 2021: '3.7' is not a valid BIGINT")
         .hints("ON_ERROR 'report'");
     CommandResult told = db.run(copy(file("z.csv", "land,2021,2022\nPeru,007,1\n"), ""));
 
@@ -115,11 +115,13 @@ class LoadIT {
     Path ragged = file("r.csv", "id,a,b\n1,2,3\n4,5\n7,8,9\n");
     Path wrong = file("w.csv", "id,a,b\n1,2,3\n4,x,6\n");
 
-    Thrown.by(() -> db.run(copy(ragged, ""))).has(ErrorCode.BAD_INPUT_FILE).says("line 3");
-    Thrown.by(() -> db.run(copy(wrong, "")))
+    WeirExceptionAssert.by(() -> db.run(copy(ragged, "")))
         .has(ErrorCode.BAD_INPUT_FILE)
-        .says("line 3, column a")
-        .says("x");
+        .hasText("line 3");
+    WeirExceptionAssert.by(() -> db.run(copy(wrong, "")))
+        .has(ErrorCode.BAD_INPUT_FILE)
+        .hasText("line 3, column a")
+        .hasText("x");
 
     assertThat(db.rows("SELECT count(*) FROM t")).containsExactly("0");
     assertThat(db.leftovers()).isEmpty();
@@ -156,9 +158,9 @@ class LoadIT {
 
     assertThat(db.rows("SELECT id, tags, place FROM t ORDER BY id"))
         .containsExactly("1,[a],null", "2,null,{'x': 1.0, 'y': 2.0}", "3,null,null", "4,null,null");
-    Thrown.by(() -> db.run(copy(file("c.json", "[{\"id\": 5}, {\"id\":"), "")))
+    WeirExceptionAssert.by(() -> db.run(copy(file("c.json", "[{\"id\": 5}, {\"id\":"), "")))
         .has(ErrorCode.BAD_INPUT_FILE);
-    Thrown.by(() -> db.run(copy(file("d.json", "{\"id\": 5, \"tag\": 1}"), "")))
+    WeirExceptionAssert.by(() -> db.run(copy(file("d.json", "{\"id\": 5, \"tag\": 1}"), "")))
         .has(ErrorCode.COLUMN_NOT_FOUND)
         .hints("tags");
   }
@@ -182,7 +184,9 @@ class LoadIT {
     db.run("INSERT INTO t VALUES (1, 1), (2, 2)");
     Path file = parquet("u.parquet", "SELECT * FROM (VALUES (2, 20), (3, 30)) AS t(id, v)");
 
-    Thrown.by(() -> db.run(copy(file, ""))).has(ErrorCode.PRIMARY_KEY_DUPLICATE).says("id = 2");
+    WeirExceptionAssert.by(() -> db.run(copy(file, "")))
+        .has(ErrorCode.PRIMARY_KEY_DUPLICATE)
+        .hasText("id = 2");
     db.run(copy(file, "ON_CONFLICT replace"));
 
     assertThat(db.rows("SELECT * FROM t ORDER BY id")).containsExactly("1,1", "2,20", "3,30");
@@ -203,7 +207,7 @@ class LoadIT {
     Path text = file("text.parquet", "this is no parquet");
 
     for (Path file : List.of(cut, flipped, text)) {
-      Thrown.by(() -> db.run(copy(file, ""))).has(ErrorCode.BAD_INPUT_FILE);
+      WeirExceptionAssert.by(() -> db.run(copy(file, ""))).has(ErrorCode.BAD_INPUT_FILE);
     }
     assertThat(db.rows("SELECT count(*) FROM t")).containsExactly("0");
     assertThat(db.leftovers()).isEmpty();
@@ -223,11 +227,12 @@ class LoadIT {
             inside + "/../../out.csv",
             "/etc/passwd",
             "nope")) {
-      Thrown.by(() -> db.run("COPY t FROM '" + path + "' (FORMAT csv)"))
+      WeirExceptionAssert.by(() -> db.run("COPY t FROM '" + path + "' (FORMAT csv)"))
           .has(ErrorCode.PERMISSION_DENIED)
           .hints("weir load");
     }
-    Thrown.by(() -> db.runAs(CLERK, copy(inside, ""))).has(ErrorCode.PERMISSION_DENIED);
+    WeirExceptionAssert.by(() -> db.runAs(CLERK, copy(inside, "")))
+        .has(ErrorCode.PERMISSION_DENIED);
     assertThat(db.rows("SELECT * FROM t")).isEmpty();
   }
 
@@ -239,7 +244,7 @@ class LoadIT {
         db.uploads()
             .receive(TestingStatements.ADMIN, "x.csv", body.length, new ByteArrayInputStream(body));
 
-    Thrown.by(() -> db.runAs(CLERK, "COPY t FROM '" + upload.reference() + "'"))
+    WeirExceptionAssert.by(() -> db.runAs(CLERK, "COPY t FROM '" + upload.reference() + "'"))
         .has(ErrorCode.BAD_INPUT_FILE);
     db.run("COPY t FROM '" + upload.reference() + "'");
 
@@ -306,15 +311,17 @@ class LoadIT {
                 PutCondition.NONE);
     String from = "COPY t FROM 'bucket:incoming/";
 
-    Thrown.by(() -> db.runAs(CLERK, from + "numbers.csv'"))
+    WeirExceptionAssert.by(() -> db.runAs(CLERK, from + "numbers.csv'"))
         .has(ErrorCode.PERMISSION_DENIED)
         .hints("./weir load");
     for (String key : List.of("letters.csv", "", "../x.csv", "a//b.csv")) {
-      Thrown.by(() -> db.run(from + key + "'")).has(ErrorCode.BAD_INPUT_FILE).says("no object");
+      WeirExceptionAssert.by(() -> db.run(from + key + "'"))
+          .has(ErrorCode.BAD_INPUT_FILE)
+          .hasText("no object");
     }
-    Thrown.by(() -> db.run(from + "numbers.csv' (SHA256 '0a')"))
+    WeirExceptionAssert.by(() -> db.run(from + "numbers.csv' (SHA256 '0a')"))
         .has(ErrorCode.BAD_INPUT_FILE)
-        .says("its SHA-256 is");
+        .hasText("its SHA-256 is");
 
     assertThat(db.rows("SELECT count(*) FROM t")).containsExactly("0");
     assertThat(folder.resolve("uploads")).isEmptyDirectory();
@@ -334,7 +341,7 @@ class LoadIT {
               "big.parquet",
               "SELECT hash(range) AS id, md5(range::VARCHAR) AS s FROM range(1000000)");
 
-      Thrown.by(() -> small.run("COPY t FROM '" + file + "' (PRIMARY_KEY 'id')"))
+      WeirExceptionAssert.by(() -> small.run("COPY t FROM '" + file + "' (PRIMARY_KEY 'id')"))
           .has(ErrorCode.OUT_OF_MEMORY)
           .hints("memory");
 

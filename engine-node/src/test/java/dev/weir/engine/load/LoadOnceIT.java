@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.engine.write.LoadRecord;
 import dev.weir.engine.write.TestingStatements;
-import dev.weir.engine.write.Thrown;
+import dev.weir.engine.write.WeirExceptionAssert;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +122,7 @@ class LoadOnceIT {
     Files.writeString(file, "id,name\n1,Ada\n1,Grace\n");
     String options = "FORMAT csv, LOAD_ID 'x'";
 
-    Thrown.by(() -> load(options)).has(ErrorCode.PRIMARY_KEY_DUPLICATE);
+    WeirExceptionAssert.by(() -> load(options)).has(ErrorCode.PRIMARY_KEY_DUPLICATE);
 
     Files.writeString(file, "id,name\n1,Ada\n2,Grace\n");
     assertThat(load(options)).isEqualTo(2);
@@ -164,12 +164,12 @@ class LoadOnceIT {
     }
     many.commit();
 
-    Thrown.by(() -> load(NUMBERED)).has(ErrorCode.BAD_REQUEST).says("2000");
+    WeirExceptionAssert.by(() -> load(NUMBERED)).has(ErrorCode.BAD_REQUEST).hasText("2000");
     assertThat(load(NUMBERED.replace("a.csv", "7"))).isZero();
     for (String id : new String[] {" ", "x".repeat(2_001)}) {
-      Thrown.by(() -> load(NUMBERED.replace("a.csv", id)))
+      WeirExceptionAssert.by(() -> load(NUMBERED.replace("a.csv", id)))
           .has(ErrorCode.BAD_REQUEST)
-          .says("load_id");
+          .hasText("load_id");
     }
   }
 

@@ -193,7 +193,7 @@ class PruningPropertyIT {
       for (int i = 0; i < PREDICATES; i++) {
         String predicate = predicate(columns, random, 2);
         String what = "SELECT count(*), md5(string_agg(k::VARCHAR, ',' ORDER BY k)) FROM ";
-        String full = answer(node, what + "(SELECT * FROM t OFFSET 0) AS t WHERE " + predicate);
+        String full = result(node, what + "(SELECT * FROM t OFFSET 0) AS t WHERE " + predicate);
         QueryHandle handle = run(node, TestingEngine.uncached(what + "t WHERE " + predicate));
         String asCase = "seed " + seed + ", predicate " + i + ": " + predicate;
         if (handle == null) {
@@ -241,7 +241,7 @@ class PruningPropertyIT {
                   List.of(new TableFilter("t", "c" + column, operator, Arrays.asList(value))));
       QueryHandle handle = node.run(filtered);
       String full =
-          answer(
+          result(
               node,
               what
                   + "(SELECT * FROM t OFFSET 0) WHERE c"
@@ -262,7 +262,7 @@ class PruningPropertyIT {
   /** Returns a random value of the column as a string, or null if the chosen row has none. */
   private static @Nullable String text(TestingNode node, int column, Random random) {
     String json =
-        answer(
+        result(
             node,
             "SELECT max(c"
                 + column
@@ -358,7 +358,7 @@ class PruningPropertyIT {
     return from.get(random.nextInt(from.size()));
   }
 
-  private static String answer(TestingNode node, String sql) {
+  private static String result(TestingNode node, String sql) {
     QueryHandle handle = run(node, TestingEngine.uncached(sql));
     return handle == null ? "refused" : TestingNode.json(handle);
   }

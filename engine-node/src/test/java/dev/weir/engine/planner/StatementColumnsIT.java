@@ -84,7 +84,7 @@ class StatementColumnsIT {
 
   @AfterEach
   void cool() {
-    engine.hot().turn(false);
+    engine.hot().setEnabled(false);
   }
 
   @ParameterizedTest
@@ -142,16 +142,16 @@ class StatementColumnsIT {
   void shouldFindColumnsThatStatementReads(String sql, String columns) {
     List<String> expected = engine.rows(sql);
 
-    engine.hot().turn(true);
+    engine.hot().setEnabled(true);
     assertThat(engine.rows(sql)).isEqualTo(expected);
 
-    assertThat(asked()).isEqualTo(columns);
+    assertThat(requestedColumns()).isEqualTo(columns);
     assertHot(TestingEngine.request(sql));
   }
 
   /** Returns the requested columns in the form {@code t=abc, u=ax}. */
-  private static String asked() {
-    return engine.hot().asked().entrySet().stream()
+  private static String requestedColumns() {
+    return engine.hot().requestedColumns().entrySet().stream()
         .map(table -> table.getKey() + "=" + String.join("", table.getValue()))
         .collect(Collectors.joining(", "));
   }
@@ -191,7 +191,7 @@ class StatementColumnsIT {
                 .putColumnMasks("b", "'*' || a")
                 .setHash("masked")
                 .build());
-    engine.hot().turn(true);
+    engine.hot().setEnabled(true);
 
     assertThat(
             engine.rows(
@@ -201,6 +201,6 @@ class StatementColumnsIT {
                             new TableFilter("masked", "d", TableFilter.Operator.EQ, List.of(8))))))
         .containsExactly("*2");
 
-    assertThat(asked()).isEqualTo("masked=abcd");
+    assertThat(requestedColumns()).isEqualTo("masked=abcd");
   }
 }

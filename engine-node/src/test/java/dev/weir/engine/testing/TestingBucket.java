@@ -29,7 +29,7 @@ public final class TestingBucket implements AutoCloseable {
 
   /** Creates an engine over a new bucket, with its local files under {@code root}. */
   public TestingEngine engine(Path root) throws IOException {
-    return new TestingEngine(root, new TestingWarehouse(root, store()));
+    return new TestingEngine(root, new TestingIcebergWarehouse(root, store()));
   }
 
   @Override

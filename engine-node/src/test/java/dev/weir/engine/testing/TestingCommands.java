@@ -44,7 +44,7 @@ public final class TestingCommands implements CommandRunner {
   }
 
   @Override
-  public boolean takesRows(Command command) {
+  public boolean supportsBatch(Command command) {
     return false;
   }
 

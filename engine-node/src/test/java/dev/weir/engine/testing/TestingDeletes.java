@@ -29,18 +29,18 @@ import org.apache.iceberg.types.Types.NestedField;
 
 /** Deletes rows as merge-on-read engines do, without rewriting data files. Not thread-safe. */
 public final class TestingDeletes {
-  private final TestingWarehouse warehouse;
+  private final TestingIcebergWarehouse warehouse;
   private final Path scratch;
   private final Map<String, DeleteFile> vectors = new HashMap<>();
   private final Map<String, List<Long>> deleted = new HashMap<>();
 
-  public TestingDeletes(TestingWarehouse warehouse, Path scratch) {
+  public TestingDeletes(TestingIcebergWarehouse warehouse, Path scratch) {
     this.warehouse = warehouse;
     this.scratch = scratch;
   }
 
   private Table table(String name) {
-    return warehouse.meta().catalog().loadTable(TestingWarehouse.id(name));
+    return warehouse.meta().catalog().loadTable(TestingIcebergWarehouse.id(name));
   }
 
   /** Upgrades the table's format so that it uses deletion vectors instead of position deletes. */

@@ -6,22 +6,22 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
-import dev.weir.engine.analyzer.resolve.MetadataCache;
 import dev.weir.engine.analyzer.resolve.RelationResolver;
-import dev.weir.engine.cache.file.CacheWithSpare;
 import dev.weir.engine.cache.file.FileCacheMetrics;
-import dev.weir.engine.cache.file.Neighbours;
+import dev.weir.engine.cache.file.FileCacheWithFallback;
+import dev.weir.engine.cache.file.PeerCaches;
+import dev.weir.engine.execution.duckdb.DataFileLocator;
 import dev.weir.engine.execution.duckdb.DeletedRows;
 import dev.weir.engine.execution.duckdb.DuckEngine;
 import dev.weir.engine.execution.duckdb.DuckSessions;
-import dev.weir.engine.execution.duckdb.FilePlaces;
-import dev.weir.engine.execution.duckdb.HotFiller;
-import dev.weir.engine.execution.duckdb.OutsideTables;
+import dev.weir.engine.execution.duckdb.ExternalTableFetcher;
+import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
 import dev.weir.engine.execution.duckdb.ParquetScans;
 import dev.weir.engine.execution.duckdb.PolicyExpressions;
-import dev.weir.engine.federation.Connections;
-import dev.weir.engine.federation.OutsideDatabases;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.planner.FilePlanner;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SqlSession;
@@ -37,18 +37,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** DuckDB sessions over a {@link TestingWarehouse}, without a gateway. */
+/** DuckDB sessions over a {@link TestingIcebergWarehouse}, without a gateway. */
 public final class TestingEngine implements AutoCloseable {
   public static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), false);
 
-  private final TestingWarehouse warehouse;
+  private final TestingIcebergWarehouse warehouse;
   private final DuckEngine duck;
-  private final FilePlaces places;
+  private final DataFileLocator places;
   private final TestingHotTables hot;
   private final DuckSessions sessions;
 
   public TestingEngine(Path root) throws IOException {
-    this(root, new TestingWarehouse(root));
+    this(root, new TestingIcebergWarehouse(root));
   }
 
   /**
@@ -56,7 +56,7 @@ public final class TestingEngine implements AutoCloseable {
    *
    * @param warehouse closed with the engine
    */
-  public TestingEngine(Path root, TestingWarehouse warehouse) {
+  public TestingEngine(Path root, TestingIcebergWarehouse warehouse) {
     this.warehouse = warehouse;
     EngineConfig config = EngineConfig.defaults(root.resolve("engine"), 2, 512L << 20);
     boolean folder = warehouse.store() instanceof FolderObjectStore;
@@ -68,11 +68,11 @@ public final class TestingEngine implements AutoCloseable {
                 : List.of(config.cacheFolder()));
     places =
         folder
-            ? FilePlaces.inPlace(warehouse.store())
-            : CacheWithSpare.open(
+            ? DataFileLocator.inPlace(warehouse.store())
+            : FileCacheWithFallback.open(
                 warehouse.store(),
                 config,
-                Neighbours.NONE,
+                PeerCaches.NONE,
                 new FileCacheMetrics(new CollectorRegistry()));
     ParquetScans scans =
         new ParquetScans(
@@ -80,7 +80,7 @@ public final class TestingEngine implements AutoCloseable {
             places,
             DeletedRows.open(duck, places, warehouse.io(), config.deletesFolder()),
             1_000);
-    hot = new TestingHotTables(root, new HotFiller(duck, places, scans));
+    hot = new TestingHotTables(root, new HotDatabaseBuilder(duck, places, scans));
     StatementParser parser = new StatementParser(duck, FunctionPolicy.standard());
     sessions =
         new DuckSessions(
@@ -88,7 +88,7 @@ public final class TestingEngine implements AutoCloseable {
             parser::parse,
             new RelationResolver(
                 new MetaClient(warehouse.meta().stub()),
-                new MetadataCache(warehouse.io(), 1 << 20),
+                new IcebergMetadataCache(warehouse.io(), 1 << 20),
                 parser,
                 config.statement()),
             new FilePlanner(warehouse.io(), 1_000),
@@ -96,14 +96,14 @@ public final class TestingEngine implements AutoCloseable {
             places,
             scans,
             hot,
-            new OutsideTables(
+            new ExternalTableFetcher(
                 duck,
-                new Connections(warehouse.store()),
-                new OutsideDatabases(config.secretsFolder())),
+                new ConnectionStore(warehouse.store()),
+                new ExternalDatabases(config.secretsFolder())),
             config.caches());
   }
 
-  public TestingWarehouse warehouse() {
+  public TestingIcebergWarehouse warehouse() {
     return warehouse;
   }
 
@@ -163,7 +163,7 @@ public final class TestingEngine implements AutoCloseable {
   @Override
   public void close() throws IOException {
     duck.close();
-    if (places instanceof CacheWithSpare cache) {
+    if (places instanceof FileCacheWithFallback cache) {
       cache.close();
     }
     warehouse.close();

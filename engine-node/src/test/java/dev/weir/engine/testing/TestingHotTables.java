@@ -2,7 +2,7 @@ package dev.weir.engine.testing;
 
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.execution.duckdb.HotDatabase;
-import dev.weir.engine.execution.duckdb.HotFiller;
+import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
 import dev.weir.engine.execution.duckdb.HotTables;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
@@ -28,24 +28,24 @@ public final class TestingHotTables implements HotTables {
   private static final AtomicLong NUMBERS = new AtomicLong(1_000_000);
 
   private final Path folder;
-  private final HotFiller filler;
-  private final Map<String, Set<String>> asked = new TreeMap<>();
+  private final HotDatabaseBuilder filler;
+  private final Map<String, Set<String>> requested = new TreeMap<>();
   private boolean on;
 
-  TestingHotTables(Path root, HotFiller filler) {
+  TestingHotTables(Path root, HotDatabaseBuilder filler) {
     this.folder = root.resolve("engine").resolve("staging");
     this.filler = filler;
   }
 
   /** Enables or disables the hot tier. */
-  public void turn(boolean hot) {
+  public void setEnabled(boolean hot) {
     on = hot;
-    asked.clear();
+    requested.clear();
   }
 
   /** Returns the columns requested for each table since the hot tier was enabled. */
-  public Map<String, Set<String>> asked() {
-    return asked;
+  public Map<String, Set<String>> requestedColumns() {
+    return requested;
   }
 
   @Override
@@ -57,7 +57,7 @@ public final class TestingHotTables implements HotTables {
         table.schema().columns().stream()
             .filter(field -> columns.contains(field.fieldId()))
             .toList();
-    Set<String> names = asked.computeIfAbsent(table.name().name(), unseen -> new TreeSet<>());
+    Set<String> names = requested.computeIfAbsent(table.name().name(), unseen -> new TreeSet<>());
     fields.forEach(field -> names.add(field.name()));
     if (fields.isEmpty()) {
       fields = List.of(table.schema().columns().getFirst());
@@ -65,20 +65,20 @@ public final class TestingHotTables implements HotTables {
     try {
       HotDatabase database =
           filler.fill(
-              new HotFiller.Source(table, fields, null, planned, planned.files()),
+              new HotDatabaseBuilder.Source(table, fields, null, planned, planned.files()),
               Files.createDirectories(folder),
               NUMBERS.incrementAndGet(),
               Instant.now().plusSeconds(60));
       Set<Integer> ids = Set.copyOf(fields.stream().map(NestedField::fieldId).toList());
-      return new Made(database, new HotScan(database.relation(), ids));
+      return new SingleUseLease(database, new HotScan(database.relation(), ids));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private record Made(HotDatabase database, HotScan scan) implements Lease {
+  private record SingleUseLease(HotDatabase database, HotScan scan) implements Lease {
     @Override
-    public void giveUp() {}
+    public void invalidate() {}
 
     @Override
     public void close() {

@@ -7,15 +7,15 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
-import dev.weir.engine.command.DataStatements;
-import dev.weir.engine.command.Statements;
-import dev.weir.engine.federation.Connections;
-import dev.weir.engine.federation.OutsideDatabases;
+import dev.weir.engine.command.CommandDispatcher;
+import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.EngineGateway;
-import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.SessionOpener;
-import dev.weir.engine.write.Catalogs;
-import dev.weir.engine.write.MetaCalls;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
 import io.prometheus.client.CollectorRegistry;
 import java.io.ByteArrayOutputStream;
@@ -29,21 +29,21 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A complete engine node over a {@link TestingWarehouse}. */
+/** A complete engine node over a {@link TestingIcebergWarehouse}. */
 public final class TestingNode implements AutoCloseable {
-  private final TestingWarehouse warehouse;
+  private final TestingIcebergWarehouse warehouse;
   private final TestingCommands commands = new TestingCommands();
   private final CollectorRegistry metrics = new CollectorRegistry();
   private final EngineNode node;
-  private @Nullable DataStatements data;
-  private @Nullable UploadFolder uploads;
+  private @Nullable DataStatementExecutor data;
+  private @Nullable UploadDirectory uploads;
 
   public TestingNode(Path root) throws IOException {
     this(root, config -> config);
   }
 
   public TestingNode(Path root, UnaryOperator<EngineConfig> change) throws IOException {
-    this(root, new TestingWarehouse(root), change, (node, sessions) -> node.commands);
+    this(root, new TestingIcebergWarehouse(root), change, (node, sessions) -> node.commands);
   }
 
   /**
@@ -51,13 +51,14 @@ public final class TestingNode implements AutoCloseable {
    *
    * @param warehouse closed with the node
    */
-  public TestingNode(Path root, TestingWarehouse warehouse, UnaryOperator<EngineConfig> change) {
+  public TestingNode(
+      Path root, TestingIcebergWarehouse warehouse, UnaryOperator<EngineConfig> change) {
     this(root, warehouse, change, (node, sessions) -> node.commands);
   }
 
   /** Creates a node that executes real commands (DDL, DML and SHOW). */
   public static TestingNode withStatements(Path root) throws IOException {
-    return withStatements(root, new TestingWarehouse(root), config -> config);
+    return withStatements(root, new TestingIcebergWarehouse(root), config -> config);
   }
 
   /**
@@ -66,31 +67,31 @@ public final class TestingNode implements AutoCloseable {
    * @param warehouse closed with the node
    */
   public static TestingNode withStatements(
-      Path root, TestingWarehouse warehouse, UnaryOperator<EngineConfig> change) {
+      Path root, TestingIcebergWarehouse warehouse, UnaryOperator<EngineConfig> change) {
     return new TestingNode(
         root, warehouse, change, (node, sessions) -> node.statements(root, sessions));
   }
 
   private CommandRunner statements(Path root, SessionOpener sessions) {
-    Catalogs catalogs = caller -> warehouse.meta().catalog();
-    MetaCalls meta = new MetaCalls(warehouse.meta().stub());
+    CatalogProvider catalogs = caller -> warehouse.meta().catalog();
+    MetaServiceCalls meta = new MetaServiceCalls(warehouse.meta().stub());
     try {
-      uploads = UploadFolder.open(root.resolve("uploads"), 1L << 30, 0);
+      uploads = UploadDirectory.open(root.resolve("uploads"), 1L << 30, 0);
       data =
-          DataStatements.open(
+          DataStatementExecutor.open(
               writes(root), warehouse.store(), catalogs, new TableAccess(meta), sessions, uploads);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return new Statements(
+    return new CommandDispatcher(
         data,
         catalogs,
         meta,
         sessions,
         List::of,
         caller -> List.of(),
-        new Connections(warehouse.store()),
-        new OutsideDatabases(root.resolve("secrets")));
+        new ConnectionStore(warehouse.store()),
+        new ExternalDatabases(root.resolve("secrets")));
   }
 
   /** Returns a write configuration that allows importing files from {@code root}. */
@@ -110,14 +111,14 @@ public final class TestingNode implements AutoCloseable {
 
   private TestingNode(
       Path root,
-      TestingWarehouse warehouse,
+      TestingIcebergWarehouse warehouse,
       UnaryOperator<EngineConfig> change,
       BiFunction<TestingNode, SessionOpener, CommandRunner> runner) {
     this.warehouse = warehouse;
     node =
         EngineNode.start(
             change.apply(EngineConfig.defaults(root.resolve("engine"), 2, 512L << 20)),
-            new EngineNode.Surroundings(
+            new EngineNode.Dependencies(
                 warehouse.store(),
                 warehouse.io(),
                 warehouse.meta().stub(),
@@ -126,7 +127,7 @@ public final class TestingNode implements AutoCloseable {
                 metrics));
   }
 
-  public TestingWarehouse warehouse() {
+  public TestingIcebergWarehouse warehouse() {
     return warehouse;
   }
 
@@ -135,7 +136,7 @@ public final class TestingNode implements AutoCloseable {
   }
 
   /** Returns the upload directory. Only available on a node that executes real commands. */
-  public UploadFolder uploads() {
+  public UploadDirectory uploads() {
     return Objects.requireNonNull(uploads);
   }
 

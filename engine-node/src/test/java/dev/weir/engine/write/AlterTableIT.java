@@ -63,13 +63,14 @@ class AlterTableIT {
                 "'weir.loaded.x' = 'q'", "Options: ",
                 "'location' = '/tmp'", "Options: ")
             .entrySet()) {
-      Thrown.by(() -> db.run("ALTER TABLE t SET (" + wrong.getKey() + ")"))
+      WeirExceptionAssert.by(() -> db.run("ALTER TABLE t SET (" + wrong.getKey() + ")"))
           .has(ErrorCode.BAD_REQUEST)
           .hints(wrong.getValue());
     }
-    Thrown.by(() -> db.run("ALTER TABLE t SET ()")).has(ErrorCode.SYNTAX_ERROR);
-    Thrown.by(() -> db.run("ALTER TABLE t SET (row_group_rows)")).has(ErrorCode.SYNTAX_ERROR);
-    Thrown.by(() -> db.run("ALTER TABLE missing SET (comment = 'x')"))
+    WeirExceptionAssert.by(() -> db.run("ALTER TABLE t SET ()")).has(ErrorCode.SYNTAX_ERROR);
+    WeirExceptionAssert.by(() -> db.run("ALTER TABLE t SET (row_group_rows)"))
+        .has(ErrorCode.SYNTAX_ERROR);
+    WeirExceptionAssert.by(() -> db.run("ALTER TABLE missing SET (comment = 'x')"))
         .has(ErrorCode.TABLE_NOT_FOUND);
     assertThat(db.table("t").properties()).doesNotContainKey("comment");
   }
@@ -82,17 +83,18 @@ class AlterTableIT {
     db.run("ALTER TABLE t ALTER name COMMENT ''");
     assertThat(db.table("t").schema().findField("name").doc()).isNull();
 
-    Thrown.by(() -> db.run("ALTER TABLE t ALTER COLUMN nam COMMENT 'x'"))
+    WeirExceptionAssert.by(() -> db.run("ALTER TABLE t ALTER COLUMN nam COMMENT 'x'"))
         .has(ErrorCode.COLUMN_NOT_FOUND)
         .hints("name");
-    Thrown.by(() -> db.run("ALTER TABLE t ALTER COLUMN name TYPE BIGINT"))
+    WeirExceptionAssert.by(() -> db.run("ALTER TABLE t ALTER COLUMN name TYPE BIGINT"))
         .has(ErrorCode.SYNTAX_ERROR);
   }
 
   @Test
   void shouldRequireTheAlterPrivilege() {
     for (String change : new String[] {"SET (comment = 'x')", "ALTER COLUMN name COMMENT 'x'"}) {
-      Thrown.by(() -> db.runAs(CLERK, "ALTER TABLE t " + change)).has(ErrorCode.PERMISSION_DENIED);
+      WeirExceptionAssert.by(() -> db.runAs(CLERK, "ALTER TABLE t " + change))
+          .has(ErrorCode.PERMISSION_DENIED);
     }
     assertThat(db.table("t").properties()).doesNotContainKey("comment");
   }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
-import dev.weir.engine.testing.TestingWarehouse;
 import java.nio.file.Path;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
@@ -24,7 +24,7 @@ class EvolvedWritesIT {
           "CREATE TABLE t (id BIGINT, s STRUCT(x INTEGER, y VARCHAR), n BIGINT, PRIMARY KEY (id))");
       node.administer(
           "INSERT INTO t VALUES (1, {'x': 5, 'y': 'why'}, 0), (2, {'x': 6, 'y': 'not'}, 0)");
-      Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
+      Table table = node.warehouse().meta().catalog().loadTable(TestingIcebergWarehouse.id("t"));
       table.updateProperties().set(TableProperties.FORMAT_VERSION, "3").commit();
       table.updateSchema().renameColumn("s.x", "z").commit();
       table.updateSchema().addColumn("d", Types.IntegerType.get(), "", Literal.of(42)).commit();
@@ -43,7 +43,7 @@ class EvolvedWritesIT {
       node.administer(
           "CREATE TABLE t (id BIGINT, n BIGINT, PRIMARY KEY (id)) WITH (format_version = 3)");
       node.administer("INSERT INTO t VALUES (1, 10)");
-      Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
+      Table table = node.warehouse().meta().catalog().loadTable(TestingIcebergWarehouse.id("t"));
       table.updateSchema().addColumn("d", Types.IntegerType.get(), "", Literal.of(42)).commit();
       table.updateSchema().updateColumnDefault("d", Literal.of(43)).commit();
 

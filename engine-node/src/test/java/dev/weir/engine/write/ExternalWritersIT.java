@@ -3,7 +3,7 @@ package dev.weir.engine.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.engine.testing.TestingDeletes;
-import dev.weir.engine.testing.TestingWarehouse;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class ExternalWritersIT {
     db.close();
   }
 
-  private TestingWarehouse warehouse() {
+  private TestingIcebergWarehouse warehouse() {
     return db.engine().warehouse();
   }
 

@@ -132,7 +132,7 @@ class FileMetricsIT {
 
   private static final Schema SCHEMA = schema();
   private static Path folder;
-  private static WriteEngine engine;
+  private static WriteEnginePool engine;
 
   private static Schema schema() {
     List<Types.NestedField> fields = new ArrayList<>();
@@ -154,12 +154,12 @@ class FileMetricsIT {
   @BeforeContainer
   static void open() throws IOException {
     folder = Files.createTempDirectory("weir-metrics");
-    engine = new WriteEngine(WriteConfig.defaults(folder, 2, 256L << 20));
+    engine = new WriteEnginePool(WriteConfig.defaults(folder, 2, 256L << 20));
   }
 
   @AfterContainer
   static void close() throws IOException {
-    Staging.deleteFolder(folder);
+    StagingArea.deleteDirectory(folder);
   }
 
   @Property(tries = 25)
@@ -168,7 +168,7 @@ class FileMetricsIT {
     TableLayout layout =
         new TableLayout(
             SCHEMA, PartitionSpec.unpartitioned(), List.of(), List.of(), 1L << 30, 2_048, "V2");
-    try (WriteEngine.Lent lent = engine.lend()) {
+    try (WriteEnginePool.Lease lent = engine.lease()) {
       DuckDBConnection connection = lent.connection();
       List<WrittenFile> files =
           DataFileWriter.write(
@@ -303,11 +303,11 @@ class FileMetricsIT {
     return Comparators.charSequences().compare(a, b);
   }
 
-  private static StatementRun run() {
+  private static CancellableSqlRunner run() {
     QueryRequest request =
         QueryRequest.of(TestingStatements.ADMIN, "", Origin.of(Origin.Kind.SYSTEM));
     Instant now = Instant.now();
-    return new StatementRun(
+    return new CancellableSqlRunner(
         new QueryContext("q", request, now, now.plusSeconds(60)), (rows, bytes, percent) -> {});
   }
 
@@ -323,7 +323,7 @@ class FileMetricsIT {
           .append(")");
     }
     sql.append(") AS t(m)");
-    try (WriteEngine.Lent lent = engine.lend()) {
+    try (WriteEnginePool.Lease lent = engine.lease()) {
       DuckDBConnection connection = lent.connection();
       run()
           .query(

@@ -82,7 +82,7 @@ class InsertIT {
     assertThat(result.affectedRows()).isEqualTo(1000);
     assertThat(db.rows("SELECT count(*), any_value(s), count(c) FROM big"))
         .containsExactly("1000,499500,996");
-    Thrown.by(() -> db.run("CREATE TABLE big PRIMARY KEY (n) AS SELECT 1 AS n"))
+    WeirExceptionAssert.by(() -> db.run("CREATE TABLE big PRIMARY KEY (n) AS SELECT 1 AS n"))
         .has(ErrorCode.ALREADY_EXISTS);
     db.run("CREATE OR REPLACE TABLE big PRIMARY KEY (m) AS SELECT 5 AS m");
     assertThat(db.rows("SELECT * FROM big")).containsExactly("5");
@@ -90,7 +90,7 @@ class InsertIT {
 
   @Test
   void shouldLeaveNothingWhenCreateAsFails() throws Exception {
-    Thrown.by(
+    WeirExceptionAssert.by(
             () ->
                 db.run(
                     "CREATE TABLE bad PRIMARY KEY (n) AS SELECT range % 10 AS n FROM range(100)"))
@@ -105,19 +105,21 @@ class InsertIT {
     db.run("CREATE TABLE t (a INTEGER, b VARCHAR, v INTEGER NOT NULL, PRIMARY KEY (a, b))");
     db.run("INSERT INTO t VALUES (1, 'x', 1)");
 
-    Thrown.by(() -> db.run("INSERT INTO t VALUES (2, 'y', 1), (3, NULL, 1)"))
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t VALUES (2, 'y', 1), (3, NULL, 1)"))
         .has(ErrorCode.PRIMARY_KEY_NULL)
-        .says("row 2")
-        .says("b");
-    Thrown.by(() -> db.run("INSERT INTO t VALUES (2, 'y', 1), (2, 'z', 1), (2, 'y', 2)"))
+        .hasText("row 2")
+        .hasText("b");
+    WeirExceptionAssert.by(
+            () -> db.run("INSERT INTO t VALUES (2, 'y', 1), (2, 'z', 1), (2, 'y', 2)"))
         .has(ErrorCode.PRIMARY_KEY_DUPLICATE)
-        .says("a = 2, b = y");
-    Thrown.by(() -> db.run("INSERT INTO t VALUES (0, 'x', 1), (1, 'x', 5), (9, 'x', 1)"))
+        .hasText("a = 2, b = y");
+    WeirExceptionAssert.by(
+            () -> db.run("INSERT INTO t VALUES (0, 'x', 1), (1, 'x', 5), (9, 'x', 1)"))
         .has(ErrorCode.PRIMARY_KEY_DUPLICATE)
-        .says("a = 1, b = x");
-    Thrown.by(() -> db.run("INSERT INTO t VALUES (5, 'x', NULL)"))
+        .hasText("a = 1, b = x");
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t VALUES (5, 'x', NULL)"))
         .has(ErrorCode.NULL_NOT_ALLOWED)
-        .says("v");
+        .hasText("v");
 
     assertThat(db.rows("SELECT * FROM t")).containsExactly("1,x,1");
     assertThat(db.leftovers()).isEmpty();
@@ -141,27 +143,29 @@ class InsertIT {
   void shouldNameColumnOfBadValue() throws InterruptedException {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, small INTEGER, day DATE)");
 
-    Thrown.by(() -> db.run("INSERT INTO t VALUES (1, 5, NULL), (2, 99999999999, NULL)"))
+    WeirExceptionAssert.by(
+            () -> db.run("INSERT INTO t VALUES (1, 5, NULL), (2, 99999999999, NULL)"))
         .has(ErrorCode.VALUE_ERROR)
-        .says("row 2, column small")
-        .says("99999999999");
-    Thrown.by(() -> db.run("INSERT INTO t SELECT 1, 2, 3"))
+        .hasText("row 2, column small")
+        .hasText("99999999999");
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t SELECT 1, 2, 3"))
         .has(ErrorCode.TYPE_MISMATCH)
-        .says("column day is DATE");
-    Thrown.by(() -> db.run("INSERT INTO t VALUES (1, 2)"))
+        .hasText("column day is DATE");
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t VALUES (1, 2)"))
         .has(ErrorCode.TYPE_MISMATCH)
-        .says("2 values per row are given for 3 columns");
-    Thrown.by(() -> db.run("INSERT INTO t (id, smal) VALUES (1, 2)"))
+        .hasText("2 values per row are given for 3 columns");
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t (id, smal) VALUES (1, 2)"))
         .has(ErrorCode.COLUMN_NOT_FOUND)
         .hints("small");
-    Thrown.by(() -> db.run("INSERT INTO tt VALUES (1, 2)")).has(ErrorCode.TABLE_NOT_FOUND);
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO tt VALUES (1, 2)"))
+        .has(ErrorCode.TABLE_NOT_FOUND);
   }
 
   @Test
   void shouldReportThePositionOfErrorsInTheInnerQuery() throws InterruptedException {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY)");
 
-    Thrown.by(() -> db.run("INSERT INTO t\n  SELECT range +\n nope FROM range(3)"))
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t\n  SELECT range +\n nope FROM range(3)"))
         .has(ErrorCode.COLUMN_NOT_FOUND)
         .at(3, 2);
   }

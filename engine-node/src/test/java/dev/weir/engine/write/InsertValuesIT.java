@@ -60,14 +60,15 @@ class InsertValuesIT {
     db.run("CREATE TABLE t (id INT PRIMARY KEY, n INT)");
 
     for (String tail : List.of("", " ON CONFLICT DO NOTHING")) {
-      Thrown.by(() -> db.run("INSERT INTO t VALUES (1, 2), (2, ?), (3, 'many')" + tail, "5"))
+      WeirExceptionAssert.by(
+              () -> db.run("INSERT INTO t VALUES (1, 2), (2, ?), (3, 'many')" + tail, "5"))
           .has(ErrorCode.VALUE_ERROR)
-          .says("row 3, column n: 'many'");
+          .hasText("row 3, column n: 'many'");
     }
-    Thrown.by(() -> db.run("INSERT INTO t VALUES (1, 2), (2, DATE '2030-01-01')"))
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t VALUES (1, 2), (2, DATE '2030-01-01')"))
         .has(ErrorCode.TYPE_MISMATCH)
-        .says("column n is INTEGER");
-    Thrown.by(() -> db.run("INSERT INTO t VALUES (1, 2.5),\n (2, nothing)")).at(2, 6);
+        .hasText("column n is INTEGER");
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t VALUES (1, 2.5),\n (2, nothing)")).at(2, 6);
   }
 
   @Test
@@ -92,7 +93,7 @@ class InsertValuesIT {
 
     assertThat(db.rows("SELECT typeof(a), b, typeof(c), typeof(d) FROM t"))
         .containsExactly("FLOAT,7654321.98,DOUBLE[],DOUBLE");
-    Thrown.by(() -> db.run("ALTER TABLE t ADD COLUMN e FLOAT(54)"))
+    WeirExceptionAssert.by(() -> db.run("ALTER TABLE t ADD COLUMN e FLOAT(54)"))
         .has(ErrorCode.TYPE_MISMATCH)
         .hints("1 to 53");
   }

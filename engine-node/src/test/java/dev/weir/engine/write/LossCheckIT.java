@@ -75,7 +75,9 @@ class LossCheckIT {
       throws Exception {
     String copy = copy(type, format, value);
 
-    Thrown.by(() -> db.run(copy)).has(ErrorCode.VALUE_ERROR).says("1, column v: '" + shown + "'");
+    WeirExceptionAssert.by(() -> db.run(copy))
+        .has(ErrorCode.VALUE_ERROR)
+        .hasText("1, column v: '" + shown + "'");
 
     assertThat(db.rows("SELECT count(*) FROM t" + tables)).containsExactly("0");
   }
@@ -106,13 +108,13 @@ class LossCheckIT {
         QueryRequest.of(TestingStatements.ADMIN, copy, Origin.of(Origin.Kind.FLIGHT_SQL));
     Instant now = Instant.now();
 
-    Thrown.by(
+    WeirExceptionAssert.by(
             () ->
                 db.run(
                     new QueryContext("flight" + tables, flight, now, now.plusSeconds(120)),
                     warning -> {}))
         .has(ErrorCode.VALUE_ERROR)
-        .says(shown);
+        .hasText(shown);
     assertThat(db.warningsOf(copy))
         .singleElement()
         .asString()

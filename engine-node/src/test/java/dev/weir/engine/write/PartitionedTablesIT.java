@@ -194,24 +194,28 @@ class PartitionedTablesIT {
 
   @Test
   void shouldRejectInvalidPartitioning() {
-    Thrown.by(() -> db.run("CREATE TABLE no (id BIGINT PRIMARY KEY) PARTITION BY (day(id))"))
+    WeirExceptionAssert.by(
+            () -> db.run("CREATE TABLE no (id BIGINT PRIMARY KEY) PARTITION BY (day(id))"))
         .has(ErrorCode.TYPE_MISMATCH)
-        .says("day of id");
-    Thrown.by(() -> db.run("CREATE TABLE no (id BIGINT PRIMARY KEY) PARTITION BY (week(id))"))
+        .hasText("day of id");
+    WeirExceptionAssert.by(
+            () -> db.run("CREATE TABLE no (id BIGINT PRIMARY KEY) PARTITION BY (week(id))"))
         .has(ErrorCode.SYNTAX_ERROR)
-        .says("week");
-    Thrown.by(() -> db.run("CREATE TABLE no (id BIGINT PRIMARY KEY) PARTITION BY (nope)"))
+        .hasText("week");
+    WeirExceptionAssert.by(
+            () -> db.run("CREATE TABLE no (id BIGINT PRIMARY KEY) PARTITION BY (nope)"))
         .has(ErrorCode.COLUMN_NOT_FOUND);
-    Thrown.by(() -> db.run("CREATE TABLE no (id BIGINT PRIMARY KEY) PARTITION BY (bucket(0, id))"))
+    WeirExceptionAssert.by(
+            () -> db.run("CREATE TABLE no (id BIGINT PRIMARY KEY) PARTITION BY (bucket(0, id))"))
         .has(ErrorCode.SYNTAX_ERROR);
   }
 
   @Test
   void shouldRejectTooManyPartitions() throws Exception {
     db.run("CREATE TABLE fine (id BIGINT PRIMARY KEY) PARTITION BY (id)");
-    Thrown.by(() -> db.run("INSERT INTO fine SELECT range FROM range(2001)"))
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO fine SELECT range FROM range(2001)"))
         .has(ErrorCode.BAD_REQUEST)
-        .says("2000 partitions");
+        .hasText("2000 partitions");
     assertThat(db.rows("SELECT count(*) FROM fine")).containsExactly("0");
   }
 
@@ -238,7 +242,7 @@ class PartitionedTablesIT {
     assertThat(files("moved")).hasSize(1);
     assertThat(db.rows("SELECT id, region FROM moved ORDER BY id"))
         .containsExactly("2,south", "3,north", "4,west", "5,north");
-    Thrown.by(() -> db.run("INSERT INTO moved VALUES (5, 'east')"))
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO moved VALUES (5, 'east')"))
         .has(ErrorCode.PRIMARY_KEY_DUPLICATE);
   }
 }

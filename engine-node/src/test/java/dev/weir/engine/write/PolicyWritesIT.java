@@ -77,9 +77,9 @@ class PolicyWritesIT {
     return db.rows("SELECT * FROM t ORDER BY id");
   }
 
-  private void assertRefused(Caller caller, String sql) {
+  private void assertDenied(Caller caller, String sql) {
     List<String> before = rows();
-    Thrown.by(() -> db.runAs(caller, sql)).has(ErrorCode.PERMISSION_DENIED);
+    WeirExceptionAssert.by(() -> db.runAs(caller, sql)).has(ErrorCode.PERMISSION_DENIED);
     assertThat(rows()).as(sql).isEqualTo(before);
   }
 
@@ -98,13 +98,13 @@ class PolicyWritesIT {
 
   @Test
   void shouldWriteOnlyVisibleRows() throws Exception {
-    assertRefused(NORA, "UPDATE t SET region = 'south' WHERE id = 1");
-    assertRefused(NORA, "UPDATE t SET region = NULL");
+    assertDenied(NORA, "UPDATE t SET region = 'south' WHERE id = 1");
+    assertDenied(NORA, "UPDATE t SET region = NULL");
     assertThat(db.runAs(BOTH, "UPDATE t SET region = 'south' WHERE id = 1").affectedRows())
         .isEqualTo(1);
-    assertRefused(NORA, "INSERT INTO t VALUES (5, 'north', 1), (6, 'south', 1)");
-    assertRefused(NORA, "INSERT INTO t (id, salary) VALUES (7, 1)");
-    assertRefused(SAM, "INSERT INTO t SELECT id + 10, 'north', salary FROM t");
+    assertDenied(NORA, "INSERT INTO t VALUES (5, 'north', 1), (6, 'south', 1)");
+    assertDenied(NORA, "INSERT INTO t (id, salary) VALUES (7, 1)");
+    assertDenied(SAM, "INSERT INTO t SELECT id + 10, 'north', salary FROM t");
     db.runAs(NORA, "INSERT INTO t VALUES (5, 'north', 1)");
     db.runAs(SAM, "INSERT INTO t SELECT id + 10, region, salary FROM t");
     assertThat(rows())
@@ -116,9 +116,9 @@ class PolicyWritesIT {
             "5,north,1",
             "11,south,10",
             "13,south,30");
-    Thrown.by(() -> db.runAs(NORA, "INSERT INTO t VALUES (9, 'south', 1)"))
+    WeirExceptionAssert.by(() -> db.runAs(NORA, "INSERT INTO t VALUES (9, 'south', 1)"))
         .has(ErrorCode.PERMISSION_DENIED)
-        .says("id = 9");
+        .hasText("id = 9");
   }
 
   @ParameterizedTest
@@ -129,14 +129,14 @@ class PolicyWritesIT {
         "TRUNCATE t",
       })
   void shouldNotReplaceOrTruncateHiddenRows(String sql) {
-    assertRefused(NORA, sql);
+    assertDenied(NORA, sql);
   }
 
   @Test
   void shouldNotLoadRowsThatWouldBeHidden() throws Exception {
-    assertRefused(NORA, "COPY t FROM '" + upload(NORA) + "'");
-    assertRefused(NORA, "COPY t FROM '" + upload(NORA) + "' (ON_CONFLICT replace)");
-    assertRefused(MASKED, "COPY t FROM '" + upload(MASKED) + "' (ON_CONFLICT replace)");
+    assertDenied(NORA, "COPY t FROM '" + upload(NORA) + "'");
+    assertDenied(NORA, "COPY t FROM '" + upload(NORA) + "' (ON_CONFLICT replace)");
+    assertDenied(MASKED, "COPY t FROM '" + upload(MASKED) + "' (ON_CONFLICT replace)");
     db.runAs(BOTH, "COPY t FROM '" + upload(BOTH) + "'");
     assertThat(rows()).hasSize(6);
   }
@@ -175,14 +175,14 @@ class PolicyWritesIT {
         "INSERT OR REPLACE INTO t VALUES (1, 'north', 1)",
       })
   void shouldNotModifyATableWithMaskedColumns(String sql) {
-    assertRefused(MASKED, sql);
+    assertDenied(MASKED, sql);
   }
 
   @Test
   void shouldDenyAccessWhenARowFilterIsInvalid() {
-    assertRefused(BROKEN, "INSERT INTO t VALUES (5, 'north', 1)");
-    assertRefused(BROKEN, "UPDATE t SET salary = 1");
-    assertRefused(BROKEN, "DELETE FROM t WHERE id = 1");
+    assertDenied(BROKEN, "INSERT INTO t VALUES (5, 'north', 1)");
+    assertDenied(BROKEN, "UPDATE t SET salary = 1");
+    assertDenied(BROKEN, "DELETE FROM t WHERE id = 1");
   }
 
   /** A conversion error must not reveal a value from a hidden row. */
@@ -193,7 +193,9 @@ class PolicyWritesIT {
         List.of(
             "UPDATE t SET salary = region::INTEGER WHERE region::INTEGER > 0",
             "DELETE FROM t WHERE region::INTEGER > 0")) {
-      Thrown.by(() -> db.runAs(NORA, sql)).has(ErrorCode.VALUE_ERROR).doesNotSay("south");
+      WeirExceptionAssert.by(() -> db.runAs(NORA, sql))
+          .has(ErrorCode.VALUE_ERROR)
+          .lacksText("south");
     }
   }
 }

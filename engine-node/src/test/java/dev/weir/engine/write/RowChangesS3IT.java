@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 /** Runs the UPDATE and DELETE tests against an S3 bucket. */
-class RowChangesS3IT extends RowChangesIT {
+class RowChangesS3IT extends RowChangeExecutorIT {
   private static TestingBucket bucket;
 
   @BeforeAll

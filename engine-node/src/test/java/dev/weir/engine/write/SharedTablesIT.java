@@ -102,7 +102,7 @@ class SharedTablesIT {
     create(version, 10);
     deleteThree(version);
 
-    Thrown.by(() -> db.run("INSERT INTO t VALUES (3, 'taken')"))
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t VALUES (3, 'taken')"))
         .has(ErrorCode.PRIMARY_KEY_DUPLICATE);
     db.run("INSERT INTO t VALUES (0, 'again')");
     db.run("INSERT INTO t VALUES (1, 'again') ON CONFLICT (id) DO UPDATE SET v = 'old'");
@@ -133,7 +133,7 @@ class SharedTablesIT {
   void shouldPreserveRowLineage() throws Exception {
     create(3, 4);
     db.run("INSERT INTO t SELECT range, 'v' || range FROM range(10, 14)");
-    assertThat(history())
+    assertThat(rowLineage())
         .containsExactly(
             "0:0,1", "1:1,1", "2:2,1", "3:3,1", "10:4,2", "11:5,2", "12:6,2", "13:7,2");
 
@@ -141,10 +141,10 @@ class SharedTablesIT {
     db.run("DELETE FROM t WHERE id IN (0, 10)");
 
     List<String> changed = List.of("1:1,3", "2:2,1", "3:3,1", "11:5,3", "12:6,2", "13:7,2");
-    assertThat(history()).isEqualTo(changed);
+    assertThat(rowLineage()).isEqualTo(changed);
     db.run("OPTIMIZE t");
     assertThat(files()).hasSize(1);
-    assertThat(history()).isEqualTo(changed);
+    assertThat(rowLineage()).isEqualTo(changed);
   }
 
   /** Trino and most other engines create tables without a primary key. */
@@ -175,7 +175,7 @@ class SharedTablesIT {
   }
 
   /** Returns each row's key, row ID and last updated sequence number, as Iceberg defines them. */
-  private List<String> history() throws Exception {
+  private List<String> rowLineage() throws Exception {
     Map<Long, String> rows = new TreeMap<>();
     try (var duck = DriverManager.getConnection("jdbc:duckdb:");
         Statement statement = duck.createStatement()) {
@@ -249,7 +249,7 @@ class SharedTablesIT {
         sql = "INSERT INTO t " + values;
         String insert = sql;
         if (ids.stream().anyMatch(model::containsKey)) {
-          Thrown.by(() -> db.run(insert)).has(ErrorCode.PRIMARY_KEY_DUPLICATE);
+          WeirExceptionAssert.by(() -> db.run(insert)).has(ErrorCode.PRIMARY_KEY_DUPLICATE);
         } else {
           db.run(insert);
           ids.forEach(id -> model.put(id, text));

@@ -8,11 +8,11 @@ import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.ClusterDirectory;
-import dev.weir.engine.command.DataStatements;
-import dev.weir.engine.command.Statements;
-import dev.weir.engine.federation.Connections;
-import dev.weir.engine.federation.OutsideDatabases;
-import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.command.CommandDispatcher;
+import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalDatabases;
+import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.storage.ObjectStore;
@@ -38,9 +38,9 @@ public final class TestingStatements implements AutoCloseable {
 
   private final TestingEngine engine;
   private final Path imports;
-  private final UploadFolder uploads;
-  private final DataStatements data;
-  private final Statements statements;
+  private final UploadDirectory uploads;
+  private final DataStatementExecutor data;
+  private final CommandDispatcher statements;
 
   public TestingStatements(Path root) throws IOException {
     this(root, config -> config);
@@ -60,7 +60,7 @@ public final class TestingStatements implements AutoCloseable {
       throws IOException {
     this.engine = engine;
     imports = Files.createDirectories(root.resolve("imports"));
-    uploads = UploadFolder.open(root.resolve("uploads"), 1L << 30, 0);
+    uploads = UploadDirectory.open(root.resolve("uploads"), 1L << 30, 0);
     WriteConfig defaults = WriteConfig.defaults(root.resolve("engine"), 2, 512L << 20);
     WriteConfig config =
         new WriteConfig(
@@ -73,10 +73,10 @@ public final class TestingStatements implements AutoCloseable {
             defaults.commitAttemptsMax(),
             0,
             defaults.rejectsMax());
-    MetaCalls meta = new MetaCalls(engine.warehouse().meta().stub());
-    Catalogs catalogs = caller -> engine.warehouse().meta().catalog();
+    MetaServiceCalls meta = new MetaServiceCalls(engine.warehouse().meta().stub());
+    CatalogProvider catalogs = caller -> engine.warehouse().meta().catalog();
     data =
-        DataStatements.open(
+        DataStatementExecutor.open(
             change.apply(config),
             engine.warehouse().store(),
             catalogs,
@@ -86,15 +86,15 @@ public final class TestingStatements implements AutoCloseable {
     ClusterDirectory clusters =
         () -> List.of(new ClusterDirectory.Cluster("default", 1, "Running", 0, 0));
     statements =
-        new Statements(
+        new CommandDispatcher(
             data,
             catalogs,
             meta,
             engine.sessions(),
             clusters,
             caller -> List.of(),
-            new Connections(engine.warehouse().store()),
-            new OutsideDatabases(root.resolve("secrets")));
+            new ConnectionStore(engine.warehouse().store()),
+            new ExternalDatabases(root.resolve("secrets")));
   }
 
   public TestingEngine engine() {
@@ -105,7 +105,7 @@ public final class TestingStatements implements AutoCloseable {
     return imports;
   }
 
-  public UploadFolder uploads() {
+  public UploadDirectory uploads() {
     return uploads;
   }
 

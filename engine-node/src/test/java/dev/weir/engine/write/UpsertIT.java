@@ -101,12 +101,13 @@ class UpsertIT {
     String insert = "INSERT INTO strict VALUES (1, 'a') ON CONFLICT ";
     for (String end :
         List.of("(s) DO NOTHING", "DO UPDATE SET id = 2", "ON CONSTRAINT x DO NOTHING")) {
-      Thrown.by(() -> db.run(insert + end)).has(ErrorCode.STATEMENT_NOT_SUPPORTED);
+      WeirExceptionAssert.by(() -> db.run(insert + end)).has(ErrorCode.STATEMENT_NOT_SUPPORTED);
     }
-    Thrown.by(() -> db.run(insert + "DO UPDATE SET nope = 1")).has(ErrorCode.COLUMN_NOT_FOUND);
-    Thrown.by(() -> db.run("INSERT INTO strict VALUES (1) ON CONFLICT DO NOTHING"))
+    WeirExceptionAssert.by(() -> db.run(insert + "DO UPDATE SET nope = 1"))
+        .has(ErrorCode.COLUMN_NOT_FOUND);
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO strict VALUES (1) ON CONFLICT DO NOTHING"))
         .has(ErrorCode.TYPE_MISMATCH);
-    Thrown.by(
+    WeirExceptionAssert.by(
             () ->
                 db.run(
                     "INSERT INTO strict VALUES (1, 'a'), (1, 'b')"

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** A JSON client for the REST API of one warehouse. Thread-safe. */
 public final class WeirApi implements AutoCloseable {
   /** Maximum size of a response body. */
-  public static final long ANSWER_BYTES_MAX = 64_000_000;
+  public static final long RESPONSE_BYTES_MAX = 64_000_000;
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(30);
@@ -64,8 +64,8 @@ public final class WeirApi implements AutoCloseable {
 
   /** Sends a GET request and returns the response body, or empty for status 404. */
   public Optional<JsonNode> find(String path) {
-    HttpResponse<String> answer = send("GET", path, null);
-    return answer.statusCode() == 404 ? Optional.empty() : Optional.of(read(answer));
+    HttpResponse<String> response = send("GET", path, null);
+    return response.statusCode() == 404 ? Optional.empty() : Optional.of(read(response));
   }
 
   /**
@@ -108,16 +108,16 @@ public final class WeirApi implements AutoCloseable {
 
   /** Sends a DELETE request and returns false for status 404. Fails like {@link #get}. */
   public boolean delete(String path) {
-    HttpResponse<String> answer = send("DELETE", path, null);
-    if (answer.statusCode() == 404) {
+    HttpResponse<String> response = send("DELETE", path, null);
+    if (response.statusCode() == 404) {
       return false;
     }
-    JsonNode unused = read(answer);
+    JsonNode unused = read(response);
     return true;
   }
 
   /** Percent-encodes a URL path segment. */
-  public static String step(String name) {
+  public static String encodeSegment(String name) {
     return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
@@ -152,7 +152,7 @@ public final class WeirApi implements AutoCloseable {
       return client.send(
           request,
           HttpResponse.BodyHandlers.limiting(
-              HttpResponse.BodyHandlers.ofString(), ANSWER_BYTES_MAX));
+              HttpResponse.BodyHandlers.ofString(), RESPONSE_BYTES_MAX));
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
@@ -165,16 +165,16 @@ public final class WeirApi implements AutoCloseable {
     }
   }
 
-  private static JsonNode read(HttpResponse<String> answer) {
-    JsonNode body = parse(answer);
-    if (answer.statusCode() / 100 == 2) {
+  private static JsonNode read(HttpResponse<String> response) {
+    JsonNode body = parse(response);
+    if (response.statusCode() / 100 == 2) {
       return body;
     }
     JsonNode error = body.path("error");
-    String call = answer.request().method() + " " + answer.request().uri().getPath();
+    String call = response.request().method() + " " + response.request().uri().getPath();
     throw new WeirException(
-        codeOf(error.path("code").asText(""), answer.statusCode()),
-        error.path("message").asText(call + " returned HTTP " + answer.statusCode()),
+        codeOf(error.path("code").asText(""), response.statusCode()),
+        error.path("message").asText(call + " returned HTTP " + response.statusCode()),
         error.path("hint").isTextual() ? error.path("hint").textValue() : null);
   }
 
@@ -186,17 +186,17 @@ public final class WeirApi implements AutoCloseable {
         error.path("hint").asText(null));
   }
 
-  private static JsonNode parse(HttpResponse<String> answer) {
+  private static JsonNode parse(HttpResponse<String> response) {
     try {
-      return answer.body().isBlank() ? MissingNode.getInstance() : JSON.readTree(answer.body());
+      return response.body().isBlank() ? MissingNode.getInstance() : JSON.readTree(response.body());
     } catch (JsonProcessingException e) {
-      if (answer.statusCode() / 100 != 2) {
+      if (response.statusCode() / 100 != 2) {
         return MissingNode
             .getInstance(); // Probably a proxy's error page; the status code suffices.
       }
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          answer.request().uri().getPath() + " did not return JSON",
+          response.request().uri().getPath() + " did not return JSON",
           "check whether another service is listening at this address",
           e);
     }

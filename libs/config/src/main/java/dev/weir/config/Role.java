@@ -28,15 +28,16 @@ public enum Role {
    * Endpoints that exist only in standalone mode. A cluster has other mechanisms for resources and
    * backups.
    */
-  private static final List<String> OF_LAPTOP = List.of("/api/v1/resources", "/api/v1/backup");
+  private static final List<String> STANDALONE_PATHS =
+      List.of("/api/v1/resources", "/api/v1/backup");
 
   private static final String ICEBERG = "/iceberg/";
   private static final List<String> PROBES = List.of("/health", "/healthz", "/metrics");
 
-  private final List<String> doors;
+  private final List<String> pathPrefixes;
 
-  Role(List<String> doors) {
-    this.doors = doors;
+  Role(List<String> pathPrefixes) {
+    this.pathPrefixes = pathPrefixes;
   }
 
   /**
@@ -63,11 +64,11 @@ public enum Role {
     if (PROBES.stream().anyMatch(probe -> isBelow(probe, path))) {
       return true;
     }
-    boolean ofLaptop = OF_LAPTOP.stream().anyMatch(door -> isBelow(door, path));
-    if (this == WEB && (ofLaptop || path.startsWith(ICEBERG))) {
+    boolean standaloneOnly = STANDALONE_PATHS.stream().anyMatch(prefix -> isBelow(prefix, path));
+    if (this == WEB && (standaloneOnly || path.startsWith(ICEBERG))) {
       return false;
     }
-    return doors.stream().anyMatch(path::startsWith);
+    return pathPrefixes.stream().anyMatch(path::startsWith);
   }
 
   /** Returns whether the process runs the web component. */
@@ -90,7 +91,7 @@ public enum Role {
     return this == ALL || this == GATEWAY || this == COMPUTE;
   }
 
-  private static boolean isBelow(String door, String path) {
-    return path.equals(door) || path.startsWith(door + "/");
+  private static boolean isBelow(String prefix, String path) {
+    return path.equals(prefix) || path.startsWith(prefix + "/");
   }
 }

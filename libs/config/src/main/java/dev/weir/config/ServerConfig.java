@@ -1,6 +1,6 @@
 package dev.weir.config;
 
-import dev.weir.contracts.config.CacheStrategy;
+import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.config.PodEnvironment;
 import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.ConfigMapping;
@@ -171,7 +171,7 @@ public interface ServerConfig {
   interface Cache {
     OptionalLong bytes();
 
-    Optional<CacheStrategy> strategy();
+    Optional<FileCacheStrategy> strategy();
   }
 
   /** The hot tier. */

@@ -1,7 +1,7 @@
 package dev.weir.config;
 
-import dev.weir.contracts.component.PartTls;
-import dev.weir.contracts.component.TlsFolder;
+import dev.weir.contracts.component.ComponentTls;
+import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.MetaConfig;
@@ -144,7 +144,7 @@ public final class ServerSettings {
 
   /** Returns the secret with which the components of a warehouse authenticate to one another. */
   public String componentSecret() {
-    return mounts.read(PodEnvironment.PARTS_FOLDER, TOKEN_FILE);
+    return mounts.read(PodEnvironment.COMPONENT_TOKEN_FOLDER, TOKEN_FILE);
   }
 
   /** Returns the directory with this component's certificate, or null if TLS is disabled. */
@@ -153,9 +153,9 @@ public final class ServerSettings {
   }
 
   /** Returns the TLS configuration between components, or null for plaintext. */
-  public @Nullable PartTls tls() {
+  public @Nullable ComponentTls tls() {
     Path folder = tlsFolder();
-    return folder == null ? null : new PartTls(TlsFolder.open(folder));
+    return folder == null ? null : new ComponentTls(TlsDirectory.open(folder));
   }
 
   /** Returns this process's address in the meta group, under the given member ID. */
@@ -215,7 +215,7 @@ public final class ServerSettings {
         .map(
             url ->
                 RedisConfig.parse(url)
-                    .with(
+                    .withOverrides(
                         mounts.read(folder, "username"),
                         mounts.read(folder, "password"),
                         mounts.find(folder, "ca.crt"),
@@ -236,7 +236,7 @@ public final class ServerSettings {
         .map(
             url ->
                 SearchConfig.parse(url)
-                    .with(
+                    .withOverrides(
                         mounts.read(folder, "username"),
                         mounts.read(folder, "password"),
                         mounts.find(folder, "ca.crt"),

@@ -49,7 +49,7 @@ final class SettingsValidator {
     if (config.tls().isPresent()) {
       require(PodEnvironment.COMPUTE_NAME, config.compute().name(), Set.of(Role.GATEWAY));
     }
-    requireToken(PodEnvironment.PARTS_FOLDER, PODS);
+    requireToken(PodEnvironment.COMPONENT_TOKEN_FOLDER, PODS);
     requireToken(
         PodEnvironment.ADMIN_FOLDER, Set.of(Role.META, Role.GATEWAY, Role.WEB, Role.WORKER));
   }

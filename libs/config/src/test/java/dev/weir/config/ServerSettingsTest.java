@@ -3,8 +3,8 @@ package dev.weir.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.config.CacheStrategy;
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.config.StorageConfig;
@@ -31,7 +31,7 @@ class ServerSettingsTest {
   @BeforeEach
   void configureAMetaPod() throws IOException {
     mount(PodEnvironment.ADMIN_FOLDER, "token", "weir_" + SECRET + "\n");
-    mount(PodEnvironment.PARTS_FOLDER, "token", SECRET);
+    mount(PodEnvironment.COMPONENT_TOKEN_FOLDER, "token", SECRET);
     variables.putAll(
         Map.of(
             PodEnvironment.ROLE, "meta",
@@ -57,8 +57,8 @@ class ServerSettingsTest {
         .isEqualTo(new MetaConfig.Peer("a", "w-meta-0.w-meta-members.data.svc", 7430));
     assertThat(settings.adminToken()).isEqualTo("weir_" + SECRET);
     assertThat(settings.tls()).isNull();
-    assertThat(settings.config().cache().strategy()).contains(CacheStrategy.LOAD_ALL);
-    assertThat(settings.database().orElseThrow().authorities()).hasContent("a certificate");
+    assertThat(settings.config().cache().strategy()).contains(FileCacheStrategy.LOAD_ALL);
+    assertThat(settings.database().orElseThrow().caFile()).hasContent("a certificate");
     assertThat(settings.bucket())
         .contains(
             StorageConfig.S3.of(

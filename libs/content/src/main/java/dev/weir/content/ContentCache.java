@@ -29,9 +29,9 @@ public final class ContentCache<T> {
   private final Function<StoredContent, T> parser;
   private final InstantSource clock;
   private final long recheckMillis;
-  private final Cache<ContentKey, Held<Entry<T>>> objects =
+  private final Cache<ContentKey, Cached<Entry<T>>> objects =
       Caffeine.newBuilder().maximumSize(OBJECTS_MAX).build();
-  private final Cache<String, Held<List<ContentSummary>>> lists =
+  private final Cache<String, Cached<List<ContentSummary>>> lists =
       Caffeine.newBuilder().maximumSize(TENANTS_MAX).build();
 
   public ContentCache(
@@ -55,48 +55,48 @@ public final class ContentCache<T> {
    */
   public record Entry<T>(StoredContent stored, T parsed) {}
 
-  private record Held<V>(V value, long checkedAtMillis) {}
+  private record Cached<V>(V value, long checkedAtMillis) {}
 
   public Optional<Entry<T>> find(String tenant, String slug) {
     ContentKey key = new ContentKey(tenant, kind, slug);
     long now = clock.millis();
-    Held<Entry<T>> held = objects.getIfPresent(key);
-    if (held != null && isFresh(held, now)) {
-      return Optional.of(held.value());
+    Cached<Entry<T>> cached = objects.getIfPresent(key);
+    if (cached != null && isFresh(cached, now)) {
+      return Optional.of(cached.value());
     }
-    if (held != null) {
+    if (cached != null) {
       OptionalLong version = repository.findVersion(key);
-      if (version.isPresent() && version.getAsLong() == held.value().stored().version()) {
-        objects.put(key, new Held<>(held.value(), now));
-        return Optional.of(held.value());
+      if (version.isPresent() && version.getAsLong() == cached.value().stored().version()) {
+        objects.put(key, new Cached<>(cached.value(), now));
+        return Optional.of(cached.value());
       }
       objects.invalidate(key);
     }
     Optional<Entry<T>> loaded =
         repository.find(key).map(stored -> new Entry<>(stored, parser.apply(stored)));
-    loaded.ifPresent(entry -> objects.put(key, new Held<>(entry, now)));
+    loaded.ifPresent(entry -> objects.put(key, new Cached<>(entry, now)));
     return loaded;
   }
 
   /** Lists summaries of the tenant's objects, sorted by slug. */
   public List<ContentSummary> list(String tenant) {
     long now = clock.millis();
-    Held<List<ContentSummary>> held = lists.getIfPresent(tenant);
-    if (held != null && isFresh(held, now)) {
-      return held.value();
+    Cached<List<ContentSummary>> cached = lists.getIfPresent(tenant);
+    if (cached != null && isFresh(cached, now)) {
+      return cached.value();
     }
     List<ContentSummary> loaded = repository.list(tenant, kind);
-    lists.put(tenant, new Held<>(loaded, now));
+    lists.put(tenant, new Cached<>(loaded, now));
     return loaded;
   }
 
   /** Invalidates an object that this process has just changed. */
-  public void forget(ContentKey key) {
+  public void invalidate(ContentKey key) {
     objects.invalidate(key);
     lists.invalidate(key.tenant());
   }
 
-  private boolean isFresh(Held<?> held, long now) {
-    return now - held.checkedAtMillis() < recheckMillis;
+  private boolean isFresh(Cached<?> cached, long now) {
+    return now - cached.checkedAtMillis() < recheckMillis;
   }
 }

@@ -56,12 +56,12 @@ public final class ContentWriter {
       Caller caller,
       ContentKey key,
       WeirResource<?, ?> resource,
-      Assessment assessment,
+      ContentValidation validation,
       ContentChange change) {
     String label = resource.label();
     try {
-      refuse(assessment);
-      StoredContent stored = write(caller, key, resource, assessment, change);
+      requireValid(validation);
+      StoredContent stored = write(caller, key, resource, validation, change);
       if (key.kind() == ContentKind.NOTEBOOK) {
         // Notebooks are autosaved during typing, so deduplicate their audit entries.
         audit.recordOnce(caller, "apply", label, AuditLog.OK);
@@ -83,14 +83,14 @@ public final class ContentWriter {
    *
    * @throws WeirException if {@link #put} would fail
    */
-  public void check(Caller caller, ContentKey key, Assessment assessment) {
-    refuse(assessment);
-    repository.find(key).ifPresent(stored -> checkEditor(caller, stored, assessment));
+  public void check(Caller caller, ContentKey key, ContentValidation validation) {
+    requireValid(validation);
+    repository.find(key).ifPresent(stored -> checkEditor(caller, stored, validation));
   }
 
-  private static void refuse(Assessment assessment) {
-    if (!assessment.problems().isEmpty()) {
-      throw Problems.toException(assessment.problems());
+  private static void requireValid(ContentValidation validation) {
+    if (!validation.problems().isEmpty()) {
+      throw Problems.toException(validation.problems());
     }
   }
 
@@ -142,14 +142,14 @@ public final class ContentWriter {
       Caller caller,
       ContentKey key,
       WeirResource<?, ?> resource,
-      Assessment assessment,
+      ContentValidation validation,
       ContentChange change) {
-    ObjectNode given = ResourceWriter.toTree(resource);
+    ObjectNode submitted = ResourceWriter.toTree(resource);
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Optional<StoredContent> old = repository.find(key);
-      old.ifPresent(before -> checkEditor(caller, before, assessment));
-      checkSeen(key, change.seen(), old);
-      Optional<StoredContent> written = tryWrite(caller, key, given, assessment, old, change);
+      old.ifPresent(before -> checkEditor(caller, before, validation));
+      checkVersion(key, change.expectedVersion(), old);
+      Optional<StoredContent> written = tryWrite(caller, key, submitted, validation, old, change);
       if (written.isPresent()) {
         return written.get();
       }
@@ -160,8 +160,8 @@ public final class ContentWriter {
   private Optional<StoredContent> tryWrite(
       Caller caller,
       ContentKey key,
-      ObjectNode given,
-      Assessment assessment,
+      ObjectNode submitted,
+      ContentValidation validation,
       Optional<StoredContent> old,
       ContentChange change) {
     Instant now = clock.instant();
@@ -169,24 +169,24 @@ public final class ContentWriter {
     long version = old.map(StoredContent::version).orElse(0L) + 1;
     ObjectNode next =
         ResourceDocument.build(
-            given, before, Slug.parse(key.slug()), assessment.status(), version, now);
+            submitted, before, Slug.parse(key.slug()), validation.status(), version, now);
     if (before != null
         && ResourceDocument.isSame(before, next)
-        && old.get().summary().relations().equals(assessment.relations())) {
+        && old.get().summary().relations().equals(validation.relations())) {
       return old;
     }
     ContentSummary summary =
         new ContentSummary(
             key,
-            assessment.title(),
-            assessment.folder(),
-            assessment.parts(),
-            assessment.relations(),
+            validation.title(),
+            validation.folder(),
+            validation.itemCount(),
+            validation.relations(),
             version,
             old.map(stored -> stored.summary().ownerId()).orElse(caller.id()),
             old.map(stored -> stored.summary().createdEpochMillis()).orElse(now.toEpochMilli()),
             now.toEpochMilli(),
-            assessment
+            validation
                 .sharing()
                 .bind(
                     old.map(stored -> stored.summary().sharing()).orElse(Sharing.OPEN),
@@ -207,12 +207,12 @@ public final class ContentWriter {
    * Checks that the caller may edit the object. Only the owner or an administrator may change its
    * grants.
    */
-  private static void checkEditor(Caller caller, StoredContent old, Assessment assessment) {
+  private static void checkEditor(Caller caller, StoredContent old, ContentValidation validation) {
     if (!old.summary().mayEdit(caller)) {
       checkOwner(caller, old);
     }
     if (!old.summary().isOwnedBy(caller)
-        && !old.summary().sharing().names().equals(assessment.sharing())) {
+        && !old.summary().sharing().names().equals(validation.sharing())) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "Sharing of the "
@@ -239,8 +239,10 @@ public final class ContentWriter {
     }
   }
 
-  private static void checkSeen(ContentKey key, OptionalLong seen, Optional<StoredContent> old) {
-    if (seen.isPresent() && seen.getAsLong() != old.map(StoredContent::version).orElse(0L)) {
+  private static void checkVersion(
+      ContentKey key, OptionalLong expectedVersion, Optional<StoredContent> old) {
+    if (expectedVersion.isPresent()
+        && expectedVersion.getAsLong() != old.map(StoredContent::version).orElse(0L)) {
       throw conflict(key);
     }
   }

@@ -35,7 +35,7 @@ public final class ResourceDocument {
   /**
    * Builds the document to store.
    *
-   * @param given the submitted metadata and spec; not modified
+   * @param submitted the submitted metadata and spec; not modified
    * @param old the currently stored document, or null
    * @param slug the resource's name
    * @param status the status, without conditions
@@ -43,29 +43,29 @@ public final class ResourceDocument {
    * @param now time of the change
    */
   static ObjectNode build(
-      ObjectNode given,
+      ObjectNode submitted,
       @Nullable ObjectNode old,
       Slug slug,
       JsonNode status,
       long version,
       Instant now) {
     String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
-    long generation = generation(given, old);
+    long generation = generation(submitted, old);
     ObjectNode document = MAPPER.createObjectNode();
-    document.set("apiVersion", given.path("apiVersion"));
-    document.set("kind", given.path("kind"));
+    document.set("apiVersion", submitted.path("apiVersion"));
+    document.set("kind", submitted.path("kind"));
     ObjectNode metadata = document.putObject("metadata");
     metadata.put("name", slug.name());
     metadata.put("namespace", slug.namespace());
-    copy(given.path("metadata"), "labels", metadata);
-    copy(given.path("metadata"), "annotations", metadata);
+    copy(submitted.path("metadata"), "labels", metadata);
+    copy(submitted.path("metadata"), "annotations", metadata);
     metadata.put(
         "uid", old == null ? UUID.randomUUID().toString() : old.at("/metadata/uid").asText());
     metadata.put("generation", generation);
     metadata.put("resourceVersion", Long.toString(version));
     metadata.put(
         "creationTimestamp", old == null ? time : old.at("/metadata/creationTimestamp").asText());
-    document.set("spec", given.path("spec"));
+    document.set("spec", submitted.path("spec"));
     ObjectNode newStatus = document.putObject("status");
     ArrayNode conditions = newStatus.putArray("conditions");
     conditions.add(condition(old, ConditionType.READY, Reason.AS_SPECIFIED, generation, time));
@@ -84,12 +84,12 @@ public final class ResourceDocument {
     return old.equals(read(withOldVersion.toString()));
   }
 
-  private static long generation(ObjectNode given, @Nullable ObjectNode old) {
+  private static long generation(ObjectNode submitted, @Nullable ObjectNode old) {
     if (old == null) {
       return 1;
     }
     long before = old.at("/metadata/generation").asLong();
-    boolean unchanged = read(given.toString()).path("spec").equals(old.path("spec"));
+    boolean unchanged = read(submitted.toString()).path("spec").equals(old.path("spec"));
     return unchanged ? before : before + 1;
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Stores the audit log, which is bounded by age and by number of entries. Thread-safe. */
 public final class AuditRepository {
   /** Retention period of 400 days. Older entries are deleted when new ones are written. */
-  public static final long KEPT_MILLIS = 400L * 24 * 60 * 60 * 1000;
+  public static final long RETENTION_MILLIS = 400L * 24 * 60 * 60 * 1000;
 
   /** Maximum number of entries per tenant. It can be exceeded by about 1% between sweeps. */
   public static final int ENTRIES_MAX = 200_000;
@@ -26,9 +26,9 @@ public final class AuditRepository {
    * The tenant of entries from unauthenticated callers. It has its own limit, so that guessing
    * tokens cannot push other entries out of the log.
    */
-  public static final String NOBODYS_TENANT = "";
+  public static final String ANONYMOUS_TENANT = "";
 
-  private static final int NOBODYS_SHARE = 10;
+  private static final int ANONYMOUS_LIMIT_DIVISOR = 10;
   private static final int SWEEPS = 100;
   private static final Pattern ID = Pattern.compile("(\\d{1,18})-([0-9a-f-]{1,36})");
 
@@ -51,7 +51,7 @@ public final class AuditRepository {
    * @param id the entry's ID, which also orders the log by time
    * @param entry the recorded action
    */
-  public record Kept(String id, AuditEntry entry) {}
+  public record StoredEntry(String id, AuditEntry entry) {}
 
   /**
    * Selects a page of entries.
@@ -63,58 +63,62 @@ public final class AuditRepository {
   public record Page(@Nullable String principal, @Nullable String before, int limit) {}
 
   /** Writes entries in one transaction, skipping those whose ID is already stored. */
-  public void insert(List<Kept> entries) {
+  public void insert(List<StoredEntry> entries) {
     // Sweep at random, so that short-lived processes and quiet tenants are also covered.
     boolean sweep =
         ThreadLocalRandom.current().nextInt(Math.max(1, entriesMax / SWEEPS)) < entries.size();
     Map<String, Long> newest = new TreeMap<>();
     entries.forEach(
-        kept -> newest.merge(kept.entry().tenant(), kept.entry().epochMillis(), Math::max));
+        stored -> newest.merge(stored.entry().tenant(), stored.entry().epochMillis(), Math::max));
     database.transact(
         connection -> {
-          for (Kept kept : entries) {
-            insert(connection, kept);
+          for (StoredEntry stored : entries) {
+            insert(connection, stored);
           }
           for (Map.Entry<String, Long> tenant : newest.entrySet()) {
-            Statements.update(
+            JdbcStatements.update(
                 connection,
                 "DELETE FROM audit_log WHERE tenant = ? AND logged_at < ?",
                 tenant.getKey(),
-                tenant.getValue() - KEPT_MILLIS);
+                tenant.getValue() - RETENTION_MILLIS);
             if (sweep) {
-              forgetTheOldest(connection, tenant.getKey());
+              deleteOldest(connection, tenant.getKey());
             }
           }
           return entries.size();
         });
   }
 
-  private static void insert(Connection connection, Kept kept) throws SQLException {
-    if (Statements.find(connection, "SELECT 1 FROM audit_log WHERE id = ?", row -> true, kept.id())
+  private static void insert(Connection connection, StoredEntry stored) throws SQLException {
+    if (JdbcStatements.find(
+            connection, "SELECT 1 FROM audit_log WHERE id = ?", row -> true, stored.id())
         .isPresent()) {
       return;
     }
-    AuditEntry entry = kept.entry();
-    Statements.updateLog(
+    AuditEntry entry = stored.entry();
+    JdbcStatements.updateLog(
         connection,
         "INSERT INTO audit_log (id, tenant, logged_at, principal, action, object, outcome)"
             + " VALUES (?, ?, ?, ?, ?, ?, ?)",
-        kept.id(),
+        stored.id(),
         entry.tenant(),
         entry.epochMillis(),
         entry.principal(),
         entry.action(),
-        cut(entry.object()),
+        truncate(entry.object()),
         entry.outcome());
   }
 
-  private static String cut(String object) {
+  private static String truncate(String object) {
     return object.substring(0, Math.min(AuditEntry.OBJECT_MAX, object.length()));
   }
 
-  private int forgetTheOldest(Connection connection, String tenant) throws SQLException {
-    int kept = tenant.equals(NOBODYS_TENANT) ? Math.max(1, entriesMax / NOBODYS_SHARE) : entriesMax;
-    return Statements.keepNewest(connection, "audit_log", "logged_at", tenant, kept);
+  private int deleteOldest(Connection connection, String tenant) throws SQLException {
+    int stored =
+        tenant.equals(ANONYMOUS_TENANT)
+            ? Math.max(1, entriesMax / ANONYMOUS_LIMIT_DIVISOR)
+            : entriesMax;
+    return JdbcStatements.keepNewest(connection, "audit_log", "logged_at", tenant, stored);
   }
 
   /**
@@ -122,12 +126,12 @@ public final class AuditRepository {
    *
    * @throws WeirException BAD_REQUEST if {@code before} is not a valid ID
    */
-  public List<Kept> list(String tenant, Page page) {
+  public List<StoredEntry> list(String tenant, Page page) {
     StringBuilder sql =
         new StringBuilder(
             "SELECT id, tenant, logged_at, principal, action, object, outcome FROM audit_log"
                 + " WHERE tenant IN (?, ?)");
-    List<Object> values = new ArrayList<>(List.of(tenant, NOBODYS_TENANT));
+    List<Object> values = new ArrayList<>(List.of(tenant, ANONYMOUS_TENANT));
     if (page.principal() != null) {
       sql.append(" AND principal = ?");
       values.add(page.principal());
@@ -135,7 +139,7 @@ public final class AuditRepository {
     if (page.before() != null) {
       Matcher before = ID.matcher(page.before());
       if (!before.matches()) {
-        throw notAnId(page.before());
+        throw invalidId(page.before());
       }
       long millis = Long.parseLong(before.group(1));
       sql.append(" AND (logged_at < ? OR (logged_at = ? AND id < ?))");
@@ -145,11 +149,12 @@ public final class AuditRepository {
     values.add(page.limit());
     return database.transact(
         connection ->
-            Statements.list(connection, sql.toString(), AuditRepository::kept, values.toArray()));
+            JdbcStatements.list(
+                connection, sql.toString(), AuditRepository::readEntry, values.toArray()));
   }
 
-  private static Kept kept(ResultSet row) throws SQLException {
-    return new Kept(
+  private static StoredEntry readEntry(ResultSet row) throws SQLException {
+    return new StoredEntry(
         row.getLong(3) + "-" + row.getString(1),
         new AuditEntry(
             row.getString(2),
@@ -160,7 +165,7 @@ public final class AuditRepository {
             row.getString(7)));
   }
 
-  private static WeirException notAnId(String before) {
+  private static WeirException invalidId(String before) {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
         "'before' is '"

@@ -22,7 +22,7 @@ public final class ConsoleRepository {
   public List<StoredQuery> listQueries(Caller caller) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT "
                     + QUERY
@@ -36,7 +36,7 @@ public final class ConsoleRepository {
   public Optional<StoredQuery> findQuery(String tenant, String id) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                 connection,
                 "SELECT " + QUERY + " FROM saved_query" + BY_ID,
                 row -> query(row, tenant),
@@ -48,7 +48,7 @@ public final class ConsoleRepository {
   public int countQueries(Caller owner) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                     connection,
                     "SELECT COUNT(*) FROM saved_query WHERE tenant = ? AND owner = ?",
                     row -> row.getInt(1),
@@ -77,14 +77,15 @@ public final class ConsoleRepository {
   /** Deletes a query if it exists. */
   public void deleteQuery(String tenant, String id) {
     database.transact(
-        connection -> Statements.update(connection, "DELETE FROM saved_query" + BY_ID, tenant, id));
+        connection ->
+            JdbcStatements.update(connection, "DELETE FROM saved_query" + BY_ID, tenant, id));
   }
 
   /** Lists the caller's tabs in the order in which they were opened. */
   public List<StoredTab> listTabs(Caller caller) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT id, title, statement, saved_query, opened_at FROM console_tab"
                     + " WHERE tenant = ? AND principal = ? ORDER BY opened_at, id",
@@ -102,10 +103,10 @@ public final class ConsoleRepository {
   /** Inserts or updates a tab. An updated tab keeps its position. */
   public void putTab(Caller caller, StoredTab tab) {
     Object[] key = {caller.tenant(), caller.id(), tab.id()};
-    boolean there =
+    boolean exists =
         database.transact(
             connection ->
-                Statements.update(
+                JdbcStatements.update(
                         connection,
                         "UPDATE console_tab SET title = ?, statement = ?, saved_query = ?" + BY_TAB,
                         tab.title(),
@@ -115,7 +116,7 @@ public final class ConsoleRepository {
                         key[1],
                         key[2])
                     > 0);
-    if (!there) {
+    if (!exists) {
       database.put(
           "UPDATE console_tab SET title = ?, statement = ?, saved_query = ?, opened_at = ?"
               + BY_TAB,
@@ -136,7 +137,7 @@ public final class ConsoleRepository {
   public void deleteTab(Caller caller, String id) {
     database.transact(
         connection ->
-            Statements.update(
+            JdbcStatements.update(
                 connection, "DELETE FROM console_tab" + BY_TAB, caller.tenant(), caller.id(), id));
   }
 

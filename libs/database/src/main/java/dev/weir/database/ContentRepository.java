@@ -34,7 +34,7 @@ public final class ContentRepository {
   public OptionalLong findVersion(ContentKey key) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                     connection,
                     "SELECT version FROM content" + BY_KEY,
                     row -> row.getLong(1),
@@ -50,7 +50,7 @@ public final class ContentRepository {
     return database.transact(
         connection -> {
           Map<String, List<String>> relations = new HashMap<>();
-          Statements.list(
+          JdbcStatements.list(
                   connection,
                   "SELECT slug, relation FROM content_relation WHERE tenant = ? AND kind = ?"
                       + " ORDER BY slug, ordinal",
@@ -62,7 +62,7 @@ public final class ContentRepository {
                       relations
                           .computeIfAbsent(pair.getKey(), slug -> new ArrayList<>())
                           .add(pair.getValue()));
-          return Statements.list(
+          return JdbcStatements.list(
               connection,
               "SELECT " + SUMMARY + " FROM content WHERE tenant = ? AND kind = ? ORDER BY slug",
               row ->
@@ -84,7 +84,7 @@ public final class ContentRepository {
     try {
       return database.transact(
           connection -> {
-            Statements.update(
+            JdbcStatements.update(
                 connection,
                 "INSERT INTO content (tenant, kind, resource, "
                     + SUMMARY
@@ -118,7 +118,7 @@ public final class ContentRepository {
 
   /** Replaces an object without storing additional data in the transaction. */
   public boolean replace(StoredContent content, String savedBy) {
-    return replace(content, savedBy, StoredBeside.NOTHING);
+    return replace(content, savedBy, AdditionalWrite.NONE);
   }
 
   /**
@@ -126,15 +126,15 @@ public final class ContentRepository {
    * creation time are preserved.
    *
    * @param savedBy the principal who saved it
-   * @param beside additional writes for the same transaction
+   * @param additionalWrite additional writes for the same transaction
    * @return false if the object has another version or was deleted; nothing is changed in that case
    */
-  public boolean replace(StoredContent content, String savedBy, StoredBeside beside) {
+  public boolean replace(StoredContent content, String savedBy, AdditionalWrite additionalWrite) {
     return database.transact(
         connection -> {
           ContentKey key = content.key();
-          int touched =
-              Statements.update(
+          int updated =
+              JdbcStatements.update(
                   connection,
                   "UPDATE content SET title = ?, folder = ?, parts = ?, resource = ?, version = ?,"
                       + " updated_at = ?, readers = ?, editors = ?, authors = ?, authored_at = ?"
@@ -154,10 +154,10 @@ public final class ContentRepository {
                   key.kind().label(),
                   key.slug(),
                   content.version() - 1);
-          if (touched == 0) {
+          if (updated == 0) {
             return false;
           }
-          Statements.update(
+          JdbcStatements.update(
               connection,
               "DELETE FROM content_relation" + BY_KEY,
               key.tenant(),
@@ -165,7 +165,7 @@ public final class ContentRepository {
               key.slug());
           insertRelations(connection, content);
           ContentVersionRepository.add(connection, content, savedBy);
-          beside.store(connection, content.version());
+          additionalWrite.store(connection, content.version());
           return true;
         });
   }
@@ -180,18 +180,18 @@ public final class ContentRepository {
         connection -> {
           Object[] values = {key.tenant(), key.kind().label(), key.slug()};
           ContentVersionRepository.deleteAll(connection, key);
-          Statements.update(connection, "DELETE FROM favourite" + BY_KEY, values);
-          Statements.update(connection, "DELETE FROM visit" + BY_KEY, values);
-          Statements.update(connection, "DELETE FROM schedule_state" + BY_KEY, values);
+          JdbcStatements.update(connection, "DELETE FROM favourite" + BY_KEY, values);
+          JdbcStatements.update(connection, "DELETE FROM visit" + BY_KEY, values);
+          JdbcStatements.update(connection, "DELETE FROM schedule_state" + BY_KEY, values);
           if (key.kind() == ContentKind.DASHBOARD) {
-            Statements.update(
+            JdbcStatements.update(
                 connection,
                 "DELETE FROM guest_token WHERE tenant = ? AND slug = ?",
                 key.tenant(),
                 key.slug());
           }
           if (key.kind() == ContentKind.REPORT) {
-            Statements.update(
+            JdbcStatements.update(
                 connection,
                 "DELETE FROM report_run WHERE tenant = ? AND slug = ?",
                 key.tenant(),
@@ -200,7 +200,7 @@ public final class ContentRepository {
           if (key.kind() == ContentKind.NOTEBOOK) {
             NotebookCommentRepository.deleteAll(connection, key.tenant(), key.slug());
             for (String table : List.of("notebook_run", "notebook_result")) {
-              Statements.update(
+              JdbcStatements.update(
                   connection,
                   "DELETE FROM " + table + " WHERE tenant = ? AND slug = ?",
                   key.tenant(),
@@ -208,7 +208,7 @@ public final class ContentRepository {
             }
           }
           boolean deleted =
-              Statements.update(connection, "DELETE FROM content" + BY_KEY, values) > 0;
+              JdbcStatements.update(connection, "DELETE FROM content" + BY_KEY, values) > 0;
           if (key.kind() == ContentKind.NOTEBOOK) {
             // Delete the document after the notebook row, in the same order as saving does.
             NotebookDocumentRepository.delete(connection, key.tenant(), key.slug());
@@ -221,12 +221,12 @@ public final class ContentRepository {
       throws SQLException {
     Object[] values = {key.tenant(), key.kind().label(), key.slug()};
     List<String> relations =
-        Statements.list(
+        JdbcStatements.list(
             connection,
             "SELECT relation FROM content_relation" + BY_KEY + " ORDER BY ordinal",
             row -> row.getString(1),
             values);
-    return Statements.find(
+    return JdbcStatements.find(
         connection,
         "SELECT resource, " + SUMMARY + " FROM content" + BY_KEY,
         row ->
@@ -272,7 +272,7 @@ public final class ContentRepository {
     ContentKey key = content.key();
     List<String> relations = content.summary().relations();
     for (int i = 0; i < relations.size(); i++) {
-      Statements.update(
+      JdbcStatements.update(
           connection,
           "INSERT INTO content_relation (tenant, kind, slug, ordinal, relation)"
               + " VALUES (?, ?, ?, ?, ?)",

@@ -21,7 +21,7 @@ public final class ContentVersionRepository {
    * Notebooks are autosaved while users type, so all saves within one such interval count as one
    * version.
    */
-  private static final long TYPED_MILLIS = Duration.ofMinutes(5).toMillis();
+  private static final long AUTOSAVE_WINDOW_MILLIS = Duration.ofMinutes(5).toMillis();
 
   private static final String BY_KEY = " WHERE tenant = ? AND kind = ? AND slug = ?";
 
@@ -35,7 +35,7 @@ public final class ContentVersionRepository {
   public List<ContentVersion> list(ContentKey key) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT version, saved_by, saved_at FROM content_version"
                     + BY_KEY
@@ -48,7 +48,7 @@ public final class ContentVersionRepository {
   public Optional<String> find(ContentKey key, long version) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                 connection,
                 "SELECT resource FROM content_version" + BY_KEY + " AND version = ?",
                 row -> row.getString(1),
@@ -68,15 +68,15 @@ public final class ContentVersionRepository {
     long savedAt = content.summary().updatedEpochMillis();
     int replaced =
         key.kind() == ContentKind.NOTEBOOK
-            ? Statements.update(
+            ? JdbcStatements.update(
                 connection,
                 "DELETE FROM content_version" + BY_KEY + " AND saved_at >= ?",
                 key.tenant(),
                 key.kind().label(),
                 key.slug(),
-                savedAt - savedAt % TYPED_MILLIS)
+                savedAt - savedAt % AUTOSAVE_WINDOW_MILLIS)
             : 0;
-    Statements.update(
+    JdbcStatements.update(
         connection,
         "INSERT INTO content_version (tenant, kind, slug, version, saved_by, saved_at, resource)"
             + " VALUES (?, ?, ?, ?, ?, ?, ?)",
@@ -88,15 +88,15 @@ public final class ContentVersionRepository {
         savedAt,
         content.resource());
     if (replaced == 0) {
-      makeRoom(connection, key);
+      deleteOldVersions(connection, key);
     }
   }
 
   private record Size(long version, long bytes) {}
 
-  private static void makeRoom(Connection connection, ContentKey key) throws SQLException {
+  private static void deleteOldVersions(Connection connection, ContentKey key) throws SQLException {
     List<Size> newestFirst =
-        Statements.list(
+        JdbcStatements.list(
             connection,
             "SELECT version, OCTET_LENGTH(resource) FROM content_version"
                 + BY_KEY
@@ -108,7 +108,7 @@ public final class ContentVersionRepository {
       bytes += newestFirst.get(i).bytes();
       if (i >= VERSIONS_MAX || (i > 0 && bytes > BYTES_MAX)) {
         int unused =
-            Statements.update(
+            JdbcStatements.update(
                 connection,
                 "DELETE FROM content_version" + BY_KEY + " AND version <= ?",
                 key.tenant(),
@@ -121,7 +121,7 @@ public final class ContentVersionRepository {
   }
 
   static void deleteAll(Connection connection, ContentKey key) throws SQLException {
-    Statements.update(connection, "DELETE FROM content_version" + BY_KEY, values(key));
+    JdbcStatements.update(connection, "DELETE FROM content_version" + BY_KEY, values(key));
   }
 
   private static Object[] values(ContentKey key) {

@@ -19,7 +19,7 @@ final class DatabaseFailures {
 
   private DatabaseFailures() {}
 
-  static WeirException toWeir(SQLException failure) {
+  static WeirException translate(SQLException failure) {
     if (isDiskFull(failure)) {
       return new WeirException(
           ErrorCode.DISK_FULL,

@@ -49,7 +49,7 @@ public enum DatabaseKind {
    *
    * @throws WeirException INVALID_CONFIGURATION for any database other than PostgreSQL
    */
-  Map<String, String> believing(Path authorities) {
+  Map<String, String> tlsProperties(Path caFile) {
     if (this != POSTGRESQL) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
@@ -58,7 +58,7 @@ public enum DatabaseKind {
           "Remove ca.crt from the database's Secret, and configure TLS trust in the "
               + "JDBC URL.");
     }
-    return Map.of("sslmode", "verify-full", "sslrootcert", authorities.toString());
+    return Map.of("sslmode", "verify-full", "sslrootcert", caFile.toString());
   }
 
   /** Returns the column type for strings of unlimited length. */

@@ -66,7 +66,7 @@ public final class DerivationRepository {
       throws SQLException {
     List<Object> values = new ArrayList<>(List.of(tenant));
     values.addAll(names);
-    return Statements.list(
+    return JdbcStatements.list(
         connection,
         SELECT
             + " AND "
@@ -90,9 +90,9 @@ public final class DerivationRepository {
   }
 
   /** Records the lineage of the tables that a statement wrote and of the views that it read. */
-  static void keep(Connection connection, TableUse use) throws SQLException {
-    for (Derivation made : use.made()) {
-      keepMade(connection, use, made);
+  static void store(Connection connection, TableUse use) throws SQLException {
+    for (Derivation derivation : use.made()) {
+      storeWritten(connection, use, derivation);
     }
     for (Derivation view : use.views()) {
       List<StoredDerivation> before =
@@ -102,7 +102,7 @@ public final class DerivationRepository {
               .map(source -> stored(view, source, "", "", use.endedEpochMillis()))
               .toList();
       if (!isSame(before, now)) {
-        forget(connection, use.tenant(), view.target());
+        deleteSources(connection, use.tenant(), view.target());
         for (StoredDerivation each : now) {
           put(connection, use.tenant(), each);
         }
@@ -110,20 +110,20 @@ public final class DerivationRepository {
     }
   }
 
-  private static void keepMade(Connection connection, TableUse use, Derivation made)
+  private static void storeWritten(Connection connection, TableUse use, Derivation derivation)
       throws SQLException {
-    if (made.replaced()) {
-      forget(connection, use.tenant(), made.target());
+    if (derivation.replaced()) {
+      deleteSources(connection, use.tenant(), derivation.target());
     }
-    if (made.renamedFrom() != null) {
-      rename(connection, use.tenant(), made.renamedFrom(), made.target());
+    if (derivation.renamedFrom() != null) {
+      rename(connection, use.tenant(), derivation.renamedFrom(), derivation.target());
       return;
     }
-    for (String source : made.sources()) {
+    for (String source : derivation.sources()) {
       put(
           connection,
           use.tenant(),
-          stored(made, source, use.sql(), use.principal(), use.endedEpochMillis()));
+          stored(derivation, source, use.sql(), use.principal(), use.endedEpochMillis()));
     }
   }
 
@@ -141,7 +141,7 @@ public final class DerivationRepository {
         list(connection, tenant, "source", List.of(from), DERIVATIONS_MAX)) {
       put(connection, tenant, copy(each, each.target(), to));
     }
-    forget(connection, tenant, from);
+    deleteSources(connection, tenant, from);
   }
 
   private static StoredDerivation copy(StoredDerivation old, String target, String source) {
@@ -149,18 +149,18 @@ public final class DerivationRepository {
         target, source, old.columns(), old.statement(), old.principal(), old.epochMillis());
   }
 
-  private static void forget(Connection connection, String tenant, String target)
+  private static void deleteSources(Connection connection, String tenant, String target)
       throws SQLException {
-    Statements.update(
+    JdbcStatements.update(
         connection, "DELETE FROM derivation WHERE tenant = ? AND target = ?", tenant, target);
   }
 
   private static StoredDerivation stored(
-      Derivation made, String source, String statement, String principal, long epochMillis) {
+      Derivation derivation, String source, String statement, String principal, long epochMillis) {
     Map<String, List<String>> columns = null;
-    if (made.columns() != null) {
+    if (derivation.columns() != null) {
       columns = new TreeMap<>();
-      for (Map.Entry<String, List<SourceColumn>> entry : made.columns().entrySet()) {
+      for (Map.Entry<String, List<SourceColumn>> entry : derivation.columns().entrySet()) {
         List<String> names =
             entry.getValue().stream()
                 .filter(column -> column.table().equals(source))
@@ -172,7 +172,8 @@ public final class DerivationRepository {
         }
       }
     }
-    return new StoredDerivation(made.target(), source, columns, statement, principal, epochMillis);
+    return new StoredDerivation(
+        derivation.target(), source, columns, statement, principal, epochMillis);
   }
 
   private static boolean isSame(List<StoredDerivation> before, List<StoredDerivation> now) {
@@ -184,16 +185,19 @@ public final class DerivationRepository {
   }
 
   /** Upserts an edge, merging its column lineage with that of earlier statements. */
-  private static void put(Connection connection, String tenant, StoredDerivation made)
+  private static void put(Connection connection, String tenant, StoredDerivation derivation)
       throws SQLException {
-    if (made.target().length() > NAME_MAX || made.source().length() > NAME_MAX) {
+    if (derivation.target().length() > NAME_MAX || derivation.source().length() > NAME_MAX) {
       return;
     }
-    String id = TableUseRepository.id(made.target(), made.source());
+    String id = TableUseRepository.id(derivation.target(), derivation.source());
     Optional<StoredDerivation> before =
-        Statements.find(connection, SELECT + " AND id = ?", DerivationRepository::read, tenant, id);
+        JdbcStatements.find(
+            connection, SELECT + " AND id = ?", DerivationRepository::read, tenant, id);
     Map<String, List<String>> columns =
-        before.isEmpty() ? made.columns() : merge(before.get().columns(), made.columns());
+        before.isEmpty()
+            ? derivation.columns()
+            : merge(before.get().columns(), derivation.columns());
     TableUseRepository.put(
         connection,
         "UPDATE derivation SET target = ?, source = ?, column_map = ?, statement = ?, principal = ?,"
@@ -201,12 +205,12 @@ public final class DerivationRepository {
         "INSERT INTO derivation"
             + " (target, source, column_map, statement, principal, made_at, tenant, id)"
             + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-        made.target(),
-        made.source(),
+        derivation.target(),
+        derivation.source(),
         columns == null ? null : write(columns),
-        made.statement(),
-        made.principal(),
-        made.epochMillis(),
+        derivation.statement(),
+        derivation.principal(),
+        derivation.epochMillis(),
         tenant,
         id);
   }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param slug the dashboard's slug
  * @param role ID of the role whose permissions apply
  * @param sites the origins that may embed the dashboard, such as {@code https://intranet.example}
- * @param madeBy ID of the user who created the token
+ * @param createdBy ID of the user who created the token
  * @param expiresEpochMillis expiry time
  */
 public record GuestToken(
@@ -19,5 +19,5 @@ public record GuestToken(
     String slug,
     String role,
     List<String> sites,
-    String madeBy,
+    String createdBy,
     long expiresEpochMillis) {}

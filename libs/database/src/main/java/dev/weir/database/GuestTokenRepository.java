@@ -20,17 +20,17 @@ public final class GuestTokenRepository {
   public boolean insert(GuestToken token, long now, int max) {
     return database.transact(
         connection -> {
-          Statements.update(connection, "DELETE FROM guest_token WHERE expires_at <= ?", now);
-          int there =
-              Statements.find(
+          JdbcStatements.update(connection, "DELETE FROM guest_token WHERE expires_at <= ?", now);
+          int existing =
+              JdbcStatements.find(
                       connection,
                       "SELECT COUNT(*) FROM guest_token WHERE tenant = ? AND slug = ?",
                       row -> row.getInt(1),
                       token.tenant(),
                       token.slug())
                   .orElse(0);
-          return there < max
-              && Statements.update(
+          return existing < max
+              && JdbcStatements.update(
                       connection,
                       "INSERT INTO guest_token"
                           + " (token_hash, tenant, slug, role_name, sites, made_by, expires_at)"
@@ -40,7 +40,7 @@ public final class GuestTokenRepository {
                       token.slug(),
                       token.role(),
                       String.join("\n", token.sites()),
-                      token.madeBy(),
+                      token.createdBy(),
                       token.expiresEpochMillis())
                   > 0;
         });
@@ -60,7 +60,7 @@ public final class GuestTokenRepository {
   private List<GuestToken> select(String condition, Object... values) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT token_hash, tenant, slug, role_name, sites, made_by, expires_at"
                     + " FROM guest_token WHERE "
@@ -81,7 +81,7 @@ public final class GuestTokenRepository {
   public boolean delete(String tenant, String slug, String hash) {
     return database.transact(
             connection ->
-                Statements.update(
+                JdbcStatements.update(
                     connection,
                     "DELETE FROM guest_token WHERE tenant = ? AND slug = ? AND token_hash = ?",
                     tenant,
@@ -94,7 +94,7 @@ public final class GuestTokenRepository {
   public int deleteAll(String tenant, String slug) {
     return database.transact(
         connection ->
-            Statements.update(
+            JdbcStatements.update(
                 connection, "DELETE FROM guest_token WHERE tenant = ? AND slug = ?", tenant, slug));
   }
 }

@@ -64,7 +64,7 @@ public final class MetadataDatabase implements AutoCloseable {
     try {
       if (kind != DatabaseKind.POSTGRESQL) {
         Map<String, String> trust =
-            config.authorities() == null ? Map.of() : kind.believing(config.authorities());
+            config.caFile() == null ? Map.of() : kind.tlsProperties(config.caFile());
         return new MetadataDatabase(migrated(pool(config, kind, trust), kind), kind, null, false);
       }
       PostgresConnections connections = PostgresConnections.discover(config);
@@ -77,7 +77,7 @@ public final class MetadataDatabase implements AutoCloseable {
       monitor.start();
       return new MetadataDatabase(dataSource, kind, monitor, connections.isProxied());
     } catch (SQLException e) {
-      throw DatabaseFailures.toWeir(e);
+      throw DatabaseFailures.translate(e);
     }
   }
 
@@ -94,7 +94,7 @@ public final class MetadataDatabase implements AutoCloseable {
         throw e;
       }
     } catch (SQLException e) {
-      throw DatabaseFailures.toWeir(e);
+      throw DatabaseFailures.translate(e);
     }
   }
 
@@ -119,7 +119,7 @@ public final class MetadataDatabase implements AutoCloseable {
         monitor.requireAvailable();
       }
     } catch (SQLException e) {
-      throw DatabaseFailures.toWeir(e);
+      throw DatabaseFailures.translate(e);
     }
   }
 
@@ -150,17 +150,17 @@ public final class MetadataDatabase implements AutoCloseable {
    * @param values the parameters of both statements, which must use the same order
    */
   public void put(String update, String insert, @Nullable Object... values) {
-    if (transact(connection -> Statements.update(connection, update, values)) > 0) {
+    if (transact(connection -> JdbcStatements.update(connection, update, values)) > 0) {
       return;
     }
     try {
-      transact(connection -> Statements.update(connection, insert, values));
+      transact(connection -> JdbcStatements.update(connection, insert, values));
     } catch (WeirException e) {
       if (e.code() != ErrorCode.ALREADY_EXISTS) {
         throw e;
       }
       // Another transaction inserted the row concurrently.
-      transact(connection -> Statements.update(connection, update, values));
+      transact(connection -> JdbcStatements.update(connection, update, values));
     }
   }
 
@@ -187,7 +187,7 @@ public final class MetadataDatabase implements AutoCloseable {
    * @param zip the file to create
    * @throws WeirException STATEMENT_NOT_SUPPORTED if the database is not embedded
    */
-  public void copy(Path zip) {
+  public void backUp(Path zip) {
     if (kind != DatabaseKind.H2) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -270,7 +270,7 @@ public final class MetadataDatabase implements AutoCloseable {
           .load()
           .migrate();
     } catch (SQLException e) {
-      throw DatabaseFailures.toWeir(e);
+      throw DatabaseFailures.translate(e);
     } catch (FlywayException e) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,

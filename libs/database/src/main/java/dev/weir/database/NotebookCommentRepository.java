@@ -27,7 +27,7 @@ public final class NotebookCommentRepository {
   public List<NotebookComment> list(String tenant, String slug) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT "
                     + COMMENT
@@ -42,7 +42,7 @@ public final class NotebookCommentRepository {
   public Optional<NotebookComment> find(String tenant, String slug, String id) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                 connection,
                 "SELECT " + COMMENT + " FROM notebook_comment c" + BY_NOTEBOOK + " AND id = ?",
                 NotebookCommentRepository::read,
@@ -55,7 +55,7 @@ public final class NotebookCommentRepository {
   public int count(String tenant, String slug) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                     connection,
                     "SELECT COUNT(*) FROM notebook_comment" + BY_NOTEBOOK,
                     row -> row.getInt(1),
@@ -74,12 +74,12 @@ public final class NotebookCommentRepository {
         database.transact(
             connection -> {
               Object[] thread = {comment.tenant(), comment.slug(), comment.thread()};
-              Statements.update(
+              JdbcStatements.update(
                   connection,
                   "UPDATE notebook_comment SET resolved_by = NULL" + BY_NOTEBOOK + " AND id = ?",
                   thread);
               for (String principal : mentioned) {
-                Statements.update(
+                JdbcStatements.update(
                     connection,
                     "INSERT INTO notebook_mention (tenant, principal, id, slug)"
                         + " VALUES (?, ?, ?, ?)",
@@ -88,7 +88,7 @@ public final class NotebookCommentRepository {
                     comment.id(),
                     comment.slug());
               }
-              return Statements.update(
+              return JdbcStatements.update(
                   connection,
                   "INSERT INTO notebook_comment"
                       + " (tenant, slug, id, thread, cell, author, written_at, comment_text)"
@@ -113,7 +113,7 @@ public final class NotebookCommentRepository {
     int unused =
         database.transact(
             connection ->
-                Statements.update(
+                JdbcStatements.update(
                     connection,
                     "UPDATE notebook_comment SET resolved_by = ?" + BY_NOTEBOOK + " AND id = ?",
                     by,
@@ -129,7 +129,7 @@ public final class NotebookCommentRepository {
     int unused =
         database.transact(
             connection -> {
-              Statements.update(
+              JdbcStatements.update(
                   connection,
                   "DELETE FROM notebook_mention WHERE tenant = ? AND id IN"
                       + " (SELECT id FROM notebook_comment"
@@ -140,7 +140,7 @@ public final class NotebookCommentRepository {
                   comment.tenant(),
                   comment.slug(),
                   comment.id());
-              return Statements.update(
+              return JdbcStatements.update(
                   connection, "DELETE FROM notebook_comment" + BY_NOTEBOOK + which, values);
             });
   }
@@ -154,7 +154,7 @@ public final class NotebookCommentRepository {
   public List<NotebookComment> listMentions(Caller caller, int limit) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT "
                     + COMMENT
@@ -179,7 +179,7 @@ public final class NotebookCommentRepository {
    *
    * @param names new cell names by old name
    */
-  public static StoredBeside renamed(ContentKey notebook, Map<String, String> names) {
+  public static AdditionalWrite renamed(ContentKey notebook, Map<String, String> names) {
     return (connection, version) -> {
       // Rename through temporary names that no cell can have, because two cells may have swapped
       // names.
@@ -195,7 +195,7 @@ public final class NotebookCommentRepository {
   private static void rename(Connection connection, ContentKey notebook, String old, String name)
       throws SQLException {
     int unused =
-        Statements.update(
+        JdbcStatements.update(
             connection,
             "UPDATE notebook_comment SET cell = ?" + BY_NOTEBOOK + " AND cell = ?",
             name,
@@ -206,7 +206,7 @@ public final class NotebookCommentRepository {
 
   static void deleteAll(Connection connection, String tenant, String slug) throws SQLException {
     for (String table : List.of("notebook_mention", "notebook_comment")) {
-      Statements.update(connection, "DELETE FROM " + table + BY_NOTEBOOK, tenant, slug);
+      JdbcStatements.update(connection, "DELETE FROM " + table + BY_NOTEBOOK, tenant, slug);
     }
   }
 

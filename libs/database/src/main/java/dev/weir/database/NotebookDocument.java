@@ -24,12 +24,12 @@ public record NotebookDocument(
   /**
    * Returns the Yjs updates that make up the current document. They can be applied in any order.
    */
-  public List<byte[]> parts() {
+  public List<byte[]> updates() {
     return Stream.concat(Stream.of(state), edits.stream().map(NotebookEdit::content)).toList();
   }
 
   /** Returns the Yjs updates that make up the document as it was last saved. */
-  public List<byte[]> savedParts() {
+  public List<byte[]> savedUpdates() {
     return Stream.concat(
             Stream.of(state),
             edits.stream().filter(edit -> edit.number() <= savedEdit).map(NotebookEdit::content))

@@ -45,7 +45,7 @@ public final class NotebookDocumentRepository {
         connection -> {
           // Lock the row, so that the state and the edits are consistent.
           Optional<NotebookDocument> found =
-              Statements.find(
+              JdbcStatements.find(
                   connection,
                   "SELECT document, version, state_edit, saved_edit, last_edit, state"
                       + " FROM notebook_document"
@@ -65,16 +65,16 @@ public final class NotebookDocumentRepository {
           if (found.isEmpty()) {
             return found;
           }
-          NotebookDocument without = found.get();
+          NotebookDocument withoutEdits = found.get();
           return Optional.of(
               new NotebookDocument(
-                  without.id(),
-                  without.version(),
-                  without.stateEdit(),
-                  without.savedEdit(),
-                  without.lastEdit(),
-                  without.state(),
-                  list(connection, without.id(), without.stateEdit())));
+                  withoutEdits.id(),
+                  withoutEdits.version(),
+                  withoutEdits.stateEdit(),
+                  withoutEdits.savedEdit(),
+                  withoutEdits.lastEdit(),
+                  withoutEdits.state(),
+                  list(connection, withoutEdits.id(), withoutEdits.stateEdit())));
         });
   }
 
@@ -85,7 +85,7 @@ public final class NotebookDocumentRepository {
   public Optional<Progress> findProgress(String tenant, String slug) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                 connection,
                 "SELECT d.document, d.last_edit, d.version, c.version"
                     + " FROM notebook_document d JOIN content c"
@@ -106,7 +106,7 @@ public final class NotebookDocumentRepository {
 
   private static List<NotebookEdit> list(Connection connection, String document, long after)
       throws SQLException {
-    return Statements.list(
+    return JdbcStatements.list(
         connection,
         "SELECT edit, content FROM notebook_edit" + BY_DOCUMENT + " AND edit > ? ORDER BY edit",
         row -> new NotebookEdit(row.getLong(1), row.getBytes(2)),
@@ -118,7 +118,7 @@ public final class NotebookDocumentRepository {
   public List<String> listUnsavedEditors(NotebookDocument document) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT principal FROM notebook_edit"
                     + BY_DOCUMENT
@@ -133,7 +133,7 @@ public final class NotebookDocumentRepository {
   public List<UnsavedNotebook> listUnsaved() {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT d.tenant, d.slug, d.last_edit, e.principal"
                     + " FROM notebook_edit e JOIN notebook_document d"
@@ -150,11 +150,11 @@ public final class NotebookDocumentRepository {
    * @param state the Yjs state that matches the notebook at {@code version}
    * @return false if the notebook already has a document; nothing is changed in that case
    */
-  public boolean begin(String tenant, String slug, String id, long version, byte[] state) {
+  public boolean create(String tenant, String slug, String id, long version, byte[] state) {
     try {
       return database.transact(
               connection ->
-                  Statements.update(
+                  JdbcStatements.update(
                       connection,
                       "INSERT INTO notebook_document (tenant, slug, document, version, state_edit,"
                           + " saved_edit, last_edit, state) VALUES (?, ?, ?, ?, 0, 0, 0, ?)",
@@ -185,16 +185,16 @@ public final class NotebookDocumentRepository {
   private static OptionalLong add(
       Connection connection, String document, String principal, byte[] content)
       throws SQLException {
-    int touched =
-        Statements.update(
+    int updated =
+        JdbcStatements.update(
             connection,
             "UPDATE notebook_document SET last_edit = last_edit + 1" + BY_DOCUMENT,
             document);
-    if (touched == 0) {
+    if (updated == 0) {
       return OptionalLong.empty();
     }
     long[] numbers =
-        Statements.find(
+        JdbcStatements.find(
                 connection,
                 "SELECT last_edit, saved_edit, (SELECT SUM(OCTET_LENGTH(content))"
                     + " FROM notebook_edit e WHERE e.document = d.document"
@@ -211,7 +211,7 @@ public final class NotebookDocumentRepository {
               + "the change that caused it.");
     }
     int unused =
-        Statements.update(
+        JdbcStatements.update(
             connection,
             "INSERT INTO notebook_edit (document, edit, principal, content) VALUES (?, ?, ?, ?)",
             document,
@@ -230,12 +230,12 @@ public final class NotebookDocumentRepository {
    * @param edit the change as an edit; null if the document already contains it
    * @return false if the document was saved concurrently; nothing is changed in that case
    */
-  public boolean take(
+  public boolean mergeExternalChange(
       NotebookDocument seen, long version, String principal, byte[] state, byte @Nullable [] edit) {
     return database.transact(
         connection -> {
-          int touched =
-              Statements.update(
+          int updated =
+              JdbcStatements.update(
                   connection,
                   "UPDATE notebook_document SET version = ?, state = ?, state_edit = saved_edit"
                       + BY_DOCUMENT
@@ -245,11 +245,11 @@ public final class NotebookDocumentRepository {
                   seen.id(),
                   seen.version(),
                   seen.savedEdit());
-          if (touched > 0 && edit != null) {
+          if (updated > 0 && edit != null) {
             long number = add(connection, seen.id(), principal, edit).orElseThrow();
             if (seen.savedEdit() == number - 1) {
               // There are no other unsaved edits, so the document and the notebook now match.
-              Statements.update(
+              JdbcStatements.update(
                   connection,
                   "UPDATE notebook_document SET saved_edit = ?, state_edit = ?" + BY_DOCUMENT,
                   number,
@@ -257,15 +257,15 @@ public final class NotebookDocumentRepository {
                   seen.id());
             }
           }
-          return touched > 0;
+          return updated > 0;
         });
   }
 
-  /** Records that the stored notebook matches the document; see {@link #saved}. */
+  /** Records that the stored notebook matches the document; see {@link #markSaved}. */
   public void save(NotebookDocument document, byte @Nullable [] state) {
     database.transact(
         connection -> {
-          saved(document, state).store(connection, document.version());
+          markSaved(document, state).store(connection, document.version());
           return true;
         });
   }
@@ -277,10 +277,10 @@ public final class NotebookDocumentRepository {
    *
    * @param state the compacted document, which replaces the edits so far; null to skip compaction
    */
-  public static StoredBeside saved(NotebookDocument document, byte @Nullable [] state) {
+  public static AdditionalWrite markSaved(NotebookDocument document, byte @Nullable [] state) {
     return (connection, version) -> {
-      int touched =
-          Statements.update(
+      int updated =
+          JdbcStatements.update(
               connection,
               "UPDATE notebook_document SET version = ?, saved_edit = ?"
                   + BY_DOCUMENT
@@ -289,16 +289,16 @@ public final class NotebookDocumentRepository {
               document.lastEdit(),
               document.id(),
               document.savedEdit());
-      if (touched == 0 || state == null) {
+      if (updated == 0 || state == null) {
         return;
       }
-      Statements.update(
+      JdbcStatements.update(
           connection,
           "UPDATE notebook_document SET state = ?, state_edit = saved_edit" + BY_DOCUMENT,
           state,
           document.id());
       // Retain the latest edits for other web servers, which may not have read them yet.
-      Statements.update(
+      JdbcStatements.update(
           connection,
           "DELETE FROM notebook_edit" + BY_DOCUMENT + " AND edit <= ?",
           document.id(),
@@ -307,13 +307,13 @@ public final class NotebookDocumentRepository {
   }
 
   static void delete(Connection connection, String tenant, String slug) throws SQLException {
-    Statements.update(
+    JdbcStatements.update(
         connection,
         "DELETE FROM notebook_edit WHERE document IN (SELECT document FROM notebook_document"
             + BY_NOTEBOOK
             + ")",
         tenant,
         slug);
-    Statements.update(connection, "DELETE FROM notebook_document" + BY_NOTEBOOK, tenant, slug);
+    JdbcStatements.update(connection, "DELETE FROM notebook_document" + BY_NOTEBOOK, tenant, slug);
   }
 }

@@ -11,7 +11,7 @@ public final class NotebookResultRepository {
    * Maximum total length of a notebook's results, in characters. The oldest results are evicted
    * first.
    */
-  public static final int LETTERS_MAX = 16 << 20;
+  public static final int CHARACTERS_MAX = 16 << 20;
 
   private static final String BY_NOTEBOOK = " WHERE tenant = ? AND slug = ?";
 
@@ -33,7 +33,7 @@ public final class NotebookResultRepository {
   private List<NotebookResult> list(String where, Object... values) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT tenant, slug, cell, owner, ended_at, document FROM notebook_result" + where,
                 row ->
@@ -62,35 +62,35 @@ public final class NotebookResultRepository {
         result.tenant(),
         result.slug(),
         result.cell());
-    database.transact(connection -> makeRoom(connection, result));
+    database.transact(connection -> evictOldest(connection, result));
   }
 
-  private record Size(String cell, int letters) {}
+  private record Size(String cell, int length) {}
 
-  private static int makeRoom(Connection connection, NotebookResult kept) throws SQLException {
+  private static int evictOldest(Connection connection, NotebookResult stored) throws SQLException {
     List<Size> newestFirst =
-        Statements.list(
+        JdbcStatements.list(
             connection,
             "SELECT cell, letters FROM notebook_result"
                 + BY_NOTEBOOK
                 + " ORDER BY ended_at DESC, cell",
             row -> new Size(row.getString(1), row.getInt(2)),
-            kept.tenant(),
-            kept.slug());
-    long letters = 0;
-    int forgotten = 0;
+            stored.tenant(),
+            stored.slug());
+    long characters = 0;
+    int deleted = 0;
     for (Size each : newestFirst) {
-      letters += each.letters();
-      if (letters > LETTERS_MAX) {
-        forgotten +=
-            Statements.update(
+      characters += each.length();
+      if (characters > CHARACTERS_MAX) {
+        deleted +=
+            JdbcStatements.update(
                 connection,
                 "DELETE FROM notebook_result" + BY_NOTEBOOK + " AND cell = ?",
-                kept.tenant(),
-                kept.slug(),
+                stored.tenant(),
+                stored.slug(),
                 each.cell());
       }
     }
-    return forgotten;
+    return deleted;
   }
 }

@@ -25,7 +25,7 @@ public final class NotebookRunRepository {
   private Optional<NotebookRun> find(String document, String tenant, String slug) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                 connection,
                 "SELECT job, owner, state, started_at, ended_at, failure, failure_access, "
                     + document
@@ -49,7 +49,7 @@ public final class NotebookRunRepository {
 
   /** Stores a run, replacing the previous one. */
   public void put(NotebookRun run) {
-    String failure = run.failure() == null ? null : Statements.replaceNul(run.failure());
+    String failure = run.failure() == null ? null : JdbcStatements.replaceNul(run.failure());
     database.put(
         "UPDATE notebook_run SET job = ?, owner = ?, state = ?, started_at = ?, ended_at = ?,"
             + " failure = ?, failure_access = ?, document = ?"

@@ -34,7 +34,7 @@ final class PostgresConnections {
       // A pooler announces a fake backend process ID at login.
       int announced = connection.unwrap(PGConnection.class).getBackendPID();
       int actual =
-          Statements.find(connection, "SELECT pg_backend_pid()", row -> row.getInt(1))
+          JdbcStatements.find(connection, "SELECT pg_backend_pid()", row -> row.getInt(1))
               .orElseThrow();
       return new PostgresConnections(config, announced != actual);
     }
@@ -62,8 +62,8 @@ final class PostgresConnections {
       // Named prepared statements belong to a session.
       properties.put("prepareThreshold", "0");
     }
-    if (config.authorities() != null) {
-      properties.putAll(DatabaseKind.POSTGRESQL.believing(config.authorities()));
+    if (config.caFile() != null) {
+      properties.putAll(DatabaseKind.POSTGRESQL.tlsProperties(config.caFile()));
     }
     return properties;
   }

@@ -19,7 +19,7 @@ public final class ReportRunRepository {
   public List<ReportRun> list(String tenant, String slug, int limit) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT job, state, started_at, ended_at, alerting, sent, message, message_access"
                     + " FROM report_run"
@@ -47,7 +47,7 @@ public final class ReportRunRepository {
   /** Stores a run, replacing the record of an earlier attempt of the same job. */
   public void put(ReportRun run) {
     Boolean alerting = run.alerting();
-    String message = Statements.replaceNul(run.message());
+    String message = JdbcStatements.replaceNul(run.message());
     database.put(
         "UPDATE report_run SET state = ?, started_at = ?, ended_at = ?, alerting = ?, sent = ?,"
             + " message = ?, message_access = ?"
@@ -65,17 +65,17 @@ public final class ReportRunRepository {
         run.tenant(),
         run.slug(),
         run.job());
-    List<ReportRun> kept = list(run.tenant(), run.slug(), RUNS_MAX);
-    if (kept.size() == RUNS_MAX) {
+    List<ReportRun> retained = list(run.tenant(), run.slug(), RUNS_MAX);
+    if (retained.size() == RUNS_MAX) {
       int unused =
           database.transact(
               connection ->
-                  Statements.update(
+                  JdbcStatements.update(
                       connection,
                       "DELETE FROM report_run" + BY_REPORT + " AND started_at < ?",
                       run.tenant(),
                       run.slug(),
-                      kept.getLast().startedEpochMillis()));
+                      retained.getLast().startedEpochMillis()));
     }
   }
 }

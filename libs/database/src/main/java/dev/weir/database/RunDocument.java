@@ -29,7 +29,7 @@ public final class RunDocument {
 
   private final StringWriter text = new StringWriter();
   private final JsonGenerator json;
-  private int room = BYTES_MAX;
+  private int remainingBytes = BYTES_MAX;
 
   public RunDocument() {
     try {
@@ -48,7 +48,7 @@ public final class RunDocument {
    * @param reads SQL of the cells that it references, by cell name
    * @param values values of the parameters that it uses, by name
    */
-  public record Ran(
+  public record ExecutedCell(
       String name, String sql, Map<String, String> reads, Map<String, @Nullable String> values) {}
 
   /**
@@ -56,7 +56,7 @@ public final class RunDocument {
    *
    * @param query null if the query did not succeed
    */
-  public void add(Ran cell, QueryStatus status, @Nullable QueryHandle query) {
+  public void add(ExecutedCell cell, QueryStatus status, @Nullable QueryHandle query) {
     try {
       json.writeStartObject();
       json.writeStringField("name", cell.name());
@@ -81,14 +81,14 @@ public final class RunDocument {
   }
 
   private @Nullable String rows(QueryHandle query) {
-    Bounded bytes = new Bounded(room);
+    BoundedOutputStream bytes = new BoundedOutputStream(remainingBytes);
     try {
       query.writeJsonRows(0, ROWS_MAX, bytes);
-    } catch (IOException noRoom) {
+    } catch (IOException tooLarge) {
       return null;
     }
-    room -= bytes.kept.size();
-    return bytes.kept.toString(StandardCharsets.UTF_8);
+    remainingBytes -= bytes.buffer.size();
+    return bytes.buffer.toString(StandardCharsets.UTF_8);
   }
 
   /** Returns the complete JSON. No cell can be added afterwards. */
@@ -102,11 +102,11 @@ public final class RunDocument {
     return text.toString();
   }
 
-  private static final class Bounded extends OutputStream {
-    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+  private static final class BoundedOutputStream extends OutputStream {
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final int max;
 
-    private Bounded(int max) {
+    private BoundedOutputStream(int max) {
       this.max = max;
     }
 
@@ -117,10 +117,10 @@ public final class RunDocument {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      if (kept.size() + length > max) {
+      if (buffer.size() + length > max) {
         throw new IOException("the rows exceed the size limit of the run document");
       }
-      kept.write(bytes, offset, length);
+      buffer.write(bytes, offset, length);
     }
   }
 }

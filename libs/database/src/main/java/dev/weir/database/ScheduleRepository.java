@@ -22,7 +22,7 @@ public final class ScheduleRepository {
     return database
         .transact(
             connection ->
-                Statements.list(
+                JdbcStatements.list(
                     connection,
                     "SELECT tenant, slug, version FROM content WHERE kind = ?",
                     row ->
@@ -38,7 +38,7 @@ public final class ScheduleRepository {
   public Optional<ScheduleState> find(ContentKey key) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                 connection,
                 "SELECT definition, next_at, snapshots, last_job FROM schedule_state" + BY_KEY,
                 row ->

@@ -18,12 +18,12 @@ public final class SessionRepository {
   public void insert(StoredSession session) {
     database.transact(
         connection -> {
-          Statements.update(
+          JdbcStatements.update(
               connection,
               "DELETE FROM browser_session WHERE expires_at <= ?",
               session.createdEpochMillis());
           List<String> others =
-              Statements.list(
+              JdbcStatements.list(
                   connection,
                   "SELECT secret_hash FROM browser_session WHERE tenant = ? AND principal = ?"
                       + " ORDER BY created_at DESC, secret_hash",
@@ -31,10 +31,10 @@ public final class SessionRepository {
                   session.tenant(),
                   session.principal());
           for (int i = SESSIONS_OF_PRINCIPAL_MAX - 1; i < others.size(); i++) {
-            Statements.update(
+            JdbcStatements.update(
                 connection, "DELETE FROM browser_session WHERE secret_hash = ?", others.get(i));
           }
-          return Statements.update(
+          return JdbcStatements.update(
               connection,
               "INSERT INTO browser_session"
                   + " (secret_hash, tenant, principal, sealed_token, created_at, expires_at)"
@@ -52,7 +52,7 @@ public final class SessionRepository {
   public Optional<StoredSession> find(String secretHash, long now) {
     return database.transact(
         connection ->
-            Statements.find(
+            JdbcStatements.find(
                 connection,
                 "SELECT secret_hash, tenant, principal, sealed_token, created_at, expires_at"
                     + " FROM browser_session WHERE secret_hash = ? AND expires_at > ?",
@@ -72,7 +72,7 @@ public final class SessionRepository {
   public void delete(String secretHash) {
     database.transact(
         connection ->
-            Statements.update(
+            JdbcStatements.update(
                 connection, "DELETE FROM browser_session WHERE secret_hash = ?", secretHash));
   }
 }

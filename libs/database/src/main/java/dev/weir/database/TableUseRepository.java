@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableUseRepository {
   /** Retention period of usage data. */
-  public static final Duration KEPT = Duration.ofDays(30);
+  public static final Duration RETENTION = Duration.ofDays(30);
 
   private static final int READERS_MAX = 200_000;
   private static final int QUERIES_MAX = 50_000;
@@ -42,12 +42,12 @@ public final class TableUseRepository {
   }
 
   /** Returns the sequence number of the last aggregated entry, by gateway log ID. */
-  public Map<String, Long> findKnown() {
+  public Map<String, Long> findLastAggregated() {
     Map<String, Long> known = new HashMap<>();
     database
         .transact(
             connection ->
-                Statements.list(
+                JdbcStatements.list(
                     connection,
                     "SELECT id, last_number FROM use_log",
                     row -> Map.entry(row.getString(1), row.getLong(2))))
@@ -73,15 +73,15 @@ public final class TableUseRepository {
               connection -> {
                 // This locks the row, so a concurrent collector finds that the entries are already
                 // aggregated.
-                int taken =
+                int claimed =
                     known == 0
-                        ? Statements.update(
+                        ? JdbcStatements.update(
                             connection,
                             "INSERT INTO use_log (last_number, read_at, id) VALUES (?, ?, ?)",
                             last,
                             now,
                             log.id())
-                        : Statements.update(
+                        : JdbcStatements.update(
                             connection,
                             "UPDATE use_log SET last_number = ?, read_at = ? WHERE id = ?"
                                 + " AND last_number = ?",
@@ -89,10 +89,10 @@ public final class TableUseRepository {
                             now,
                             log.id(),
                             known);
-                if (taken > 0) {
+                if (claimed > 0) {
                   add(connection, log.uses());
                 }
-                return taken > 0;
+                return claimed > 0;
               });
     } catch (WeirException e) {
       if (e.code() != ErrorCode.ALREADY_EXISTS) {
@@ -129,8 +129,8 @@ public final class TableUseRepository {
     // Lock rows in the same order on every web server, to avoid deadlocks.
     Map<Reader, Count> counts = new TreeMap<>(Comparator.comparing(Reader::toString));
     for (TableUse logged : uses) {
-      TableUse use = StorableUses.of(logged);
-      DerivationRepository.keep(connection, use);
+      TableUse use = TableUseSanitizer.of(logged);
+      DerivationRepository.store(connection, use);
       String object = objectOf(use.origin());
       for (String relation : use.reads()) {
         if (relation.length() <= NAME_MAX) {
@@ -170,30 +170,30 @@ public final class TableUseRepository {
    * not aggregated.
    */
   private static String objectOf(Origin origin) {
-    boolean kept =
+    boolean isStoredObject =
         switch (origin.kind()) {
           case DASHBOARD, NOTEBOOK, REPORT -> true;
           case CONSOLE, CLI, REST, FLIGHT_SQL, JOB, SYSTEM -> false;
         };
-    return kept && origin.name() != null ? origin.name() : "";
+    return isStoredObject && origin.name() != null ? origin.name() : "";
   }
 
   private static void put(Connection connection, Reader reader, Count count) throws SQLException {
     boolean query = !reader.sql().isEmpty();
     String table = query ? "table_query" : "table_reader";
-    String part = query ? "statement" : "used_day";
+    String keyColumn = query ? "statement" : "used_day";
     put(
         connection,
         "UPDATE "
             + table
             + " SET uses = uses + ?, last_at = ?, relation = ?, principal = ?, origin = ?,"
             + " object = ?, "
-            + part
+            + keyColumn
             + " = ? WHERE tenant = ? AND id = ?",
         "INSERT INTO "
             + table
             + " (uses, last_at, relation, principal, origin, object, "
-            + part
+            + keyColumn
             + ", tenant, id) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
         count.uses,
         count.last,
@@ -213,26 +213,26 @@ public final class TableUseRepository {
   }
 
   private static void sweep(Connection connection, TableUse newest) throws SQLException {
-    long oldest = newest.endedEpochMillis() - KEPT.toMillis();
+    long oldest = newest.endedEpochMillis() - RETENTION.toMillis();
     for (String table : List.of("table_reader", "table_query")) {
-      Statements.update(
+      JdbcStatements.update(
           connection,
           "DELETE FROM " + table + " WHERE tenant = ? AND last_at < ?",
           newest.tenant(),
           oldest);
     }
-    Statements.keepNewest(connection, "table_reader", "last_at", newest.tenant(), READERS_MAX);
-    Statements.keepNewest(connection, "table_query", "last_at", newest.tenant(), QUERIES_MAX);
-    Statements.keepNewest(
+    JdbcStatements.keepNewest(connection, "table_reader", "last_at", newest.tenant(), READERS_MAX);
+    JdbcStatements.keepNewest(connection, "table_query", "last_at", newest.tenant(), QUERIES_MAX);
+    JdbcStatements.keepNewest(
         connection, "derivation", "made_at", newest.tenant(), DerivationRepository.DERIVATIONS_MAX);
-    Statements.update(connection, "DELETE FROM use_log WHERE read_at < ?", oldest);
+    JdbcStatements.update(connection, "DELETE FROM use_log WHERE read_at < ?", oldest);
   }
 
   /** Lists the readers of a table since the given time, most frequent first. */
   public List<TableReader> listReaders(String tenant, String relation, long sinceEpochMillis) {
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT principal, origin, object, '', SUM(uses), MAX(last_at) FROM table_reader"
                     + " WHERE tenant = ? AND relation = ? AND used_day >= ?"
@@ -254,10 +254,10 @@ public final class TableUseRepository {
       @Nullable String principal,
       long sinceEpochMillis,
       int limit) {
-    String whose = principal == null ? "" : principal;
+    String principalFilter = principal == null ? "" : principal;
     return database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT principal, origin, object, statement, uses, last_at FROM table_query"
                     + " WHERE tenant = ? AND relation = ? AND last_at >= ?"
@@ -268,8 +268,8 @@ public final class TableUseRepository {
                 tenant,
                 relation,
                 sinceEpochMillis,
-                whose,
-                whose));
+                principalFilter,
+                principalFilter));
   }
 
   private static TableReader read(ResultSet row) throws SQLException {
@@ -288,8 +288,8 @@ public final class TableUseRepository {
    */
   static void put(Connection connection, String update, String insert, @Nullable Object... values)
       throws SQLException {
-    if (Statements.update(connection, update, values) == 0) {
-      Statements.update(connection, insert, values);
+    if (JdbcStatements.update(connection, update, values) == 0) {
+      JdbcStatements.update(connection, insert, values);
     }
   }
 

@@ -39,7 +39,7 @@ class AuthorMigrationIT {
       migrate(url, "13");
 
       assertThat(
-              Statements.list(
+              JdbcStatements.list(
                   connection,
                   "SELECT authors, authored_at FROM content ORDER BY slug",
                   row -> row.getString(1) + " " + row.getLong(2)))

@@ -67,7 +67,7 @@ abstract class MetadataContractTest {
   void shouldStoreTheLatestResultOfEachCellUpToTheSizeLimit() {
     // Given
     NotebookResultRepository results = new NotebookResultRepository(database);
-    String half = "x".repeat(NotebookResultRepository.LETTERS_MAX / 2);
+    String half = "x".repeat(NotebookResultRepository.CHARACTERS_MAX / 2);
     results.put(new NotebookResult("default", "late", "old", "ada", 1, half));
     results.put(new NotebookResult("default", "late", "new", "ada", 2, "[]"));
     results.put(new NotebookResult("default", "other", "old", "ada", 1, "[]"));
@@ -119,28 +119,28 @@ abstract class MetadataContractTest {
   void shouldDeleteContentWithItsStarsAndVisits() {
     // Given
     contents().insert(content(1, "1", List.of("a.b")), "ada");
-    marks().addFavourite(BOB, ContentKind.DASHBOARD, KEY.slug(), 1);
-    marks().visit(BOB, ContentKind.DASHBOARD, KEY.slug(), 1);
+    marks().addFavorite(BOB, ContentKind.DASHBOARD, KEY.slug(), 1);
+    marks().recordVisit(BOB, ContentKind.DASHBOARD, KEY.slug(), 1);
 
     // Then
     assertThat(contents().delete(KEY)).isTrue();
     assertThat(contents().delete(KEY)).isFalse();
     assertThat(contents().find(KEY)).isEmpty();
-    assertThat(marks().listFavourites(BOB)).isEmpty();
+    assertThat(marks().listFavorites(BOB)).isEmpty();
     assertThat(marks().listVisits(BOB)).isEmpty();
   }
 
   @Test
   void shouldStoreStarsPerPrincipal() {
-    marks().addFavourite(BOB, ContentKind.TABLE, "default.flights", 1);
-    marks().addFavourite(BOB, ContentKind.TABLE, "default.flights", 2);
-    marks().addFavourite(ADA, ContentKind.DASHBOARD, "x", 3);
-    assertThat(marks().listFavourites(BOB))
+    marks().addFavorite(BOB, ContentKind.TABLE, "default.flights", 1);
+    marks().addFavorite(BOB, ContentKind.TABLE, "default.flights", 2);
+    marks().addFavorite(ADA, ContentKind.DASHBOARD, "x", 3);
+    assertThat(marks().listFavorites(BOB))
         .extracting(MarkedContent::slug)
         .containsExactly("default.flights");
-    marks().removeFavourite(BOB, ContentKind.TABLE, "default.flights");
-    assertThat(marks().listFavourites(BOB)).isEmpty();
-    assertThat(marks().listFavourites(ADA)).hasSize(1);
+    marks().removeFavorite(BOB, ContentKind.TABLE, "default.flights");
+    assertThat(marks().listFavorites(BOB)).isEmpty();
+    assertThat(marks().listFavorites(ADA)).hasSize(1);
   }
 
   @Test
@@ -159,7 +159,7 @@ abstract class MetadataContractTest {
     uses.add(new TableUseLog("other", List.of(first)), 0);
 
     // Then
-    assertThat(uses.findKnown()).isEqualTo(Map.of("log", 2L, "other", 1L));
+    assertThat(uses.findLastAggregated()).isEqualTo(Map.of("log", 2L, "other", 1L));
     assertThat(uses.listReaders("default", "s.a", 0))
         .containsExactly(
             new TableReader("ada", Origin.Kind.CONSOLE, "", "", 2, 1_001),
@@ -268,7 +268,7 @@ abstract class MetadataContractTest {
     insert(audit, new AuditEntry("default", 1_000, "ada", "query", "a\0b", "ok"));
 
     // Then
-    assertThat(uses.findKnown()).containsEntry("log", 1L);
+    assertThat(uses.findLastAggregated()).containsEntry("log", 1L);
     assertThat(new DerivationRepository(database).listSources("default", List.of("s.b"), 10))
         .containsExactly(
             new StoredDerivation(
@@ -292,14 +292,14 @@ abstract class MetadataContractTest {
   @Test
   void shouldDeleteTheOldestVisits() {
     // When
-    int visits = MarkRepository.VISITS_MAX + 5;
+    int visits = FavoriteAndVisitRepository.VISITS_MAX + 5;
     IntStream.range(0, visits)
-        .forEach(i -> marks().visit(BOB, ContentKind.DASHBOARD, "d" + i, i + 1));
-    marks().visit(BOB, ContentKind.DASHBOARD, "d7", visits + 1);
+        .forEach(i -> marks().recordVisit(BOB, ContentKind.DASHBOARD, "d" + i, i + 1));
+    marks().recordVisit(BOB, ContentKind.DASHBOARD, "d7", visits + 1);
 
     // Then
     List<MarkedContent> kept = marks().listVisits(BOB);
-    assertThat(kept).hasSize(MarkRepository.VISITS_MAX);
+    assertThat(kept).hasSize(FavoriteAndVisitRepository.VISITS_MAX);
     assertThat(kept.getFirst().slug()).isEqualTo("d7");
     assertThat(kept).extracting(MarkedContent::slug).doesNotContain("d0");
   }
@@ -329,7 +329,7 @@ abstract class MetadataContractTest {
     // Given
     AuditRepository audit = new AuditRepository(database);
     insert(audit, new AuditEntry("default", 1, "ada", "apply", "x".repeat(700), "OK"));
-    long later = AuditRepository.KEPT_MILLIS + 2;
+    long later = AuditRepository.RETENTION_MILLIS + 2;
 
     // When
     insert(audit, new AuditEntry("default", later, "bob", "sign-in", "", "OK"));
@@ -350,7 +350,7 @@ abstract class MetadataContractTest {
     // Given more entries in one millisecond than fit on a page, some of them anonymous
     AuditRepository audit = new AuditRepository(database);
     for (int i = 0; i < 25; i++) {
-      String tenant = i % 5 == 0 ? AuditRepository.NOBODYS_TENANT : "default";
+      String tenant = i % 5 == 0 ? AuditRepository.ANONYMOUS_TENANT : "default";
       insert(audit, new AuditEntry(tenant, 1_000 + i / 10, "ada", "apply", "d" + i, "OK"));
     }
     insert(audit, new AuditEntry("other", 1_001, "eve", "apply", "hidden", "OK"));
@@ -358,7 +358,7 @@ abstract class MetadataContractTest {
     // When
     List<String> seen = new ArrayList<>();
     String before = null;
-    List<AuditRepository.Kept> page;
+    List<AuditRepository.StoredEntry> page;
     do {
       page = audit.list("default", new AuditRepository.Page(null, before, 4));
       page.forEach(kept -> seen.add(kept.entry().object()));
@@ -387,7 +387,7 @@ abstract class MetadataContractTest {
       insert(audit, new AuditEntry("default", 100 + i, "ada", "apply", "d" + i, "OK"));
       insert(
           audit,
-          new AuditEntry(AuditRepository.NOBODYS_TENANT, 100 + i, "", "sign-in", "n" + i, "OK"));
+          new AuditEntry(AuditRepository.ANONYMOUS_TENANT, 100 + i, "", "sign-in", "n" + i, "OK"));
     }
 
     // Then
@@ -411,8 +411,8 @@ abstract class MetadataContractTest {
     NotebookDocumentRepository documents = new NotebookDocumentRepository(database);
     byte[] large = new byte[3_000_000];
     large[2_999_999] = -1;
-    assertThat(documents.begin("default", "late", "one", 1, large)).isTrue();
-    assertThat(documents.begin("default", "late", "two", 1, large)).isFalse();
+    assertThat(documents.create("default", "late", "one", 1, large)).isTrue();
+    assertThat(documents.create("default", "late", "two", 1, large)).isFalse();
 
     // When
     assertThat(documents.add("one", "ada", new byte[] {1})).hasValue(1);
@@ -421,14 +421,14 @@ abstract class MetadataContractTest {
 
     // Then
     NotebookDocument written = documents.find("default", "late").orElseThrow();
-    assertThat(written.parts()).containsExactly(large, new byte[] {1}, new byte[] {2});
-    assertThat(written.savedParts()).containsExactly(large);
+    assertThat(written.updates()).containsExactly(large, new byte[] {1}, new byte[] {2});
+    assertThat(written.savedUpdates()).containsExactly(large);
     assertThat(documents.listAfter("one", 1)).extracting(NotebookEdit::number).containsExactly(2L);
     assertThat(documents.listUnsaved())
         .containsExactly(new UnsavedNotebook("default", "late", 2, "bob"));
 
     // When the save is recorded in the notebook's transaction
-    StoredBeside saved = NotebookDocumentRepository.saved(written, new byte[] {3});
+    AdditionalWrite saved = NotebookDocumentRepository.markSaved(written, new byte[] {3});
     assertThat(contents().replace(notebook(key, 3), "ada", saved)).isFalse();
     assertThat(documents.listUnsaved()).hasSize(1);
     assertThat(contents().replace(notebook(key, 2), "ada", saved)).isTrue();
@@ -436,7 +436,7 @@ abstract class MetadataContractTest {
     // Then
     assertThat(documents.listUnsaved()).isEmpty();
     NotebookDocument stored = documents.find("default", "late").orElseThrow();
-    assertThat(stored.parts()).containsExactly(new byte[] {3});
+    assertThat(stored.updates()).containsExactly(new byte[] {3});
     assertThat(stored.version()).isEqualTo(2);
     assertThat(documents.findProgress("default", "late"))
         .contains(new NotebookDocumentRepository.Progress("one", 2, false));
@@ -444,11 +444,13 @@ abstract class MetadataContractTest {
     // When the notebook is changed outside the document
     contents().replace(notebook(key, 3), "eve");
     assertThat(documents.findProgress("default", "late").orElseThrow().changed()).isTrue();
-    assertThat(documents.take(written, 3, "eve", new byte[] {4}, new byte[] {5})).isFalse();
-    assertThat(documents.take(stored, 3, "eve", new byte[] {4}, new byte[] {5})).isTrue();
+    assertThat(documents.mergeExternalChange(written, 3, "eve", new byte[] {4}, new byte[] {5}))
+        .isFalse();
+    assertThat(documents.mergeExternalChange(stored, 3, "eve", new byte[] {4}, new byte[] {5}))
+        .isTrue();
 
     // Then
-    assertThat(documents.find("default", "late").orElseThrow().parts())
+    assertThat(documents.find("default", "late").orElseThrow().updates())
         .containsExactly(new byte[] {4});
     assertThat(documents.listAfter("one", 2)).extracting(NotebookEdit::number).containsExactly(3L);
     assertThat(documents.listUnsaved()).isEmpty();
@@ -491,8 +493,8 @@ abstract class MetadataContractTest {
     return new ContentRepository(database);
   }
 
-  private MarkRepository marks() {
-    return new MarkRepository(database);
+  private FavoriteAndVisitRepository marks() {
+    return new FavoriteAndVisitRepository(database);
   }
 
   private static StoredContent content(long version, String resource, List<String> relations) {
@@ -502,9 +504,10 @@ abstract class MetadataContractTest {
         resource);
   }
 
-  private final AuditIds auditIds = new AuditIds();
+  private final AuditIdGenerator auditIds = new AuditIdGenerator();
 
   void insert(AuditRepository audit, AuditEntry entry) {
-    audit.insert(List.of(new AuditRepository.Kept(auditIds.next(entry.epochMillis()), entry)));
+    audit.insert(
+        List.of(new AuditRepository.StoredEntry(auditIds.next(entry.epochMillis()), entry)));
   }
 }

@@ -26,7 +26,7 @@ class PostgresTlsIT {
   private static final String PASSWORD = "of-the-key-store";
 
   @TempDir static Path folder;
-  private static Path authority;
+  private static Path caFile;
   private static EmbeddedPostgres server;
 
   @BeforeAll
@@ -37,11 +37,11 @@ class PostgresTlsIT {
         key, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     byte[] secret = keys.getKey("server", PASSWORD.toCharArray()).getEncoded();
     Files.writeString(key, pem("PRIVATE KEY", secret));
-    authority = certificate(keys, "server");
+    caFile = certificate(keys, "server");
     server =
         EmbeddedPostgres.builder()
             .setServerConfig("ssl", "on")
-            .setServerConfig("ssl_cert_file", authority.toString())
+            .setServerConfig("ssl_cert_file", caFile.toString())
             .setServerConfig("ssl_key_file", key.toString())
             .start();
   }
@@ -95,18 +95,18 @@ class PostgresTlsIT {
         .formatted(label, Base64.getMimeEncoder().encodeToString(content));
   }
 
-  private static DatabaseConfig config(Path authorities) {
+  private static DatabaseConfig config(Path trustedCaFile) {
     return new DatabaseConfig(
         "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/postgres",
         "postgres",
         "any",
-        authorities,
+        trustedCaFile,
         2);
   }
 
   @Test
   void shouldConnectOverTlsToATrustedServer() {
-    try (MetadataDatabase database = MetadataDatabase.open(config(authority))) {
+    try (MetadataDatabase database = MetadataDatabase.open(config(caFile))) {
       boolean secure =
           database.transact(
               connection -> {
@@ -133,9 +133,7 @@ class PostgresTlsIT {
   @Test
   void shouldRejectACustomCaForH2() {
     assertThatThrownBy(
-            () ->
-                MetadataDatabase.open(
-                    new DatabaseConfig("jdbc:h2:mem:x", null, null, authority, 1)))
+            () -> MetadataDatabase.open(new DatabaseConfig("jdbc:h2:mem:x", null, null, caFile, 1)))
         .isInstanceOfSatisfying(
             WeirException.class,
             e -> {

@@ -31,7 +31,7 @@ public record ProcessRecord(long pid, int httpPort, int flightPort, long started
   }
 
   /** Reads the record of the server on {@code folder}. Empty if no server is running. */
-  public static Optional<ProcessRecord> read(DataFolder folder) {
+  public static Optional<ProcessRecord> read(DataDirectory folder) {
     try {
       if (!Files.exists(folder.processFile())) {
         return Optional.empty();
@@ -44,9 +44,9 @@ public record ProcessRecord(long pid, int httpPort, int flightPort, long started
   }
 
   /** Writes the record. The caller must hold the data directory lock. */
-  public void write(DataFolder folder) {
+  public void write(DataDirectory folder) {
     try {
-      DataFolder.writeAtomically(
+      DataDirectory.writeAtomically(
           folder.processFile(), JSON.writeValueAsString(this) + "\n", "rw-r--r--");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -54,7 +54,7 @@ public record ProcessRecord(long pid, int httpPort, int flightPort, long started
   }
 
   /** Deletes the record. The caller must hold the data directory lock. */
-  public static void remove(DataFolder folder) {
+  public static void remove(DataDirectory folder) {
     try {
       Files.deleteIfExists(folder.processFile());
     } catch (IOException e) {

@@ -9,7 +9,7 @@ package dev.weir.queue;
 public record Claim(Job job, String lease) {
 
   /** The result of renewing a claim. */
-  public enum Standing {
+  public enum RenewalResult {
     /** The claim is still valid; continue working. */
     HELD,
     /** Cancellation was requested; stop working and end the job. */

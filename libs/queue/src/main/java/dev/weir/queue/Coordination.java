@@ -18,7 +18,7 @@ public interface Coordination extends AutoCloseable {
   Topics topics();
 
   /** Returns the status of the external backend, or empty if the metadata DB is the backend. */
-  default Optional<Carrier> carrier() {
+  default Optional<BackendStatus> backendStatus() {
     return Optional.empty();
   }
 
@@ -29,10 +29,10 @@ public interface Coordination extends AutoCloseable {
    * The status of an external coordination backend.
    *
    * @param name the display name
-   * @param answers whether the backend is operational
+   * @param available whether the backend is operational
    * @param detail a human-readable status, including any warnings about an operational backend
    */
-  record Carrier(String name, boolean answers, String detail) {
+  record BackendStatus(String name, boolean available, String detail) {
     /** The name of the only external backend. */
     public static final String REDIS = "Redis";
   }

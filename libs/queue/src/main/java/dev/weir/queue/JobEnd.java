@@ -18,10 +18,10 @@ public sealed interface JobEnd {
    * The attempt failed.
    *
    * @param error the failure
-   * @param again whether a retry may succeed; the job is then retried later if attempts remain
+   * @param retryable whether a retry may succeed; the job is then retried later if attempts remain
    * @param access the permissions with which the error was produced
    */
-  record Failed(ErrorBody.Detail error, boolean again, OutputAccess access) implements JobEnd {
+  record Failed(ErrorBody.Detail error, boolean retryable, OutputAccess access) implements JobEnd {
     /** Creates a failure whose message contains no table data. */
     public Failed(ErrorBody.Detail error, boolean again) {
       this(error, again, OutputAccess.PUBLIC);

@@ -58,7 +58,7 @@ public interface JobQueue {
       throws InterruptedException;
 
   /** Renews a claim and reports the job's progress. Call it well before the lease expires. */
-  Claim.Standing renew(Claim claim, JobProgress progress);
+  Claim.RenewalResult renew(Claim claim, JobProgress progress);
 
   /**
    * Ends an attempt.

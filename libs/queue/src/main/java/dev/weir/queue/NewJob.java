@@ -40,13 +40,13 @@ public record NewJob(
   }
 
   /** Priority of jobs that a user is waiting for. */
-  public static final int ASKED = 10;
+  public static final int PRIORITY_INTERACTIVE = 10;
 
   /** Priority of jobs that start automatically, such as scheduled runs. */
-  public static final int BY_ITSELF = 0;
+  public static final int PRIORITY_SCHEDULED = 0;
 
   /** Priority of maintenance jobs, which run after all others. */
-  public static final int UPKEEP = -10;
+  public static final int MAINTENANCE = -10;
 
   public static final int ATTEMPTS_DEFAULT = 3;
 
@@ -54,7 +54,15 @@ public record NewJob(
   public static NewJob of(
       String tenant, String principal, String kind, String subject, String arguments) {
     return new NewJob(
-        tenant, principal, kind, subject, null, ASKED, 0, ATTEMPTS_DEFAULT, arguments);
+        tenant,
+        principal,
+        kind,
+        subject,
+        null,
+        PRIORITY_INTERACTIVE,
+        0,
+        ATTEMPTS_DEFAULT,
+        arguments);
   }
 
   /** Returns a copy with a deduplication key. */

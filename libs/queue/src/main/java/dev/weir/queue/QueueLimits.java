@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param retryMillisMax maximum backoff
  * @param waitingMax maximum number of queued jobs per tenant
  * @param waitingOfPrincipalMax maximum number of queued jobs per principal
- * @param keptMillis how long a finished job is retained
- * @param keptMax maximum number of finished jobs retained per tenant
+ * @param retentionMillis how long a finished job is retained
+ * @param retainedMax maximum number of finished jobs retained per tenant
  */
 public record QueueLimits(
     long leaseMillis,
@@ -23,8 +23,8 @@ public record QueueLimits(
     long retryMillisMax,
     int waitingMax,
     int waitingOfPrincipalMax,
-    long keptMillis,
-    int keptMax) {
+    long retentionMillis,
+    int retainedMax) {
 
   /** Returns the default limits. */
   public static QueueLimits standard() {
@@ -38,7 +38,7 @@ public record QueueLimits(
    * @param waitingOfPrincipal the principal's number of queued jobs
    * @throws WeirException QUEUE_FULL
    */
-  public void requireRoom(String principal, long waiting, long waitingOfPrincipal) {
+  public void requireCapacity(String principal, long waiting, long waitingOfPrincipal) {
     boolean full = waiting >= waitingMax;
     if (full || waitingOfPrincipal >= waitingOfPrincipalMax) {
       throw new WeirException(

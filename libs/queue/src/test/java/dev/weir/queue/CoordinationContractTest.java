@@ -87,7 +87,7 @@ public abstract class CoordinationContractTest {
     assertThat(claim.job().arguments()).isEqualTo("{\"a\": \"日🙂\"}");
     assertThat(claimNow(web)).isEmpty();
     assertThat(worker.renew(claim, new JobProgress(40, "cell 2 of 5", "seen")))
-        .isEqualTo(Claim.Standing.HELD);
+        .isEqualTo(Claim.RenewalResult.HELD);
 
     // Then
     Job running = web.find(submitted.id()).orElseThrow();
@@ -110,7 +110,7 @@ public abstract class CoordinationContractTest {
     NewJob tick = job("ada").withKey("tick-1");
 
     // When two processes submit the job concurrently, and again after it has finished
-    List<Job> both = atOnce(() -> one.submit(tick), () -> other.submit(tick));
+    List<Job> both = concurrently(() -> one.submit(tick), () -> other.submit(tick));
     assertThat(both.get(0).id()).isEqualTo(both.get(1).id());
     one.end(claim(one), new JobEnd.Succeeded(null));
 
@@ -134,7 +134,7 @@ public abstract class CoordinationContractTest {
     // Then the first worker's later calls have no effect
     assertThat(taken.job().id()).isEqualTo(old.job().id());
     assertThat(taken.job().attempt()).isEqualTo(2);
-    assertThat(lost.renew(old, JobProgress.NONE)).isEqualTo(Claim.Standing.LOST);
+    assertThat(lost.renew(old, JobProgress.NONE)).isEqualTo(Claim.RenewalResult.LOST);
     assertThat(lost.end(old, new JobEnd.Succeeded("old"))).isFalse();
     assertThat(other.end(taken, new JobEnd.Succeeded("new"))).isTrue();
     assertThat(lost.find(old.job().id()).orElseThrow().result()).isEqualTo("new");
@@ -216,8 +216,8 @@ public abstract class CoordinationContractTest {
     }
     jobs.submit(job("bob"));
     jobs.submit(job("bob"));
-    jobs.submit(job("maintenance").withPriority(NewJob.UPKEEP));
-    jobs.submit(job("urgent").withPriority(NewJob.ASKED + 1));
+    jobs.submit(job("maintenance").withPriority(NewJob.MAINTENANCE));
+    jobs.submit(job("urgent").withPriority(NewJob.PRIORITY_INTERACTIVE + 1));
 
     // Then
     List<String> order = new ArrayList<>();
@@ -251,7 +251,7 @@ public abstract class CoordinationContractTest {
     String running = jobs.submit(job("ada")).id();
     Claim claim = claim(jobs);
     assertThat(jobs.cancel(running).orElseThrow().stopping()).isTrue();
-    assertThat(jobs.renew(claim, JobProgress.NONE)).isEqualTo(Claim.Standing.STOPPING);
+    assertThat(jobs.renew(claim, JobProgress.NONE)).isEqualTo(Claim.RenewalResult.STOPPING);
     assertThat(jobs.end(claim, new JobEnd.Cancelled())).isTrue();
     assertThat(jobs.find(running).orElseThrow().state()).isEqualTo(JobState.CANCELLED);
     assertThat(jobs.cancel("job-unknown")).isEmpty();
@@ -303,7 +303,7 @@ public abstract class CoordinationContractTest {
           });
     }
     List<String> done = new ArrayList<>();
-    atOnce(workers).forEach(done::addAll);
+    concurrently(workers).forEach(done::addAll);
 
     // Then no job ran twice; a worker that lost the race for all candidates may have stopped early
     processes.getFirst().list(new JobFilter("default", "ada", JobState.QUEUED, 100));
@@ -375,11 +375,11 @@ public abstract class CoordinationContractTest {
   }
 
   @SafeVarargs
-  private static <T> List<T> atOnce(Callable<T>... calls) throws Exception {
-    return atOnce(List.of(calls));
+  private static <T> List<T> concurrently(Callable<T>... calls) throws Exception {
+    return concurrently(List.of(calls));
   }
 
-  private static <T> List<T> atOnce(List<Callable<T>> calls) throws Exception {
+  private static <T> List<T> concurrently(List<Callable<T>> calls) throws Exception {
     try (ExecutorService threads = Executors.newFixedThreadPool(calls.size())) {
       List<T> answers = new ArrayList<>();
       for (Future<T> answer : threads.invokeAll(calls)) {

@@ -51,15 +51,15 @@ public final class TestingProxy implements AutoCloseable {
 
   private void connect(Socket client) throws IOException {
     sockets.add(client);
-    int born = epoch;
-    if (born % 2 == 1) {
+    int connectionEpoch = epoch;
+    if (connectionEpoch % 2 == 1) {
       return;
     }
     try {
       Socket upstream = new Socket(InetAddress.getLoopbackAddress(), target);
       sockets.add(upstream);
-      Thread.startVirtualThread(() -> copy(client, upstream, born, true));
-      Thread.startVirtualThread(() -> copy(upstream, client, born, false));
+      Thread.startVirtualThread(() -> copy(client, upstream, connectionEpoch, true));
+      Thread.startVirtualThread(() -> copy(upstream, client, connectionEpoch, false));
     } catch (IOException e) {
       client.close();
       throw e;
@@ -70,18 +70,18 @@ public final class TestingProxy implements AutoCloseable {
    * Copies one direction of a connection. The server sees a black-holed connection close, so that
    * it releases its locks as if it had restarted.
    */
-  private void copy(Socket from, Socket to, int born, boolean toServer) {
+  private void copy(Socket from, Socket to, int connectionEpoch, boolean toServer) {
     byte[] buffer = new byte[8192];
     try {
       to.setTcpNoDelay(true);
       InputStream in = from.getInputStream();
-      for (int n = in.read(buffer); n >= 0 && epoch == born; n = in.read(buffer)) {
+      for (int n = in.read(buffer); n >= 0 && epoch == connectionEpoch; n = in.read(buffer)) {
         to.getOutputStream().write(buffer, 0, n);
       }
     } catch (IOException e) {
       // One side closed the connection.
     }
-    closeQuietly(toServer || epoch == born ? to : from);
+    closeQuietly(toServer || epoch == connectionEpoch ? to : from);
   }
 
   private static void closeQuietly(Socket socket) {

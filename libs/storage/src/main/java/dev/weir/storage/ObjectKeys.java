@@ -19,10 +19,10 @@ public final class ObjectKeys {
    * Maximum length of a path segment in UTF-8 bytes, which is the file name limit of Linux and
    * macOS.
    */
-  public static final int LEVEL_BYTES_MAX = 255;
+  public static final int SEGMENT_BYTES_MAX = 255;
 
   /** The first path segment that is reserved for a store's internal files. */
-  public static final String RESERVED_LEVEL = ".weir-store";
+  public static final String RESERVED_SEGMENT = ".weir-store";
 
   /**
    * Orders keys by their UTF-8 bytes, as S3 lists them. Differs from {@link String#compareTo} for
@@ -50,11 +50,11 @@ public final class ObjectKeys {
     while (start <= key.length()) {
       int slash = key.indexOf('/', start);
       int end = slash < 0 ? key.length() : slash;
-      requireLevel(key, key.substring(start, end));
+      requireSegment(key, key.substring(start, end));
       start = end + 1;
     }
-    if (key.equals(RESERVED_LEVEL) || key.startsWith(RESERVED_LEVEL + "/")) {
-      throw invalid(key, "starts with " + RESERVED_LEVEL + ", which is reserved for the store");
+    if (key.equals(RESERVED_SEGMENT) || key.startsWith(RESERVED_SEGMENT + "/")) {
+      throw invalid(key, "starts with " + RESERVED_SEGMENT + ", which is reserved for the store");
     }
     return key;
   }
@@ -69,7 +69,7 @@ public final class ObjectKeys {
   }
 
   /** Returns whether any valid key can start with {@code prefix}. */
-  public static boolean canStart(String prefix) {
+  public static boolean isValidPrefix(String prefix) {
     String folder = prefix.substring(0, prefix.lastIndexOf('/') + 1);
     return folder.isEmpty() || isKey(folder.substring(0, folder.length() - 1));
   }
@@ -101,16 +101,16 @@ public final class ObjectKeys {
     }
   }
 
-  private static void requireLevel(String key, String level) {
-    if (level.isEmpty()) {
+  private static void requireSegment(String key, String segment) {
+    if (segment.isEmpty()) {
       throw invalid(
           key, "has an empty path segment: leading, trailing and repeated slashes are not allowed");
     }
-    if (level.equals(".") || level.equals("..")) {
-      throw invalid(key, "has the path segment '" + level + "'");
+    if (segment.equals(".") || segment.equals("..")) {
+      throw invalid(key, "has the path segment '" + segment + "'");
     }
-    if (utf8(level).length > LEVEL_BYTES_MAX) {
-      throw invalid(key, "has a path segment of more than " + LEVEL_BYTES_MAX + " bytes");
+    if (utf8(segment).length > SEGMENT_BYTES_MAX) {
+      throw invalid(key, "has a path segment of more than " + SEGMENT_BYTES_MAX + " bytes");
     }
   }
 
@@ -127,9 +127,9 @@ public final class ObjectKeys {
     }
   }
 
-  private static IllegalArgumentException invalid(String key, String why) {
+  private static IllegalArgumentException invalid(String key, String reason) {
     String shown = key.length() <= 200 ? key : key.substring(0, 200) + "…";
-    return new IllegalArgumentException("object key '" + printable(shown) + "' " + why);
+    return new IllegalArgumentException("object key '" + printable(shown) + "' " + reason);
   }
 
   private static String printable(String text) {

@@ -45,10 +45,11 @@ public final class StorageFailures {
           "Restore the object, or read an older snapshot of the table.",
           failure);
     }
-    if (find(failure, StoreUnreachableException.class) instanceof StoreUnreachableException away) {
+    if (find(failure, StoreUnreachableException.class)
+        instanceof StoreUnreachableException unreachable) {
       return new WeirException(
           ErrorCode.UNAVAILABLE,
-          action + " failed: " + away.getMessage(),
+          action + " failed: " + unreachable.getMessage(),
           "Check that the object store is reachable, then try again.",
           failure);
     }

@@ -31,7 +31,7 @@ interface KeyContract {
         "..dots/...",
         ".hidden/.file",
         "back\\slash",
-        "x".repeat(ObjectKeys.LEVEL_BYTES_MAX));
+        "x".repeat(ObjectKeys.SEGMENT_BYTES_MAX));
   }
 
   @ParameterizedTest
@@ -60,22 +60,22 @@ interface KeyContract {
         "null\0byte",
         "line\nbreak",
         "half-surrogate-\ud83d",
-        ObjectKeys.RESERVED_LEVEL + "/tmp/x",
-        "x".repeat(ObjectKeys.LEVEL_BYTES_MAX + 1),
+        ObjectKeys.RESERVED_SEGMENT + "/tmp/x",
+        "x".repeat(ObjectKeys.SEGMENT_BYTES_MAX + 1),
         "ü/".repeat(ObjectKeys.KEY_BYTES_MAX / 3) + "end");
   }
 
   @ParameterizedTest
   @MethodSource("wrongKeys")
   default void shouldRejectInvalidKeys(String key) {
-    assertRefused(() -> emptyStore().head(key));
-    assertRefused(() -> emptyStore().put(key, new byte[1], PutCondition.NONE));
-    assertRefused(() -> emptyStore().putFile(key, Path.of("source"), PutCondition.NONE));
-    assertRefused(() -> emptyStore().create(key, PutCondition.NONE));
-    assertRefused(() -> emptyStore().readRange(key, 0, 1));
-    assertRefused(() -> emptyStore().open(key, 0));
-    assertRefused(() -> emptyStore().locationOf(key));
-    assertRefused(
+    assertRejected(() -> emptyStore().head(key));
+    assertRejected(() -> emptyStore().put(key, new byte[1], PutCondition.NONE));
+    assertRejected(() -> emptyStore().putFile(key, Path.of("source"), PutCondition.NONE));
+    assertRejected(() -> emptyStore().create(key, PutCondition.NONE));
+    assertRejected(() -> emptyStore().readRange(key, 0, 1));
+    assertRejected(() -> emptyStore().open(key, 0));
+    assertRejected(() -> emptyStore().locationOf(key));
+    assertRejected(
         () -> {
           emptyStore().delete(List.of(key));
           return null;
@@ -104,7 +104,7 @@ interface KeyContract {
     }
   }
 
-  private static void assertRefused(Callable<?> call) {
+  private static void assertRejected(Callable<?> call) {
     assertThatThrownBy(call::call)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("key");

@@ -21,7 +21,7 @@ public final class UncalledHost implements AutoCloseable {
   }
 
   /** Replaces {@code @HOST@} in the input with this address, and {@code @PORT@} with its port. */
-  public String in(String input) {
+  public String substitute(String input) {
     String port = String.valueOf(socket.getLocalPort());
     return input.replace("@HOST@", "127.0.0.1:" + port).replace("@PORT@", port);
   }

@@ -8,7 +8,7 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.meta.raft.MetaLog;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateStore;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
@@ -101,18 +101,18 @@ public final class AccessDirectory {
   }
 
   private @Nullable TokenOwner owner(StateView view, ByteBuffer hash) {
-    TokenOwner known = owners.get(hash);
-    if (known != null) {
-      return known;
+    TokenOwner cached = owners.get(hash);
+    if (cached != null) {
+      return cached;
     }
-    Versioned<byte[]> pointer = view.find(Keys.tokenByHash(hash.array()));
+    Versioned<byte[]> pointer = view.find(StateKeys.tokenByHash(hash.array()));
     if (pointer == null) {
       return null;
     }
     try {
       TokenPointer token = TokenPointer.parseFrom(pointer.value());
       byte[] stored =
-          Objects.requireNonNull(view.find(Keys.token(token.getTenant(), token.getTokenId())))
+          Objects.requireNonNull(view.find(StateKeys.token(token.getTenant(), token.getTokenId())))
               .value();
       TokenRecord record = TokenRecord.parseFrom(stored);
       TokenOwner owner =
@@ -121,7 +121,7 @@ public final class AccessDirectory {
               token.getTokenId(),
               record.getPrincipal(),
               record.getExpiresMillis());
-      keep(owners, hash, owner);
+      putBounded(owners, hash, owner);
       return owner;
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("a token record is corrupt", e);
@@ -140,13 +140,13 @@ public final class AccessDirectory {
    */
   public Subject subject(StateView view, String tenant, String principal) {
     SubjectKey key = new SubjectKey(tenant, principal);
-    Subject known = subjects.get(key);
-    if (known != null) {
-      return known;
+    Subject cached = subjects.get(key);
+    if (cached != null) {
+      return cached;
     }
-    Versioned<byte[]> found = view.find(Keys.principal(tenant, principal));
+    Versioned<byte[]> found = view.find(StateKeys.principal(tenant, principal));
     Subject role =
-        found == null && principal.startsWith(Caller.ROLE_PREFIX) ? role(view, key) : null;
+        found == null && principal.startsWith(Caller.ROLE_PREFIX) ? guestSubject(view, key) : null;
     if (role != null) {
       return role;
     }
@@ -157,7 +157,7 @@ public final class AccessDirectory {
     }
     try {
       Subject subject = load(view, tenant, principal, PrincipalRecord.parseFrom(found.value()));
-      keep(subjects, key, subject);
+      putBounded(subjects, key, subject);
       return subject;
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("an access record is corrupt", e);
@@ -188,9 +188,9 @@ public final class AccessDirectory {
    * Returns the guest principal that has the permissions of one role, or null if the role does not
    * exist.
    */
-  private @Nullable Subject role(StateView view, SubjectKey key) {
+  private @Nullable Subject guestSubject(StateView view, SubjectKey key) {
     String name = key.principal().substring(Caller.ROLE_PREFIX.length());
-    Versioned<byte[]> found = view.find(Keys.role(key.tenant(), name));
+    Versioned<byte[]> found = view.find(StateKeys.role(key.tenant(), name));
     if (found == null) {
       return null;
     }
@@ -208,7 +208,7 @@ public final class AccessDirectory {
                   .putRoleRevisions(roleId, role.getRevision())
                   .build(),
               role.getGrantsList().stream().map(grant -> grant(name, grant)).toList());
-      keep(subjects, key, subject);
+      putBounded(subjects, key, subject);
       return subject;
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("an access record is corrupt", e);
@@ -220,11 +220,11 @@ public final class AccessDirectory {
       throws InvalidProtocolBufferException {
     List<String> roles = new ArrayList<>();
     Map<String, Long> revisions = new HashMap<>();
-    List<RoleGrant> grants = new ArrayList<>();
-    for (StateView.Entry entry : view.scan(Keys.roles(tenant), FROM_FIRST, ROLES_MAX)) {
+    List<ResolvedGrant> grants = new ArrayList<>();
+    for (StateView.Entry entry : view.scan(StateKeys.roles(tenant), FROM_FIRST, ROLES_MAX)) {
       RoleRecord role = RoleRecord.parseFrom(entry.value().value());
       if (role.getMembersList().contains(principal)) {
-        String name = Keys.nameOf(entry.key());
+        String name = StateKeys.nameOf(entry.key());
         roles.add(name);
         revisions.put(Ids.of(name, role.getGeneration()), role.getRevision());
         role.getGrantsList().forEach(grant -> grants.add(grant(name, grant)));
@@ -243,7 +243,7 @@ public final class AccessDirectory {
         grants);
   }
 
-  private static RoleGrant grant(String role, GrantRecord grant) {
+  private static ResolvedGrant grant(String role, GrantRecord grant) {
     Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
     for (int number : grant.getPrivilegesList()) {
       Privilege privilege = Privilege.forNumber(number);
@@ -252,7 +252,7 @@ public final class AccessDirectory {
         privileges.add(privilege);
       }
     }
-    return new RoleGrant(
+    return new ResolvedGrant(
         role,
         ObjectName.parse(grant.getObject()),
         privileges,
@@ -260,7 +260,7 @@ public final class AccessDirectory {
         grant.getColumnMasksMap());
   }
 
-  private static <K, V> void keep(Map<K, V> cache, K key, V value) {
+  private static <K, V> void putBounded(Map<K, V> cache, K key, V value) {
     if (cache.size() >= ENTRIES_MAX) {
       cache.clear();
     }

@@ -14,18 +14,18 @@ public record EffectiveAccess(List<Subject> subjects) {
   public Policy policy(List<String> object) {
     Policy policy = subjects.getFirst().policy(object);
     for (Subject limit : subjects.subList(1, subjects.size())) {
-      policy = PolicySum.intersect(policy, limit.policy(object));
+      policy = PolicyCombiner.intersect(policy, limit.policy(object));
     }
     return policy;
   }
 
   /** Returns whether all subjects have the privilege. */
-  public boolean may(Privilege privilege, List<String> object) {
-    return subjects.stream().allMatch(subject -> subject.may(privilege, object));
+  public boolean hasPrivilege(Privilege privilege, List<String> object) {
+    return subjects.stream().allMatch(subject -> subject.hasPrivilege(privilege, object));
   }
 
   /** Returns whether the namespace is visible to all subjects. */
-  public boolean sees(List<String> namespace) {
-    return subjects.stream().allMatch(subject -> subject.sees(namespace));
+  public boolean canSeeNamespace(List<String> namespace) {
+    return subjects.stream().allMatch(subject -> subject.canSeeNamespace(namespace));
   }
 }

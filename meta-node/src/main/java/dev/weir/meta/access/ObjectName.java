@@ -88,7 +88,7 @@ public record ObjectName(List<String> levels) {
    * Returns whether this name is inside {@code namespace}, so that a grant on it makes the
    * namespace visible.
    */
-  public boolean liesIn(List<String> namespace) {
+  public boolean isInside(List<String> namespace) {
     return namespace.size() < levels.size()
         && levels.subList(0, namespace.size()).equals(namespace);
   }

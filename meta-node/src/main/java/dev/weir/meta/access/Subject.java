@@ -12,7 +12,7 @@ import java.util.Set;
  * @param principal the principal as meta returns it
  * @param grants the grants of all its roles
  */
-public record Subject(Principal principal, List<RoleGrant> grants) {
+public record Subject(Principal principal, List<ResolvedGrant> grants) {
   /** Any of these privileges makes a relation visible to the principal. */
   private static final Set<Privilege> ON_RELATIONS =
       Set.of(
@@ -34,23 +34,24 @@ public record Subject(Principal principal, List<RoleGrant> grants) {
   /** Returns the principal's policy on the relation or namespace with this qualified name. */
   public Policy policy(List<String> object) {
     if (principal.getAdmin()) {
-      return PolicySum.ADMIN;
+      return PolicyCombiner.ADMIN;
     }
-    return PolicySum.of(grants.stream().filter(grant -> grant.object().covers(object)).toList());
+    return PolicyCombiner.of(
+        grants.stream().filter(grant -> grant.object().covers(object)).toList());
   }
 
   /**
    * Returns whether the principal has a privilege on the relation or namespace with this qualified
    * name.
    */
-  public boolean may(Privilege privilege, List<String> object) {
+  public boolean hasPrivilege(Privilege privilege, List<String> object) {
     return principal.getAdmin()
         || grants.stream()
             .anyMatch(g -> g.privileges().contains(privilege) && g.object().covers(object));
   }
 
   /** Returns whether a policy makes its relation visible to the principal. */
-  public static boolean knows(Policy policy) {
+  public static boolean makesVisible(Policy policy) {
     return policy.getPrivilegesList().stream().anyMatch(ON_RELATIONS::contains);
   }
 
@@ -58,10 +59,10 @@ public record Subject(Principal principal, List<RoleGrant> grants) {
    * Returns whether the namespace is visible to the principal, because a grant covers it or an
    * object inside it.
    */
-  public boolean sees(List<String> namespace) {
+  public boolean canSeeNamespace(List<String> namespace) {
     return principal.getAdmin()
         || grants.stream()
             .anyMatch(
-                grant -> grant.object().covers(namespace) || grant.object().liesIn(namespace));
+                grant -> grant.object().covers(namespace) || grant.object().isInside(namespace));
   }
 }

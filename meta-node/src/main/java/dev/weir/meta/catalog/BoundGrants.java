@@ -5,7 +5,7 @@ import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.ObjectName;
 import dev.weir.meta.access.RoleRevisions;
 import dev.weir.meta.raft.ConditionalWrite;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.v1.GrantRecord;
 import dev.weir.meta.state.v1.RoleRecord;
@@ -75,9 +75,10 @@ final class BoundGrants {
           .log()
           .read(
               view ->
-                  view.scan(Keys.roles(context.tenant()), new byte[0], AccessDirectory.ROLES_MAX));
+                  view.scan(
+                      StateKeys.roles(context.tenant()), new byte[0], AccessDirectory.ROLES_MAX));
     } catch (WeirException e) {
-      throw Failures.toIceberg(e);
+      throw IcebergFailures.toIceberg(e);
     }
   }
 }

@@ -25,7 +25,7 @@ public record CatalogContext(
     MetaLog log,
     FileIO io,
     MetadataCache metadata,
-    Purges purges,
+    TablePurger purges,
     String root,
     ConditionalWrite.@Nullable RequestId requestId) {
   private static final int SUFFIX_DIGITS = 8;

@@ -1,7 +1,7 @@
 package dev.weir.meta.catalog;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,13 +57,14 @@ public final class CatalogListing {
       String token,
       int size) {
     requireNamespace(namespace);
-    byte[] prefix = Keys.relationsIn(context.tenant(), List.of(namespace.levels()));
+    byte[] prefix = StateKeys.relationsIn(context.tenant(), List.of(namespace.levels()));
     return page(
         prefix,
         token,
         size,
         entry -> {
-          TableIdentifier name = TableIdentifier.of(namespace, Keys.relationNameOf(entry.key()));
+          TableIdentifier name =
+              TableIdentifier.of(namespace, StateKeys.relationNameOf(entry.key()));
           boolean listed =
               CatalogRecords.relationOf(entry).getView() == views && visible.test(name);
           return listed ? name : null;
@@ -76,13 +77,13 @@ public final class CatalogListing {
     if (!parent.isEmpty()) {
       requireNamespace(parent);
     }
-    byte[] prefix = Keys.namespacesBelow(context.tenant(), List.of(parent.levels()));
+    byte[] prefix = StateKeys.namespacesBelow(context.tenant(), List.of(parent.levels()));
     return page(
         prefix,
         token,
         size,
         entry -> {
-          List<String> levels = Keys.namespaceOf(entry.key());
+          List<String> levels = StateKeys.namespaceOf(entry.key());
           Namespace name = Namespace.of(levels.toArray(String[]::new));
           boolean direct = levels.size() == parent.length() + 1;
           return direct && visible.test(name) ? name : null;
@@ -147,7 +148,7 @@ public final class CatalogListing {
     try {
       return context.log().read(query);
     } catch (WeirException e) {
-      throw Failures.toIceberg(e);
+      throw IcebergFailures.toIceberg(e);
     }
   }
 

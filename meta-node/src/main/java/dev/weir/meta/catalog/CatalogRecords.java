@@ -2,7 +2,7 @@ package dev.weir.meta.catalog;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.NamespaceRecord;
@@ -21,7 +21,8 @@ public final class CatalogRecords {
   public static @Nullable Versioned<NamespaceRecord> namespace(
       StateView view, String tenant, Namespace namespace) {
     return parse(
-        view.find(Keys.namespace(tenant, List.of(namespace.levels()))), NamespaceRecord.parser());
+        view.find(StateKeys.namespace(tenant, List.of(namespace.levels()))),
+        NamespaceRecord.parser());
   }
 
   /** Returns the record of a table or view, or null if it does not exist. */
@@ -33,7 +34,7 @@ public final class CatalogRecords {
   /** Returns the record of a table or view, or null if it does not exist. */
   public static @Nullable Versioned<RelationRecord> relation(
       StateView view, String tenant, List<String> namespace, String name) {
-    return parse(view.find(Keys.relation(tenant, namespace, name)), RelationRecord.parser());
+    return parse(view.find(StateKeys.relation(tenant, namespace, name)), RelationRecord.parser());
   }
 
   /** Parses an entry from a scan over relations. */

@@ -53,9 +53,9 @@ final class LocationRule {
     }
   }
 
-  private static void require(String root, String what, String location) {
-    if (!TableFolder.holds(root, location)) {
-      throw new BadRequestException("The %s must be under %s, not %s", what, root, location);
+  private static void require(String root, String description, String location) {
+    if (!TableFolder.contains(root, location)) {
+      throw new BadRequestException("The %s must be under %s, not %s", description, root, location);
     }
   }
 }

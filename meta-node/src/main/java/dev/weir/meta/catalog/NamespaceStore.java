@@ -2,7 +2,7 @@ package dev.weir.meta.catalog;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.NamespaceRecord;
 import java.util.Arrays;
@@ -81,12 +81,12 @@ public final class NamespaceStore {
                     new CommitFailedException(
                         "Cannot drop: namespace %s was changed concurrently", namespace))
             .requireNoneBelow(
-                Keys.relationsIn(context.tenant(), levels),
+                StateKeys.relationsIn(context.tenant(), levels),
                 () ->
                     new NamespaceNotEmptyException(
                         "Namespace %s is not empty: it contains tables or views", namespace))
             .requireNoneBelow(
-                Keys.namespacesBelow(context.tenant(), levels),
+                StateKeys.namespacesBelow(context.tenant(), levels),
                 () ->
                     new NamespaceNotEmptyException(
                         "Namespace %s is not empty: it contains namespaces", namespace))
@@ -145,7 +145,7 @@ public final class NamespaceStore {
           .log()
           .read(view -> CatalogRecords.namespace(view, context.tenant(), namespace));
     } catch (WeirException e) {
-      throw Failures.toIceberg(e);
+      throw IcebergFailures.toIceberg(e);
     }
   }
 
@@ -153,7 +153,7 @@ public final class NamespaceStore {
     try {
       write.commit(context.log());
     } catch (WeirException e) {
-      throw Failures.toIceberg(e);
+      throw IcebergFailures.toIceberg(e);
     }
   }
 }

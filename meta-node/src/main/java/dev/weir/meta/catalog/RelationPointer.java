@@ -53,7 +53,7 @@ final class RelationPointer {
           .requirePresent(
               CatalogKeys.namespace(context.tenant(), name.namespace()),
               () -> new NoSuchNamespaceException("Namespace does not exist: %s", name.namespace()))
-          .requireAbsent(key, () -> NameTaken.creating(context, name, next.getView()));
+          .requireAbsent(key, () -> NameConflicts.onCreate(context, name, next.getView()));
     } else {
       write.requireUnchanged(
           key,

@@ -55,7 +55,7 @@ public final class TableCommitter {
       WeirTableOperations table,
       @Nullable TableMetadata base,
       TableMetadata next) {
-    boolean isNone() {
+    boolean isNoOp() {
       return base == next;
     }
   }
@@ -82,7 +82,7 @@ public final class TableCommitter {
   private Optional<List<TableMetadata>> planAndCommit(
       List<UpdateTableRequest> changes, boolean last) {
     List<Change> planned = changes.stream().map(this::plan).toList();
-    return planned.stream().allMatch(Change::isNone)
+    return planned.stream().allMatch(Change::isNoOp)
         ? Optional.of(planned.stream().map(Change::next).toList())
         : attempt(planned, last);
   }
@@ -141,9 +141,9 @@ public final class TableCommitter {
       ConditionalWrite write = context.write().changesCatalog();
       for (Change change : planned) {
         TableMetadata written =
-            change.isNone() ? change.next() : change.table().write(change.next());
+            change.isNoOp() ? change.next() : change.table().write(change.next());
         String location = Objects.requireNonNull(written.metadataFileLocation());
-        if (!change.isNone()) {
+        if (!change.isNoOp()) {
           files.add(location);
         }
         RelationPointer.move(
@@ -165,23 +165,23 @@ public final class TableCommitter {
       }
       return Optional.empty();
     } catch (WeirException e) {
-      throw cleaned(Failures.toIceberg(e), files);
+      throw cleanUp(IcebergFailures.toIceberg(e), files);
     } catch (RuntimeException e) {
-      throw cleaned(e, files);
+      throw cleanUp(e, files);
     }
     finish(planned, committed);
     return Optional.of(committed);
   }
 
-  private RuntimeException cleaned(RuntimeException failure, List<String> files) {
-    files.forEach(file -> Failures.failed(context.io(), failure, file));
+  private RuntimeException cleanUp(RuntimeException failure, List<String> files) {
+    files.forEach(file -> IcebergFailures.cleanUpAfter(context.io(), failure, file));
     return failure;
   }
 
   private void finish(List<Change> planned, List<TableMetadata> committed) {
     for (int i = 0; i < planned.size(); i++) {
       context.metadata().put(committed.get(i));
-      if (!planned.get(i).isNone()) {
+      if (!planned.get(i).isNoOp()) {
         // The metadata log of a registered table may reference the files of another table.
         LocationGuard guard =
             new LocationGuard(planned.get(i).name().toString(), committed.get(i).location());

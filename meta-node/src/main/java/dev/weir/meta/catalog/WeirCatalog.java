@@ -2,7 +2,7 @@ package dev.weir.meta.catalog;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.RelationRecord;
 import java.util.HashMap;
@@ -92,7 +92,7 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
           .log()
           .read(view -> CatalogRecords.relation(view, context.tenant(), identifier));
     } catch (WeirException e) {
-      throw Failures.toIceberg(e);
+      throw IcebergFailures.toIceberg(e);
     }
   }
 
@@ -144,7 +144,9 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
             .delete(key);
     BoundGrants.drop(write, context, BoundGrants.levels(identifier));
     commit(
-        purge ? write.put(Keys.purge(found.value().getMetadataLocation()), found.value()) : write);
+        purge
+            ? write.put(StateKeys.purge(found.value().getMetadataLocation()), found.value())
+            : write);
   }
 
   @Override
@@ -177,7 +179,7 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
             .requirePresent(
                 CatalogKeys.namespace(context.tenant(), to.namespace()),
                 () -> new NoSuchNamespaceException("Namespace does not exist: %s", to.namespace()))
-            .requireAbsent(target, () -> NameTaken.renaming(context, from, to))
+            .requireAbsent(target, () -> NameConflicts.onRename(context, from, to))
             .requireUnchanged(
                 source,
                 found.changedAt(),
@@ -213,7 +215,7 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
     try {
       write.commit(context.log());
     } catch (WeirException e) {
-      throw Failures.toIceberg(e);
+      throw IcebergFailures.toIceberg(e);
     }
   }
 

@@ -42,7 +42,7 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
     try {
       found = context.log().read(view -> CatalogRecords.relation(view, context.tenant(), name));
     } catch (WeirException e) {
-      throw Failures.toIceberg(e);
+      throw IcebergFailures.toIceberg(e);
     }
     if (found == null || found.value().getView()) {
       if (pointer != null) {
@@ -82,19 +82,20 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
   protected void doCommit(@Nullable TableMetadata base, TableMetadata metadata) {
     TableMetadata written = write(metadata);
     String location = written.metadataFileLocation();
-    boolean own = !location.equals(metadata.metadataFileLocation());
+    boolean writtenHere = !location.equals(metadata.metadataFileLocation());
     ConditionalWrite write = context.write().changesCatalog();
     RelationPointer.move(write, context, name, pointer, RelationPointer.to(written, location));
     try {
-      if (write.commit(context.log()).replayed() && own) {
+      if (write.commit(context.log()).replayed() && writtenHere) {
         io().deleteFile(location);
       } else {
         context.metadata().put(written);
       }
     } catch (WeirException e) {
-      throw Failures.failed(io(), Failures.toIceberg(e), own ? location : null);
+      throw IcebergFailures.cleanUpAfter(
+          io(), IcebergFailures.toIceberg(e), writtenHere ? location : null);
     } catch (RuntimeException e) {
-      throw Failures.failed(io(), e, own ? location : null);
+      throw IcebergFailures.cleanUpAfter(io(), e, writtenHere ? location : null);
     }
   }
 

@@ -31,7 +31,7 @@ final class WeirViewOperations extends BaseViewOperations {
     try {
       found = context.log().read(view -> CatalogRecords.relation(view, context.tenant(), name));
     } catch (WeirException e) {
-      throw Failures.toIceberg(e);
+      throw IcebergFailures.toIceberg(e);
     }
     if (found == null || !found.value().getView()) {
       if (pointer != null) {
@@ -49,17 +49,18 @@ final class WeirViewOperations extends BaseViewOperations {
   protected void doCommit(@Nullable ViewMetadata base, ViewMetadata metadata) {
     LocationRule.check(context.root(), metadata.location(), metadata.properties());
     String location = writeNewMetadataIfRequired(metadata);
-    boolean own = !location.equals(metadata.metadataFileLocation());
+    boolean writtenHere = !location.equals(metadata.metadataFileLocation());
     ConditionalWrite write = context.write().changesCatalog();
     RelationPointer.move(write, context, name, pointer, RelationPointer.to(metadata, location));
     try {
-      if (write.commit(context.log()).replayed() && own) {
+      if (write.commit(context.log()).replayed() && writtenHere) {
         io().deleteFile(location);
       }
     } catch (WeirException e) {
-      throw Failures.failed(io(), Failures.toIceberg(e), own ? location : null);
+      throw IcebergFailures.cleanUpAfter(
+          io(), IcebergFailures.toIceberg(e), writtenHere ? location : null);
     } catch (RuntimeException e) {
-      throw Failures.failed(io(), e, own ? location : null);
+      throw IcebergFailures.cleanUpAfter(io(), e, writtenHere ? location : null);
     }
   }
 

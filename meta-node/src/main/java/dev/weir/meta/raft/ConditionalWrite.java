@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.v1.Condition;
 import dev.weir.meta.state.v1.Mutation;
 import dev.weir.meta.state.v1.Outcome;
@@ -61,7 +61,7 @@ public final class ConditionalWrite {
    * @param replayed whether an earlier request with the same ID made the change, rather than this
    *     write
    */
-  public record Written(long index, boolean replayed) {}
+  public record CommitResult(long index, boolean replayed) {}
 
   /** Starts a write that only this node may retry. */
   public static ConditionalWrite of(String tenant) {
@@ -119,14 +119,14 @@ public final class ConditionalWrite {
   /** Advances the version of the tenant's catalog. */
   public ConditionalWrite changesCatalog() {
     return change(
-        Keys.catalogVersion(transaction.getTenant()),
+        StateKeys.catalogVersion(transaction.getTenant()),
         Mutation.newBuilder().setPut(ByteString.EMPTY));
   }
 
   /** Advances the version of the tenant's principals, tokens and roles, and also of its catalog. */
   public ConditionalWrite changesAccess() {
     return change(
-            Keys.accessVersion(transaction.getTenant()),
+            StateKeys.accessVersion(transaction.getTenant()),
             Mutation.newBuilder().setPut(ByteString.EMPTY))
         .changesCatalog();
   }
@@ -143,10 +143,10 @@ public final class ConditionalWrite {
    * @throws WeirException like {@link MetaLog#write}, or BAD_REQUEST if the request ID was already
    *     used for a different request
    */
-  public Written commit(MetaLog log) {
+  public CommitResult commit(MetaLog log) {
     Outcome outcome = log.write(transaction.build());
     return switch (outcome.getStatus()) {
-      case COMMITTED -> new Written(outcome.getIndex(), false);
+      case COMMITTED -> new CommitResult(outcome.getIndex(), false);
       case REPLAYED -> {
         if (!outcome.getFingerprint().equals(transaction.getFingerprint())) {
           throw new WeirException(
@@ -157,8 +157,8 @@ public final class ConditionalWrite {
         // A failed leader may have committed this same write without responding, in which case the
         // resend is a replay. That does not count as an earlier request: this write's files are in
         // use.
-        boolean own = outcome.getProposal().equals(transaction.getProposal());
-        yield new Written(outcome.getIndex(), !own);
+        boolean sameProposal = outcome.getProposal().equals(transaction.getProposal());
+        yield new CommitResult(outcome.getIndex(), !sameProposal);
       }
       case CONFLICT -> throw failures.get(outcome.getFailedCondition()).get();
       case STATUS_UNSPECIFIED, UNRECOGNIZED ->

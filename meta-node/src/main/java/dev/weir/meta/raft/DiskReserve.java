@@ -33,7 +33,7 @@ final class DiskReserve {
    * Returns whether another write may be logged. Returns true if the free space cannot be
    * determined.
    */
-  boolean hasRoom() {
+  boolean hasSpace() {
     try {
       return bytes == 0 || disk.getUsableSpace() >= bytes;
     } catch (IOException unknown) {

@@ -23,10 +23,10 @@ final class FollowerRecovery implements AutoCloseable {
    * Initial wait before asking the leader to step down. Longer than a healthy leader needs to send
    * a typical snapshot.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(5);
 
   /** Upper bound of the wait, which doubles after each unsuccessful request. */
-  private static final Duration PATIENCE_MAX = Duration.ofMinutes(2);
+  private static final Duration BACKOFF_MAX = Duration.ofMinutes(2);
 
   private static final Duration POLL = Duration.ofMillis(200);
   private static final long STEP_DOWN_MILLIS = 3_000;
@@ -53,23 +53,23 @@ final class FollowerRecovery implements AutoCloseable {
   }
 
   private void run() {
-    Duration patience = PATIENCE;
-    long wellAt = System.nanoTime();
+    Duration backoff = INITIAL_BACKOFF;
+    long lastHealthyNanos = System.nanoTime();
     while (!stopped && info.isAlive()) {
       LockSupport.parkNanos(POLL.toNanos());
       if (info.getLeaderId() != null && info.getLastAppliedIndex() >= 0) {
-        patience = PATIENCE;
-        wellAt = System.nanoTime();
-      } else if (!stopped && System.nanoTime() - wellAt > patience.toNanos()) {
-        askLeaderToStepDown();
-        patience = patience.multipliedBy(2);
-        patience = patience.compareTo(PATIENCE_MAX) > 0 ? PATIENCE_MAX : patience;
-        wellAt = System.nanoTime();
+        backoff = INITIAL_BACKOFF;
+        lastHealthyNanos = System.nanoTime();
+      } else if (!stopped && System.nanoTime() - lastHealthyNanos > backoff.toNanos()) {
+        requestStepDown();
+        backoff = backoff.multipliedBy(2);
+        backoff = backoff.compareTo(BACKOFF_MAX) > 0 ? BACKOFF_MAX : backoff;
+        lastHealthyNanos = System.nanoTime();
       }
     }
   }
 
-  private void askLeaderToStepDown() {
+  private void requestStepDown() {
     RaftClient client = group.find();
     boolean member =
         reports.leader().map(leader -> leader.getMembersList().contains(self)).orElse(false);

@@ -19,36 +19,36 @@ final class MembershipSteps {
   private MembershipSteps() {}
 
   /** Returns the membership after the next step, or empty if the target is reached. */
-  static Optional<List<RaftPeer>> next(List<RaftPeer> current, List<RaftPeer> wanted) {
-    Optional<RaftPeer> lost = replaced(current, wanted);
+  static Optional<List<RaftPeer>> next(List<RaftPeer> current, List<RaftPeer> target) {
+    Optional<RaftPeer> lost = replaced(current, target);
     if (lost.isPresent()) {
       return lost.map(peer -> without(current, peer));
     }
-    Optional<RaftPeer> coming = missing(wanted, current);
-    if (coming.isPresent()) {
+    Optional<RaftPeer> joining = missing(target, current);
+    if (joining.isPresent()) {
       List<RaftPeer> more = new ArrayList<>(current);
-      more.add(coming.get());
+      more.add(joining.get());
       return Optional.of(more);
     }
-    return missing(current, wanted).map(going -> without(current, going));
+    return missing(current, target).map(leaving -> without(current, leaving));
   }
 
   /** Finds a departing member whose address a new member takes over. */
-  private static Optional<RaftPeer> replaced(List<RaftPeer> current, List<RaftPeer> wanted) {
-    Set<RaftPeerId> there = ids(current);
-    Set<String> taken =
-        wanted.stream()
-            .filter(peer -> !there.contains(peer.getId()))
+  private static Optional<RaftPeer> replaced(List<RaftPeer> current, List<RaftPeer> target) {
+    Set<RaftPeerId> existing = ids(current);
+    Set<String> newAddresses =
+        target.stream()
+            .filter(peer -> !existing.contains(peer.getId()))
             .map(RaftPeer::getAddress)
             .collect(Collectors.toSet());
-    Set<RaftPeerId> staying = ids(wanted);
+    Set<RaftPeerId> staying = ids(target);
     return current.stream()
-        .filter(peer -> !staying.contains(peer.getId()) && taken.contains(peer.getAddress()))
+        .filter(peer -> !staying.contains(peer.getId()) && newAddresses.contains(peer.getAddress()))
         .findFirst();
   }
 
-  private static List<RaftPeer> without(List<RaftPeer> peers, RaftPeer going) {
-    return peers.stream().filter(peer -> !peer.getId().equals(going.getId())).toList();
+  private static List<RaftPeer> without(List<RaftPeer> peers, RaftPeer leaving) {
+    return peers.stream().filter(peer -> !peer.getId().equals(leaving.getId())).toList();
   }
 
   private static Set<RaftPeerId> ids(List<RaftPeer> peers) {
@@ -57,7 +57,7 @@ final class MembershipSteps {
 
   /** Returns the first of {@code peers} that is not in {@code others}. */
   private static Optional<RaftPeer> missing(List<RaftPeer> peers, List<RaftPeer> others) {
-    Set<RaftPeerId> there = ids(others);
-    return peers.stream().filter(peer -> !there.contains(peer.getId())).findFirst();
+    Set<RaftPeerId> existing = ids(others);
+    return peers.stream().filter(peer -> !existing.contains(peer.getId())).findFirst();
   }
 }

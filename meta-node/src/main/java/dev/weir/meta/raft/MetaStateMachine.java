@@ -48,7 +48,7 @@ final class MetaStateMachine extends BaseStateMachine {
   private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
   private final StateStore store;
   private final DiskReserve reserve;
-  private volatile boolean broken;
+  private volatile boolean failed;
 
   MetaStateMachine(StateStore store, DiskReserve reserve) {
     this.store = store;
@@ -59,7 +59,7 @@ final class MetaStateMachine extends BaseStateMachine {
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
     TransactionContext transaction = super.startTransaction(request);
-    return reserve.hasRoom()
+    return reserve.hasSpace()
         ? transaction
         : transaction.setException(new IOException("not enough disk space for the Raft log"));
   }
@@ -107,7 +107,7 @@ final class MetaStateMachine extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext context) {
-    if (broken) {
+    if (failed) {
       // Entries after a failed entry must not be applied either.
       return CompletableFuture.completedFuture(UNDECIDED);
     }
@@ -119,7 +119,7 @@ final class MetaStateMachine extends BaseStateMachine {
           Message.valueOf(ByteString.copyFrom(outcome.toByteArray())));
     } catch (IOException | RuntimeException e) {
       LOG.error("cannot apply log entry, stopping this node index={}", entry.getIndex(), e);
-      broken = true;
+      failed = true;
       Thread.ofVirtual().start(this::stopServer);
       return CompletableFuture.completedFuture(UNDECIDED);
     }

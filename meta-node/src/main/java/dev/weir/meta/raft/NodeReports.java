@@ -20,12 +20,12 @@ final class NodeReports {
     DivisionInfo info = division.getInfo();
     RaftConfiguration members = division.getRaftConf();
     long term = info.getCurrentTerm();
-    boolean led = leadsIn(term, info);
+    boolean wasLeader = leadsIn(term, info);
     boolean ready = info.isLeaderReady();
     long applied = info.getLastAppliedIndex();
     return NodeReport.newBuilder()
         .setTerm(term)
-        .setLeads(led && ready && leadsIn(term, info))
+        .setLeads(wasLeader && ready && leadsIn(term, info))
         .setAppliedIndex(applied)
         .addAllMembers(ids(members.getCurrentPeers()))
         .addAllEarlierMembers(ids(members.getPreviousPeers()))

@@ -33,7 +33,7 @@ final class PeerReports {
   /**
    * Maximum number of outstanding requests per peer. An unresponsive peer gets no further requests.
    */
-  private static final int UNANSWERED_MAX = 4;
+  private static final int OUTSTANDING_MAX = 4;
 
   /** The minimum index for stale reads. A peer responds even if it has applied nothing. */
   private static final long ANY_INDEX = -1;
@@ -41,9 +41,9 @@ final class PeerReports {
   private final RaftServer.Division division;
   private final GroupClient client;
   private final long timeoutNanos;
-  private final Map<RaftPeerId, Semaphore> unanswered = new ConcurrentHashMap<>();
+  private final Map<RaftPeerId, Semaphore> outstanding = new ConcurrentHashMap<>();
 
-  private record Answer(String node, @Nullable NodeReport report) {}
+  private record Reply(String node, @Nullable NodeReport report) {}
 
   /**
    * Creates the poller.
@@ -61,19 +61,19 @@ final class PeerReports {
    * leader.
    */
   OptionalLong readIndex() {
-    return ReadIndex.of(ask(reports -> ReadIndex.of(reports).isPresent()));
+    return ReadIndex.of(requestReports(reports -> ReadIndex.of(reports).isPresent()));
   }
 
   /** Returns the confirmed leader's report, or empty in the same cases as {@link #readIndex}. */
   Optional<NodeReport> leader() {
-    return ReadIndex.leader(ask(reports -> ReadIndex.leader(reports).isPresent()));
+    return ReadIndex.leader(requestReports(reports -> ReadIndex.leader(reports).isPresent()));
   }
 
   /**
    * Collects reports by node ID until {@code enough} accepts them, all peers have responded, or the
    * timeout expires.
    */
-  private Map<String, NodeReport> ask(Predicate<Map<String, NodeReport>> enough) {
+  private Map<String, NodeReport> requestReports(Predicate<Map<String, NodeReport>> enough) {
     long deadline = System.nanoTime() + timeoutNanos;
     RaftPeerId self = division.getId();
     List<RaftPeerId> others =
@@ -81,28 +81,28 @@ final class PeerReports {
             .map(RaftPeer::getId)
             .filter(peer -> !peer.equals(self))
             .toList();
-    BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
-    others.forEach(peer -> ask(peer, answers));
+    BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
+    others.forEach(peer -> requestReports(peer, replies));
     Map<String, NodeReport> reports = new HashMap<>();
     reports.put(self.toString(), NodeReports.of(division));
     int expected = others.size();
     while (expected > 0 && !enough.test(reports)) {
-      Answer answer = poll(answers, deadline);
-      if (answer == null) {
+      Reply reply = poll(replies, deadline);
+      if (reply == null) {
         return reports;
       }
-      if (answer.report() != null) {
-        reports.put(answer.node(), answer.report());
+      if (reply.report() != null) {
+        reports.put(reply.node(), reply.report());
       }
       expected--;
     }
     return reports;
   }
 
-  private void ask(RaftPeerId peer, BlockingQueue<Answer> answers) {
-    Semaphore permits = unanswered.computeIfAbsent(peer, id -> new Semaphore(UNANSWERED_MAX));
+  private void requestReports(RaftPeerId peer, BlockingQueue<Reply> replies) {
+    Semaphore permits = outstanding.computeIfAbsent(peer, id -> new Semaphore(OUTSTANDING_MAX));
     if (!permits.tryAcquire()) {
-      answers.add(new Answer(peer.toString(), null));
+      replies.add(new Reply(peer.toString(), null));
       return;
     }
     Thread.ofVirtual()
@@ -114,7 +114,7 @@ final class PeerReports {
                 report = report(peer);
               } finally {
                 permits.release();
-                answers.add(new Answer(peer.toString(), report));
+                replies.add(new Reply(peer.toString(), report));
               }
             });
   }
@@ -132,9 +132,9 @@ final class PeerReports {
     }
   }
 
-  private static @Nullable Answer poll(BlockingQueue<Answer> answers, long deadline) {
+  private static @Nullable Reply poll(BlockingQueue<Reply> replies, long deadline) {
     try {
-      return answers.poll(Math.max(0, deadline - System.nanoTime()), NANOSECONDS);
+      return replies.poll(Math.max(0, deadline - System.nanoTime()), NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return null;

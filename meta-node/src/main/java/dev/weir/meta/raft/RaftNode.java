@@ -37,7 +37,7 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
     this.server = server;
     this.division = server.getDivision(group.getGroupId());
     this.store = store;
-    this.peers = config.alone() ? null : RaftPeers.start(config, division);
+    this.peers = config.isSingleNode() ? null : RaftPeers.start(config, division);
     this.writer =
         new RaftWriter(
             server, division, peers == null ? null : peers.group(), config.writeTimeoutMillis());
@@ -72,7 +72,7 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
               .build();
       server.start();
       RaftNode node = new RaftNode(config, server, group, store);
-      if (config.alone()) {
+      if (config.isSingleNode()) {
         node.awaitReady(config.readTimeoutMillis());
       }
       return node;
@@ -141,7 +141,7 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
           "the meta node " + server.getId() + " has no Raft port, so other members cannot reach it",
           "Members can be added only to a warehouse that runs on Kubernetes.");
     }
-    new Membership(division, peers.group(), barrier).change(members, timeoutMillis);
+    new MembershipChanger(division, peers.group(), barrier).change(members, timeoutMillis);
   }
 
   /** Returns the state store, for caches that subscribe to its changes. */
@@ -167,8 +167,8 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
    *
    * @return whether this node is no longer the leader
    */
-  public boolean handOver() {
-    return peers == null || new HandOver(server, division).run();
+  public boolean transferLeadership() {
+    return peers == null || new LeadershipTransfer(server, division).run();
   }
 
   /** Stops the node immediately, without transferring leadership, as if the process had died. */

@@ -12,11 +12,11 @@ import org.apache.ratis.util.TimeDuration;
  * A node's clients and background tasks for communicating with its peers.
  *
  * @param group client for requests to the leader
- * @param questions client for short status probes, which time out quickly and are then repeated
+ * @param probes client for short status probes, which time out quickly and are then repeated
  * @param reports polls the peers through that client
  */
 record RaftPeers(
-    GroupClient group, GroupClient questions, PeerReports reports, FollowerRecovery recovery)
+    GroupClient group, GroupClient probes, PeerReports reports, FollowerRecovery recovery)
     implements AutoCloseable {
   private static final int ATTEMPTS = 3;
   private static final TimeDuration PAUSE = TimeDuration.valueOf(50, TimeUnit.MILLISECONDS);
@@ -29,20 +29,20 @@ record RaftPeers(
             RaftSettings.properties(config),
             RaftSettings.parameters(config),
             RetryPolicies.retryUpToMaximumCountWithFixedSleep(ATTEMPTS, PAUSE));
-    RaftProperties asking = RaftSettings.questionProperties(config);
-    GroupClient questions =
-        new GroupClient(division, asking, RaftSettings.parameters(config), RetryPolicies.noRetry());
+    RaftProperties probeProperties = RaftSettings.probeProperties(config);
+    GroupClient probes =
+        new GroupClient(
+            division, probeProperties, RaftSettings.parameters(config), RetryPolicies.noRetry());
     long timeoutNanos =
-        RaftClientConfigKeys.Rpc.requestTimeout(asking).toLong(TimeUnit.NANOSECONDS);
-    PeerReports reports = new PeerReports(division, questions, timeoutNanos);
-    return new RaftPeers(
-        group, questions, reports, FollowerRecovery.start(division, group, reports));
+        RaftClientConfigKeys.Rpc.requestTimeout(probeProperties).toLong(TimeUnit.NANOSECONDS);
+    PeerReports reports = new PeerReports(division, probes, timeoutNanos);
+    return new RaftPeers(group, probes, reports, FollowerRecovery.start(division, group, reports));
   }
 
   @Override
   public void close() {
     recovery.close();
-    questions.close();
+    probes.close();
     group.close();
   }
 }

@@ -59,7 +59,7 @@ final class RaftReadBarrier {
   void await() {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     long attempt = FIRST_ATTEMPT_NANOS;
-    while (!passed(Math.min(deadline, System.nanoTime() + attempt))) {
+    while (!tryAwait(Math.min(deadline, System.nanoTime() + attempt))) {
       attempt *= 2;
       if (System.nanoTime() > deadline || !division.getInfo().isAlive()) {
         throw new WeirException(
@@ -71,14 +71,14 @@ final class RaftReadBarrier {
     }
   }
 
-  private boolean passed(long deadline) {
+  private boolean tryAwait(long deadline) {
     if (rounds == null) {
       return division.getInfo().isLeaderReady();
     }
     try {
-      OptionalLong index = rounds.join().get(left(deadline), TimeUnit.NANOSECONDS);
+      OptionalLong index = rounds.join().get(remainingNanos(deadline), TimeUnit.NANOSECONDS);
       return index.isPresent()
-          && (applied(index.getAsLong()) || (follow(deadline) && applied(index.getAsLong())));
+          && (applied(index.getAsLong()) || (catchUp(deadline) && applied(index.getAsLong())));
     } catch (IOException | ExecutionException | TimeoutException e) {
       return false;
     } catch (InterruptedException e) {
@@ -87,7 +87,7 @@ final class RaftReadBarrier {
     }
   }
 
-  private static long left(long deadline) {
+  private static long remainingNanos(long deadline) {
     return Math.max(1, deadline - System.nanoTime());
   }
 
@@ -96,7 +96,7 @@ final class RaftReadBarrier {
   }
 
   /** Requests the missing entries from the leader instead of waiting for the next heartbeat. */
-  private boolean follow(long deadline)
+  private boolean catchUp(long deadline)
       throws IOException, ExecutionException, TimeoutException, InterruptedException {
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
@@ -108,7 +108,9 @@ final class RaftReadBarrier {
             .setType(RaftClientRequest.readRequestType())
             .build();
     RaftClientReply reply =
-        server.submitClientRequestAsync(request).get(left(deadline), TimeUnit.NANOSECONDS);
+        server
+            .submitClientRequestAsync(request)
+            .get(remainingNanos(deadline), TimeUnit.NANOSECONDS);
     return reply.isSuccess();
   }
 }

@@ -1,6 +1,6 @@
 package dev.weir.meta.raft;
 
-import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.config.MetaConfig;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,9 +28,9 @@ final class RaftSettings {
   private static final RaftGroupId GROUP =
       RaftGroupId.valueOf(UUID.fromString("77656972-6d65-7461-2d67-726f75702d31"));
   private static final TimeDuration PAUSE_MAX = TimeDuration.valueOf(10_000, TimeUnit.DAYS);
-  private static final int SNAPSHOTS_KEPT = 2;
+  private static final int SNAPSHOTS_RETAINED = 2;
   private static final int PENDING_WRITES_MAX = 4096;
-  private static final long QUESTION_MILLIS_MAX = 1_000;
+  private static final long PROBE_TIMEOUT_MILLIS_MAX = 1_000;
 
   private RaftSettings() {}
 
@@ -61,7 +61,7 @@ final class RaftSettings {
     RaftServerConfigKeys.Read.setTimeout(properties, millis(config.readTimeoutMillis()));
     RaftServerConfigKeys.Write.setElementLimit(properties, PENDING_WRITES_MAX);
     snapshots(properties, config);
-    if (config.alone()) {
+    if (config.isSingleNode()) {
       single(properties);
     } else {
       replicated(properties, config);
@@ -72,12 +72,12 @@ final class RaftSettings {
   /** Returns the transport parameters: the {@link RecipientCheck} and, with TLS, the keys. */
   static Parameters parameters(MetaConfig config) {
     Parameters parameters = new Parameters();
-    if (config.alone()) {
+    if (config.isSingleNode()) {
       return parameters;
     }
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters, (server, services) -> server.intercept(new RecipientCheck(config.self().id())));
-    PartTls tls = config.tls();
+    ComponentTls tls = config.tls();
     if (tls != null) {
       GrpcConfigKeys.TLS.setConf(
           parameters,
@@ -96,10 +96,10 @@ final class RaftSettings {
    * Returns the properties for status probes to peers, which time out quickly and are then
    * repeated.
    */
-  static RaftProperties questionProperties(MetaConfig config) {
+  static RaftProperties probeProperties(MetaConfig config) {
     RaftProperties properties = properties(config);
     RaftClientConfigKeys.Rpc.setRequestTimeout(
-        properties, millis(Math.min(QUESTION_MILLIS_MAX, config.readTimeoutMillis())));
+        properties, millis(Math.min(PROBE_TIMEOUT_MILLIS_MAX, config.readTimeoutMillis())));
     return properties;
   }
 
@@ -109,7 +109,7 @@ final class RaftSettings {
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(
         properties, config.snapshotEveryEntries());
-    RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, SNAPSHOTS_KEPT);
+    RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, SNAPSHOTS_RETAINED);
     // The on-disk state is already complete up to its applied index, so a snapshot at shutdown
     // would only duplicate it.
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);

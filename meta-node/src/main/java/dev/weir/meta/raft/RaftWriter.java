@@ -79,7 +79,7 @@ final class RaftWriter {
       if (attempt.outcome() != null) {
         return attempt.outcome();
       }
-      if (attempt.noRoom()) {
+      if (attempt.diskFull()) {
         throw maybeLogged ? failure(true) : DiskReserve.exhausted();
       }
       maybeLogged |= attempt.maybeLogged();
@@ -116,10 +116,10 @@ final class RaftWriter {
    * The result of one attempt: an outcome, or else whether it may have been logged or was rejected
    * for lack of disk space.
    */
-  private record Attempt(@Nullable Outcome outcome, boolean maybeLogged, boolean noRoom) {
+  private record Attempt(@Nullable Outcome outcome, boolean maybeLogged, boolean diskFull) {
     static final Attempt REFUSED = new Attempt(null, false, false);
     static final Attempt LOST = new Attempt(null, true, false);
-    static final Attempt NO_ROOM = new Attempt(null, false, true);
+    static final Attempt DISK_FULL = new Attempt(null, false, true);
   }
 
   private Attempt attempt(Message message, long deadline) {
@@ -131,7 +131,7 @@ final class RaftWriter {
       return remote == null ? Attempt.REFUSED : outcomeOf(remote.io().send(message));
     } catch (StateMachineException refused) {
       // The remote client throws this exception, whereas an in-process reply contains it.
-      return Attempt.NO_ROOM;
+      return Attempt.DISK_FULL;
     } catch (IOException | ExecutionException | TimeoutException e) {
       return Attempt.LOST;
     }
@@ -174,7 +174,7 @@ final class RaftWriter {
           : new Attempt(outcome, false, false);
     }
     if (reply.getStateMachineException() != null) {
-      return Attempt.NO_ROOM;
+      return Attempt.DISK_FULL;
     }
     boolean refused =
         reply.getException() instanceof LeaderNotReadyException

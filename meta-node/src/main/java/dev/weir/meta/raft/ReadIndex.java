@@ -36,15 +36,15 @@ final class ReadIndex {
   static Optional<NodeReport> leader(Map<String, NodeReport> reports) {
     return reports.values().stream()
         .filter(NodeReport::getLeads)
-        .filter(leader -> isFollowed(leader, leader.getMembersList(), reports))
+        .filter(leader -> hasMajority(leader, leader.getMembersList(), reports))
         .filter(
             leader ->
                 leader.getEarlierMembersCount() == 0
-                    || isFollowed(leader, leader.getEarlierMembersList(), reports))
+                    || hasMajority(leader, leader.getEarlierMembersList(), reports))
         .findFirst();
   }
 
-  private static boolean isFollowed(
+  private static boolean hasMajority(
       NodeReport leader, Collection<String> members, Map<String, NodeReport> reports) {
     long inTerm =
         members.stream()

@@ -36,26 +36,26 @@ final class ReadRounds {
   }
 
   private void run() {
-    CompletableFuture<OptionalLong> asked = take();
-    while (asked != null) {
-      answer(asked);
-      asked = take();
+    CompletableFuture<OptionalLong> pending = take();
+    while (pending != null) {
+      runRound(pending);
+      pending = take();
     }
   }
 
   /** Runs one round. A failure is passed to the waiting reads and does not stop later rounds. */
-  private void answer(CompletableFuture<OptionalLong> asked) {
+  private void runRound(CompletableFuture<OptionalLong> pending) {
     try {
-      asked.complete(round.get());
+      pending.complete(round.get());
     } catch (RuntimeException | Error failure) {
-      asked.completeExceptionally(failure);
+      pending.completeExceptionally(failure);
     }
   }
 
   private synchronized @Nullable CompletableFuture<OptionalLong> take() {
-    CompletableFuture<OptionalLong> asked = next;
+    CompletableFuture<OptionalLong> pending = next;
     next = null;
-    running = asked != null;
-    return asked;
+    running = pending != null;
+    return pending;
   }
 }

@@ -1,7 +1,7 @@
 package dev.weir.meta.rest;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.meta.catalog.NoRoomException;
+import dev.weir.meta.catalog.DiskFullCommitException;
 import dev.weir.storage.StorageFailures;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -52,7 +52,7 @@ final class IcebergErrors {
   }
 
   /** Returns whether the failure is an internal error, which should be logged with its cause. */
-  static boolean isDefect(RuntimeException failure) {
+  static boolean isInternalError(RuntimeException failure) {
     return of(failure).code() == 500 && !(failure instanceof CommitStateUnknownException);
   }
 
@@ -60,7 +60,7 @@ final class IcebergErrors {
     if (failure instanceof WeirException known) {
       return of(known);
     }
-    if (failure instanceof NoRoomException full) {
+    if (failure instanceof DiskFullCommitException full) {
       return of(full.reason());
     }
     for (Map.Entry<Class<? extends RuntimeException>, Integer> known : STATUS.entrySet()) {

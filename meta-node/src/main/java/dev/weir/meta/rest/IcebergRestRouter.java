@@ -7,7 +7,7 @@ import dev.weir.meta.access.Subject;
 import dev.weir.meta.catalog.CatalogContext;
 import dev.weir.meta.raft.ConditionalWrite.RequestId;
 import dev.weir.meta.raft.MetaLog;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.Request;
 import dev.weir.storage.OutageWait;
@@ -71,17 +71,17 @@ public final class IcebergRestRouter {
   public RestResponse handle(RestRequest request) {
     try {
       List<CatalogChange> changes = new ArrayList<>();
-      Answer answer = OutageWait.atMost(OUTAGE_WAIT, () -> answer(request, changes));
-      byte[] body = answer.body() == null ? new byte[0] : Json.write(answer.body());
-      return new RestResponse(answer.status(), answer.headers(), body, changes);
+      CatalogResponse response = OutageWait.atMost(OUTAGE_WAIT, () -> dispatch(request, changes));
+      byte[] body = response.body() == null ? new byte[0] : IcebergJson.write(response.body());
+      return new RestResponse(response.status(), response.headers(), body, changes);
     } catch (RuntimeException e) {
-      if (IcebergErrors.isDefect(e)) {
+      if (IcebergErrors.isInternalError(e)) {
         LOG.error(
             "Iceberg REST request failed method={} path={}", request.method(), request.path(), e);
       }
       ErrorResponse error = IcebergErrors.of(e);
       return StorageFailures.isUnavailable(e)
-          ? new RestResponse(error.code(), RETRY_SOON, Json.write(error), List.of())
+          ? new RestResponse(error.code(), RETRY_SOON, IcebergJson.write(error), List.of())
           : failure(error);
     }
   }
@@ -96,10 +96,10 @@ public final class IcebergRestRouter {
   }
 
   private static RestResponse failure(ErrorResponse error) {
-    return new RestResponse(error.code(), Map.of(), Json.write(error), List.of());
+    return new RestResponse(error.code(), Map.of(), IcebergJson.write(error), List.of());
   }
 
-  private Answer answer(RestRequest request, List<CatalogChange> changes) {
+  private CatalogResponse dispatch(RestRequest request, List<CatalogChange> changes) {
     if (!request.path().startsWith(VERSION)) {
       throw noRoute(request);
     }
@@ -107,22 +107,22 @@ public final class IcebergRestRouter {
         Arrays.asList(request.path().substring(VERSION.length()).split("/", -1));
     Subject subject = directory.subject(request.caller().tenant(), request.caller().principal());
     if (segments.equals(List.of(CONFIG)) && request.method().equals("GET")) {
-      return Answer.ok(config(request));
+      return CatalogResponse.ok(config(request));
     }
     Route route = Route.of(request.method(), segments);
     if (route == null) {
       throw noRoute(request);
     }
     CatalogContext context = tenants.apply(subject.tenant());
-    RestCall call = new RestCall(request, segments, context, new Guard(subject));
+    RestCall call = new RestCall(request, segments, context, new CatalogAuthorizer(subject));
     String key = request.header("Idempotency-Key");
-    Function<RestCall, Answer> replay = route.replay();
-    Answer answer =
+    Function<RestCall, CatalogResponse> replay = route.replay();
+    CatalogResponse response =
         key == null || replay == null
-            ? route.answer(call)
-            : answerOnce(route, replay, call, requestId(request, key));
+            ? route.handle(call)
+            : dispatchIdempotently(route, replay, call, requestId(request, key));
     changes.addAll(CatalogChange.of(route, call));
-    return answer;
+    return response;
   }
 
   private static BadRequestException noRoute(RestRequest request) {
@@ -152,13 +152,13 @@ public final class IcebergRestRouter {
     }
   }
 
-  private Answer answerOnce(
-      Route route, Function<RestCall, Answer> replay, RestCall call, RequestId id) {
-    ByteString committed = fingerprintOf(call.guard().subject().tenant(), id);
+  private CatalogResponse dispatchIdempotently(
+      Route route, Function<RestCall, CatalogResponse> replay, RestCall call, RequestId id) {
+    ByteString committed = fingerprintOf(call.authorizer().subject().tenant(), id);
     if (committed == null) {
-      return route.answer(
+      return route.handle(
           new RestCall(
-              call.request(), call.segments(), call.context().forRequest(id), call.guard()));
+              call.request(), call.segments(), call.context().forRequest(id), call.authorizer()));
     }
     if (!committed.equals(id.fingerprint())) {
       throw new UnprocessableEntityException(
@@ -168,7 +168,7 @@ public final class IcebergRestRouter {
   }
 
   private @Nullable ByteString fingerprintOf(String tenant, RequestId id) {
-    Versioned<byte[]> found = log.read(view -> view.find(Keys.request(tenant, id.id())));
+    Versioned<byte[]> found = log.read(view -> view.find(StateKeys.request(tenant, id.id())));
     try {
       return found == null ? null : Request.parseFrom(found.value()).getFingerprint();
     } catch (InvalidProtocolBufferException e) {

@@ -19,67 +19,69 @@ import org.apache.iceberg.rest.responses.UpdateNamespacePropertiesResponse;
 final class NamespaceRoutes {
   private NamespaceRoutes() {}
 
-  static Answer list(RestCall call) {
+  static CatalogResponse list(RestCall call) {
     String encoded = call.request().query().get("parent");
     Namespace parent =
         encoded == null || encoded.isEmpty()
             ? Namespace.empty()
             : RESTUtil.namespaceFromQueryParam(encoded);
     if (!parent.isEmpty()) {
-      call.guard().requireSeen(parent);
+      call.authorizer().requireVisible(parent);
     }
     Paging paging = Paging.of(call.request().query());
     List<Namespace> names = new ArrayList<>();
     String token = paging.token();
     do {
       Page<Namespace> page =
-          call.listing().namespaces(parent, call.guard()::sees, token, paging.size());
+          call.listing().namespaces(parent, call.authorizer()::isVisible, token, paging.size());
       names.addAll(page.names());
       token = page.nextToken();
-    } while (paging.whole() && token != null);
-    return Answer.ok(ListNamespacesResponse.builder().addAll(names).nextPageToken(token).build());
+    } while (paging.unpaged() && token != null);
+    return CatalogResponse.ok(
+        ListNamespacesResponse.builder().addAll(names).nextPageToken(token).build());
   }
 
-  static Answer create(RestCall call) {
+  static CatalogResponse create(RestCall call) {
     CreateNamespaceRequest request = call.body(CreateNamespaceRequest.class);
     request.validate();
     Namespace namespace = request.namespace();
-    int around = Math.max(0, namespace.length() - 1);
-    call.guard().require(Privilege.CREATE, Namespace.of(Arrays.copyOf(namespace.levels(), around)));
-    return Answer.ok(CatalogHandlers.createNamespace(call.catalog(), request));
+    int parentLength = Math.max(0, namespace.length() - 1);
+    call.authorizer()
+        .require(Privilege.CREATE, Namespace.of(Arrays.copyOf(namespace.levels(), parentLength)));
+    return CatalogResponse.ok(CatalogHandlers.createNamespace(call.catalog(), request));
   }
 
-  static Answer load(RestCall call) {
-    call.guard().requireSeen(call.namespace());
-    return Answer.ok(CatalogHandlers.loadNamespace(call.catalog(), call.namespace()));
+  static CatalogResponse load(RestCall call) {
+    call.authorizer().requireVisible(call.namespace());
+    return CatalogResponse.ok(CatalogHandlers.loadNamespace(call.catalog(), call.namespace()));
   }
 
-  static Answer exists(RestCall call) {
-    call.guard().requireSeen(call.namespace());
+  static CatalogResponse exists(RestCall call) {
+    call.authorizer().requireVisible(call.namespace());
     CatalogHandlers.namespaceExists(call.catalog(), call.namespace());
-    return Answer.NOTHING;
+    return CatalogResponse.NO_CONTENT;
   }
 
-  static Answer drop(RestCall call) {
-    call.guard().requireSeen(call.namespace());
-    call.guard().require(Privilege.DROP, call.namespace());
+  static CatalogResponse drop(RestCall call) {
+    call.authorizer().requireVisible(call.namespace());
+    call.authorizer().require(Privilege.DROP, call.namespace());
     CatalogHandlers.dropNamespace(call.catalog(), call.namespace());
-    return Answer.NOTHING;
+    return CatalogResponse.NO_CONTENT;
   }
 
   /**
    * Updates namespace properties atomically. Iceberg's own handler is not used, because it sets and
    * removes in two steps.
    */
-  static Answer update(RestCall call) {
+  static CatalogResponse update(RestCall call) {
     UpdateNamespacePropertiesRequest request = call.body(UpdateNamespacePropertiesRequest.class);
     request.validate();
-    call.guard().requireSeen(call.namespace());
-    call.guard().require(Privilege.ALTER, call.namespace());
+    call.authorizer().requireVisible(call.namespace());
+    call.authorizer().require(Privilege.ALTER, call.namespace());
     Set<String> removals = new HashSet<>(request.removals());
     Set<String> removed = call.namespaces().update(call.namespace(), request.updates(), removals);
     removals.removeAll(removed);
-    return Answer.ok(
+    return CatalogResponse.ok(
         UpdateNamespacePropertiesResponse.builder()
             .addMissing(removals)
             .addUpdated(request.updates().keySet())
@@ -88,9 +90,9 @@ final class NamespaceRoutes {
   }
 
   /** Returns the response to a repeated update request that was already committed. */
-  static Answer replayedUpdate(RestCall call) {
+  static CatalogResponse replayedUpdate(RestCall call) {
     UpdateNamespacePropertiesRequest request = call.body(UpdateNamespacePropertiesRequest.class);
-    return Answer.ok(
+    return CatalogResponse.ok(
         UpdateNamespacePropertiesResponse.builder()
             .addUpdated(request.updates().keySet())
             .addRemoved(request.removals())
@@ -98,8 +100,8 @@ final class NamespaceRoutes {
   }
 
   /** Returns the response to a repeated create request that was already committed. */
-  static Answer replayedCreate(RestCall call) {
+  static CatalogResponse replayedCreate(RestCall call) {
     CreateNamespaceRequest request = call.body(CreateNamespaceRequest.class);
-    return Answer.ok(CatalogHandlers.loadNamespace(call.catalog(), request.namespace()));
+    return CatalogResponse.ok(CatalogHandlers.loadNamespace(call.catalog(), request.namespace()));
   }
 }

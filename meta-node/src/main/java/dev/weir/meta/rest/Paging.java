@@ -10,9 +10,9 @@ import org.apache.iceberg.exceptions.BadRequestException;
  *
  * @param token the page token; empty for the first page
  * @param size the page size
- * @param whole whether to return all pages in one response
+ * @param unpaged whether to return all pages in one response
  */
-record Paging(String token, int size, boolean whole) {
+record Paging(String token, int size, boolean unpaged) {
 
   /**
    * Parses the pagination parameters.
@@ -22,9 +22,9 @@ record Paging(String token, int size, boolean whole) {
   static Paging of(Map<String, String> query) {
     String token = query.get("pageToken");
     String size = query.get("pageSize");
-    boolean whole = token == null && size == null;
+    boolean unpaged = token == null && size == null;
     return new Paging(
-        token == null ? "" : token, size == null ? CatalogListing.PAGE_MAX : parse(size), whole);
+        token == null ? "" : token, size == null ? CatalogListing.PAGE_MAX : parse(size), unpaged);
   }
 
   private static int parse(String size) {

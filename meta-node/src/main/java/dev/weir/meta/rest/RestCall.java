@@ -20,9 +20,13 @@ import org.apache.iceberg.rest.RESTUtil;
  * @param request the original request
  * @param segments the path segments after {@code v1/}, still percent-encoded
  * @param context the tenant's catalog context for this request
- * @param guard authorizes the caller
+ * @param authorizer authorizes the caller
  */
-record RestCall(RestRequest request, List<String> segments, CatalogContext context, Guard guard) {
+record RestCall(
+    RestRequest request,
+    List<String> segments,
+    CatalogContext context,
+    CatalogAuthorizer authorizer) {
   private static final String LEVEL_SEPARATOR = "%1F";
 
   WeirCatalog catalog() {
@@ -52,7 +56,7 @@ record RestCall(RestRequest request, List<String> segments, CatalogContext conte
   }
 
   <T> T body(Class<T> type) {
-    return Json.read(request.body(), type);
+    return IcebergJson.read(request.body(), type);
   }
 
   /**

@@ -17,7 +17,8 @@ enum Route {
       Endpoint.V1_CREATE_NAMESPACE, NamespaceRoutes::create, NamespaceRoutes::replayedCreate),
   LOAD_NAMESPACE(Endpoint.V1_LOAD_NAMESPACE, NamespaceRoutes::load),
   NAMESPACE_EXISTS(Endpoint.V1_NAMESPACE_EXISTS, NamespaceRoutes::exists),
-  DROP_NAMESPACE(Endpoint.V1_DELETE_NAMESPACE, NamespaceRoutes::drop, call -> Answer.NOTHING),
+  DROP_NAMESPACE(
+      Endpoint.V1_DELETE_NAMESPACE, NamespaceRoutes::drop, call -> CatalogResponse.NO_CONTENT),
   UPDATE_NAMESPACE(
       Endpoint.V1_UPDATE_NAMESPACE, NamespaceRoutes::update, NamespaceRoutes::replayedUpdate),
   LIST_TABLES(Endpoint.V1_LIST_TABLES, TableRoutes::list),
@@ -27,12 +28,12 @@ enum Route {
       call -> TableRoutes.replayed(call, named(call, call.body(CreateTableRequest.class).name()))),
   LOAD_TABLE(Endpoint.V1_LOAD_TABLE, TableRoutes::load),
   TABLE_EXISTS(Endpoint.V1_TABLE_EXISTS, TableRoutes::exists),
-  DROP_TABLE(Endpoint.V1_DELETE_TABLE, TableRoutes::drop, call -> Answer.NOTHING),
+  DROP_TABLE(Endpoint.V1_DELETE_TABLE, TableRoutes::drop, call -> CatalogResponse.NO_CONTENT),
   COMMIT_TABLE(
       Endpoint.V1_UPDATE_TABLE,
       TableRoutes::commit,
       call -> TableRoutes.replayed(call, call.relation())),
-  RENAME_TABLE(Endpoint.V1_RENAME_TABLE, TableRoutes::rename, call -> Answer.NOTHING),
+  RENAME_TABLE(Endpoint.V1_RENAME_TABLE, TableRoutes::rename, call -> CatalogResponse.NO_CONTENT),
   REGISTER_TABLE(
       Endpoint.V1_REGISTER_TABLE,
       TableRoutes::register,
@@ -40,7 +41,9 @@ enum Route {
           TableRoutes.replayed(call, named(call, call.body(RegisterTableRequest.class).name()))),
   REPORT_METRICS(Endpoint.V1_REPORT_METRICS, TableRoutes::report),
   COMMIT_TRANSACTION(
-      Endpoint.V1_COMMIT_TRANSACTION, TableRoutes::commitTransaction, call -> Answer.NOTHING),
+      Endpoint.V1_COMMIT_TRANSACTION,
+      TableRoutes::commitTransaction,
+      call -> CatalogResponse.NO_CONTENT),
   LIST_VIEWS(Endpoint.V1_LIST_VIEWS, ViewRoutes::list),
   CREATE_VIEW(
       Endpoint.V1_CREATE_VIEW,
@@ -52,8 +55,8 @@ enum Route {
       Endpoint.V1_UPDATE_VIEW,
       ViewRoutes::replace,
       call -> ViewRoutes.replayed(call, call.relation())),
-  DROP_VIEW(Endpoint.V1_DELETE_VIEW, ViewRoutes::drop, call -> Answer.NOTHING),
-  RENAME_VIEW(Endpoint.V1_RENAME_VIEW, ViewRoutes::rename, call -> Answer.NOTHING),
+  DROP_VIEW(Endpoint.V1_DELETE_VIEW, ViewRoutes::drop, call -> CatalogResponse.NO_CONTENT),
+  RENAME_VIEW(Endpoint.V1_RENAME_VIEW, ViewRoutes::rename, call -> CatalogResponse.NO_CONTENT),
   REGISTER_VIEW(
       Endpoint.V1_REGISTER_VIEW,
       ViewRoutes::register,
@@ -63,17 +66,17 @@ enum Route {
 
   private final Endpoint endpoint;
   private final List<String> template;
-  private final Function<RestCall, Answer> handler;
-  private final @Nullable Function<RestCall, Answer> replay;
+  private final Function<RestCall, CatalogResponse> handler;
+  private final @Nullable Function<RestCall, CatalogResponse> replay;
 
-  Route(Endpoint endpoint, Function<RestCall, Answer> handler) {
+  Route(Endpoint endpoint, Function<RestCall, CatalogResponse> handler) {
     this(endpoint, handler, null);
   }
 
   Route(
       Endpoint endpoint,
-      Function<RestCall, Answer> handler,
-      @Nullable Function<RestCall, Answer> replay) {
+      Function<RestCall, CatalogResponse> handler,
+      @Nullable Function<RestCall, CatalogResponse> replay) {
     this.endpoint = endpoint;
     this.template = List.of(endpoint.path().substring(PREFIX.length()).split("/", -1));
     this.handler = handler;
@@ -88,7 +91,7 @@ enum Route {
     return endpoint;
   }
 
-  Answer answer(RestCall call) {
+  CatalogResponse handle(RestCall call) {
     return handler.apply(call);
   }
 
@@ -96,7 +99,7 @@ enum Route {
    * Returns the handler for a repeated request that was already committed, or null for read-only
    * routes.
    */
-  @Nullable Function<RestCall, Answer> replay() {
+  @Nullable Function<RestCall, CatalogResponse> replay() {
     return replay;
   }
 

@@ -29,33 +29,35 @@ import org.jspecify.annotations.Nullable;
 final class TableRoutes {
   private TableRoutes() {}
 
-  static Answer list(RestCall call) {
+  static CatalogResponse list(RestCall call) {
     return list(call, false);
   }
 
-  static Answer list(RestCall call, boolean views) {
-    call.guard().requireSeen(call.namespace());
+  static CatalogResponse list(RestCall call, boolean views) {
+    call.authorizer().requireVisible(call.namespace());
     Paging paging = Paging.of(call.request().query());
     List<TableIdentifier> names = new ArrayList<>();
     String token = paging.token();
     do {
       Page<TableIdentifier> page =
           call.listing()
-              .relations(call.namespace(), views, call.guard()::sees, token, paging.size());
+              .relations(
+                  call.namespace(), views, call.authorizer()::isVisible, token, paging.size());
       names.addAll(page.names());
       token = page.nextToken();
-    } while (paging.whole() && token != null);
-    return Answer.ok(ListTablesResponse.builder().addAll(names).nextPageToken(token).build());
+    } while (paging.unpaged() && token != null);
+    return CatalogResponse.ok(
+        ListTablesResponse.builder().addAll(names).nextPageToken(token).build());
   }
 
-  static Answer create(RestCall call) {
+  static CatalogResponse create(RestCall call) {
     CreateTableRequest request = call.body(CreateTableRequest.class);
     request.validate();
     Namespace namespace = call.namespace();
-    call.guard().require(Privilege.CREATE, namespace);
+    call.authorizer().require(Privilege.CREATE, namespace);
     requireOwnLocation(call, TableIdentifier.of(namespace, request.name()), request.location());
     return request.stageCreate()
-        ? Answer.ok(CatalogHandlers.stageTableCreate(call.catalog(), namespace, request))
+        ? CatalogResponse.ok(CatalogHandlers.stageTableCreate(call.catalog(), namespace, request))
         : tagged(CatalogHandlers.createTable(call.catalog(), namespace, request));
   }
 
@@ -66,18 +68,18 @@ final class TableRoutes {
   private static void requireOwnLocation(
       RestCall call, TableIdentifier table, @Nullable String location) {
     if (location != null && !location.startsWith(call.context().folderOf(table) + "-")) {
-      call.guard().requireAdmin("choose the location of a table");
+      call.authorizer().requireAdmin("choose the location of a table");
     }
   }
 
-  static Answer load(RestCall call) {
-    call.guard().requireWhole(call.relation());
+  static CatalogResponse load(RestCall call) {
+    call.authorizer().requireUnrestricted(call.relation());
     SnapshotMode mode = snapshotMode(call.request().query());
     LoadTableResponse table = CatalogHandlers.loadTable(call.catalog(), call.relation(), mode);
     String etag = EntityTag.of(table.metadataLocation(), mode);
     return EntityTag.matches(call.request().header("If-None-Match"), etag)
-        ? Answer.notModified(etag)
-        : Answer.tagged(table, etag);
+        ? CatalogResponse.notModified(etag)
+        : CatalogResponse.tagged(table, etag);
   }
 
   private static SnapshotMode snapshotMode(Map<String, String> query) {
@@ -92,61 +94,61 @@ final class TableRoutes {
     }
   }
 
-  static Answer exists(RestCall call) {
-    call.guard().requireSeen(call.relation());
+  static CatalogResponse exists(RestCall call) {
+    call.authorizer().requireVisible(call.relation());
     CatalogHandlers.tableExists(call.catalog(), call.relation());
-    return Answer.NOTHING;
+    return CatalogResponse.NO_CONTENT;
   }
 
-  static Answer drop(RestCall call) {
-    call.guard().requireSeen(call.relation());
-    call.guard().require(Privilege.DROP, call.relation());
+  static CatalogResponse drop(RestCall call) {
+    call.authorizer().requireVisible(call.relation());
+    call.authorizer().require(Privilege.DROP, call.relation());
     if (Boolean.parseBoolean(call.request().query().get("purgeRequested"))) {
       CatalogHandlers.purgeTable(call.catalog(), call.relation());
     } else {
       CatalogHandlers.dropTable(call.catalog(), call.relation());
     }
-    return Answer.NOTHING;
+    return CatalogResponse.NO_CONTENT;
   }
 
-  static Answer rename(RestCall call) {
+  static CatalogResponse rename(RestCall call) {
     RenameTableRequest request = call.body(RenameTableRequest.class);
     request.validate();
-    call.guard().requireSeen(request.source());
-    call.guard().require(Privilege.ALTER, request.source());
-    call.guard().require(Privilege.CREATE, request.destination().namespace());
+    call.authorizer().requireVisible(request.source());
+    call.authorizer().require(Privilege.ALTER, request.source());
+    call.authorizer().require(Privilege.CREATE, request.destination().namespace());
     CatalogHandlers.renameTable(call.catalog(), request);
-    return Answer.NOTHING;
+    return CatalogResponse.NO_CONTENT;
   }
 
   /**
    * Registers a table. Restricted to administrators, because the metadata file could belong to any
    * table.
    */
-  static Answer register(RestCall call) {
+  static CatalogResponse register(RestCall call) {
     RegisterTableRequest request = call.body(RegisterTableRequest.class);
-    call.guard().requireAdmin("register a table");
+    call.authorizer().requireAdmin("register a table");
     return tagged(CatalogHandlers.registerTable(call.catalog(), call.namespace(), request));
   }
 
-  static Answer commit(RestCall call) {
+  static CatalogResponse commit(RestCall call) {
     UpdateTableRequest body = call.body(UpdateTableRequest.class);
     UpdateTableRequest request =
         UpdateTableRequest.create(call.relation(), body.requirements(), body.updates());
-    requireMay(call, request);
+    authorizeCommit(call, request);
     TableMetadata committed = call.committer().commit(List.of(request)).getFirst();
     return tagged(LoadTableResponse.builder().withTableMetadata(committed).build());
   }
 
-  static Answer commitTransaction(RestCall call) {
+  static CatalogResponse commitTransaction(RestCall call) {
     CommitTransactionRequest request = call.body(CommitTransactionRequest.class);
     request.validate();
-    request.tableChanges().forEach(change -> requireMay(call, change));
+    request.tableChanges().forEach(change -> authorizeCommit(call, change));
     call.committer().commit(request.tableChanges());
-    return Answer.NOTHING;
+    return CatalogResponse.NO_CONTENT;
   }
 
-  private static void requireMay(RestCall call, UpdateTableRequest request) {
+  private static void authorizeCommit(RestCall call, UpdateTableRequest request) {
     TableIdentifier table = request.identifier();
     boolean creates =
         request.requirements().stream()
@@ -157,31 +159,31 @@ final class TableRoutes {
       }
     }
     if (creates) {
-      call.guard().require(Privilege.CREATE, table.namespace());
+      call.authorizer().require(Privilege.CREATE, table.namespace());
     } else {
-      call.guard().requireUpdates(table, request.updates());
+      call.authorizer().requireUpdates(table, request.updates());
     }
   }
 
   /**
    * Validates and discards a metrics report. Scans are accounted for by the engine that runs them.
    */
-  static Answer report(RestCall call) {
+  static CatalogResponse report(RestCall call) {
     call.body(ReportMetricsRequest.class).validate();
-    call.guard().requireSeen(call.relation());
-    return Answer.NOTHING;
+    call.authorizer().requireVisible(call.relation());
+    return CatalogResponse.NO_CONTENT;
   }
 
   /**
    * Returns the response to a repeated create, commit or register request that was already
    * committed.
    */
-  static Answer replayed(RestCall call, TableIdentifier table) {
-    call.guard().requireWhole(table);
+  static CatalogResponse replayed(RestCall call, TableIdentifier table) {
+    call.authorizer().requireUnrestricted(table);
     return tagged(CatalogHandlers.loadTable(call.catalog(), table, SnapshotMode.ALL));
   }
 
-  private static Answer tagged(LoadTableResponse table) {
-    return Answer.tagged(table, EntityTag.of(table.metadataLocation(), SnapshotMode.ALL));
+  private static CatalogResponse tagged(LoadTableResponse table) {
+    return CatalogResponse.tagged(table, EntityTag.of(table.metadataLocation(), SnapshotMode.ALL));
   }
 }

@@ -12,63 +12,65 @@ import org.apache.iceberg.rest.requests.UpdateTableRequest;
 final class ViewRoutes {
   private ViewRoutes() {}
 
-  static Answer list(RestCall call) {
+  static CatalogResponse list(RestCall call) {
     return TableRoutes.list(call, true);
   }
 
-  static Answer create(RestCall call) {
+  static CatalogResponse create(RestCall call) {
     CreateViewRequest request = call.body(CreateViewRequest.class);
-    call.guard().require(Privilege.CREATE, call.namespace());
+    call.authorizer().require(Privilege.CREATE, call.namespace());
     if (request.location() != null) {
-      call.guard().requireAdmin("choose the location of a view");
+      call.authorizer().requireAdmin("choose the location of a view");
     }
-    return Answer.ok(CatalogHandlers.createView(call.catalog(), call.namespace(), request));
+    return CatalogResponse.ok(
+        CatalogHandlers.createView(call.catalog(), call.namespace(), request));
   }
 
-  static Answer load(RestCall call) {
-    call.guard().requireViewSeen(call.relation());
-    return Answer.ok(CatalogHandlers.loadView(call.catalog(), call.relation()));
+  static CatalogResponse load(RestCall call) {
+    call.authorizer().requireViewVisible(call.relation());
+    return CatalogResponse.ok(CatalogHandlers.loadView(call.catalog(), call.relation()));
   }
 
-  static Answer exists(RestCall call) {
-    call.guard().requireViewSeen(call.relation());
+  static CatalogResponse exists(RestCall call) {
+    call.authorizer().requireViewVisible(call.relation());
     CatalogHandlers.viewExists(call.catalog(), call.relation());
-    return Answer.NOTHING;
+    return CatalogResponse.NO_CONTENT;
   }
 
-  static Answer replace(RestCall call) {
+  static CatalogResponse replace(RestCall call) {
     UpdateTableRequest request = call.body(UpdateTableRequest.class);
-    call.guard().requireViewSeen(call.relation());
-    call.guard().require(Privilege.ALTER, call.relation());
-    return Answer.ok(CatalogHandlers.updateView(call.catalog(), call.relation(), request));
+    call.authorizer().requireViewVisible(call.relation());
+    call.authorizer().require(Privilege.ALTER, call.relation());
+    return CatalogResponse.ok(CatalogHandlers.updateView(call.catalog(), call.relation(), request));
   }
 
-  static Answer drop(RestCall call) {
-    call.guard().requireViewSeen(call.relation());
-    call.guard().require(Privilege.DROP, call.relation());
+  static CatalogResponse drop(RestCall call) {
+    call.authorizer().requireViewVisible(call.relation());
+    call.authorizer().require(Privilege.DROP, call.relation());
     CatalogHandlers.dropView(call.catalog(), call.relation());
-    return Answer.NOTHING;
+    return CatalogResponse.NO_CONTENT;
   }
 
-  static Answer rename(RestCall call) {
+  static CatalogResponse rename(RestCall call) {
     RenameTableRequest request = call.body(RenameTableRequest.class);
     request.validate();
-    call.guard().requireViewSeen(request.source());
-    call.guard().require(Privilege.ALTER, request.source());
-    call.guard().require(Privilege.CREATE, request.destination().namespace());
+    call.authorizer().requireViewVisible(request.source());
+    call.authorizer().require(Privilege.ALTER, request.source());
+    call.authorizer().require(Privilege.CREATE, request.destination().namespace());
     CatalogHandlers.renameView(call.catalog(), request);
-    return Answer.NOTHING;
+    return CatalogResponse.NO_CONTENT;
   }
 
-  static Answer register(RestCall call) {
+  static CatalogResponse register(RestCall call) {
     RegisterViewRequest request = call.body(RegisterViewRequest.class);
-    call.guard().requireAdmin("register a view");
-    return Answer.ok(CatalogHandlers.registerView(call.catalog(), call.namespace(), request));
+    call.authorizer().requireAdmin("register a view");
+    return CatalogResponse.ok(
+        CatalogHandlers.registerView(call.catalog(), call.namespace(), request));
   }
 
   /** Returns the response to a repeated create or replace request that was already committed. */
-  static Answer replayed(RestCall call, TableIdentifier view) {
-    call.guard().requireViewSeen(view);
-    return Answer.ok(CatalogHandlers.loadView(call.catalog(), view));
+  static CatalogResponse replayed(RestCall call, TableIdentifier view) {
+    call.authorizer().requireViewVisible(view);
+    return CatalogResponse.ok(CatalogHandlers.loadView(call.catalog(), view));
   }
 }

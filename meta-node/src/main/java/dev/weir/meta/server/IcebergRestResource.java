@@ -70,8 +70,8 @@ public class IcebergRestResource {
             new RestRequest(
                 request.getMethod(),
                 pathOf(request.getUriInfo()),
-                firsts(request.getUriInfo().getQueryParameters()),
-                firsts(request.getHeaders()),
+                firstValues(request.getUriInfo().getQueryParameters()),
+                firstValues(request.getHeaders()),
                 body,
                 caller));
     request.setProperty(CatalogChange.PROPERTY, response.changes());
@@ -83,7 +83,7 @@ public class IcebergRestResource {
     return raw.substring(raw.indexOf(ROOT) + ROOT.length());
   }
 
-  private static Map<String, String> firsts(Map<String, List<String>> values) {
+  private static Map<String, String> firstValues(Map<String, List<String>> values) {
     Map<String, String> firsts = new HashMap<>();
     values.forEach(
         (name, list) -> {

@@ -1,7 +1,7 @@
 package dev.weir.meta.service;
 
 import dev.weir.meta.raft.ConditionalWrite;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.FormerNameRecord;
@@ -21,7 +21,7 @@ final class FormerNames {
     Versioned<byte[]> former = view.find(key);
     return former == null
         ? 1
-        : Records.parse(former.value(), FormerNameRecord.parser()).getGeneration() + 1;
+        : RecordParser.parse(former.value(), FormerNameRecord.parser()).getGeneration() + 1;
   }
 
   /** Returns the next generation of every name under the prefix. */
@@ -29,8 +29,8 @@ final class FormerNames {
     Map<String, Integer> generations = new TreeMap<>();
     for (StateView.Entry entry : view.scan(prefix, new byte[0], NAMES_MAX)) {
       generations.put(
-          Keys.nameOf(entry.key()),
-          Records.parse(entry, FormerNameRecord.parser()).getGeneration() + 1);
+          StateKeys.nameOf(entry.key()),
+          RecordParser.parse(entry, FormerNameRecord.parser()).getGeneration() + 1);
     }
     return generations;
   }
@@ -52,11 +52,11 @@ final class FormerNames {
       ConditionalWrite write) {
     Set<String> remaining = Set.copyOf(after);
     for (String member : before) {
-      byte[] key = Keys.formerUser(tenant, member);
+      byte[] key = StateKeys.formerUser(tenant, member);
       if (!remaining.contains(member)
           && view.find(key) == null
-          && view.find(Keys.principal(tenant, member)) == null) {
-        write.requireAbsent(key, Overtaken::new).put(key, record(0));
+          && view.find(StateKeys.principal(tenant, member)) == null) {
+        write.requireAbsent(key, WriteConflictException::new).put(key, record(0));
       }
     }
   }

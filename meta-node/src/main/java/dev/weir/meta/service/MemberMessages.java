@@ -26,10 +26,10 @@ final class MemberMessages {
   static List<MetaConfig.Peer> members(ChangeMembersRequest request) {
     List<Member> members = request.getMembersList();
     if (!SIZES.contains(members.size())) {
-      throw refused("a meta group must have 1, 3 or 5 members, not " + members.size());
+      throw invalid("a meta group must have 1, 3 or 5 members, not " + members.size());
     }
     if (members.stream().map(Member::getId).distinct().count() != members.size()) {
-      throw refused("two members have the same ID");
+      throw invalid("two members have the same ID");
     }
     return members.stream().map(MemberMessages::member).toList();
   }
@@ -39,14 +39,14 @@ final class MemberMessages {
         || member.getHost().isEmpty()
         || member.getPort() < 1
         || member.getPort() > PORT_MAX) {
-      throw refused("member '" + member.getId() + "' needs an ID, a host and a port");
+      throw invalid("member '" + member.getId() + "' needs an ID, a host and a port");
     }
     return new MetaConfig.Peer(member.getId(), member.getHost(), member.getPort());
   }
 
-  private static WeirException refused(String what) {
+  private static WeirException invalid(String message) {
     return new WeirException(
-        ErrorCode.BAD_REQUEST, what, "List the complete target membership of the group.");
+        ErrorCode.BAD_REQUEST, message, "List the complete target membership of the group.");
   }
 
   static long timeoutMillis(ChangeMembersRequest request) {

@@ -54,22 +54,22 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   private static final Logger LOG = LoggerFactory.getLogger(MetaServiceEndpoint.class);
 
   private final AccessDirectory directory;
-  private final Resolver resolver;
+  private final RelationLookup resolver;
   private final PrincipalStore principals;
   private final TokenStore tokens;
   private final RoleStore roles;
 
-  private final NodeStore nodes;
+  private final ComputeNodeStore nodes;
   private final SettingsStore settings;
   private final MetaGroup group;
 
   public MetaServiceEndpoint(
       AccessDirectory directory,
-      Resolver resolver,
+      RelationLookup resolver,
       PrincipalStore principals,
       TokenStore tokens,
       RoleStore roles,
-      NodeStore nodes,
+      ComputeNodeStore nodes,
       SettingsStore settings,
       MetaGroup group) {
     this.directory = directory;
@@ -83,7 +83,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
     this.group = group;
   }
 
-  private static <T> void answer(StreamObserver<T> out, Supplier<T> call) {
+  private static <T> void respond(StreamObserver<T> out, Supplier<T> call) {
     T response;
     try {
       response = call.get();
@@ -106,29 +106,29 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   @Override
   public void authenticate(AuthenticateRequest request, StreamObserver<Principal> out) {
-    answer(out, () -> directory.authenticate(request.getToken()).principal());
+    respond(out, () -> directory.authenticate(request.getToken()).principal());
   }
 
   @Override
   public void resolve(ResolveRequest request, StreamObserver<ResolveResponse> out) {
-    answer(out, () -> resolver.resolve(request));
+    respond(out, () -> resolver.resolve(request));
   }
 
   @Override
   public void listRelations(
       ListRelationsRequest request, StreamObserver<ListRelationsResponse> out) {
-    answer(out, () -> resolver.list(request));
+    respond(out, () -> resolver.list(request));
   }
 
   @Override
   public void putPrincipal(PutPrincipalRequest request, StreamObserver<Principal> out) {
-    answer(out, () -> principals.put(request.getPrincipal(), request.getOnlyNew()));
+    respond(out, () -> principals.put(request.getPrincipal(), request.getOnlyNew()));
   }
 
   @Override
   public void deletePrincipal(
       DeletePrincipalRequest request, StreamObserver<DeletePrincipalResponse> out) {
-    answer(
+    respond(
         out,
         () -> {
           principals.delete(request.getTenant(), request.getName());
@@ -139,7 +139,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   @Override
   public void listPrincipals(
       ListPrincipalsRequest request, StreamObserver<ListPrincipalsResponse> out) {
-    answer(
+    respond(
         out,
         () -> {
           ListPrincipalsResponse.Builder response = ListPrincipalsResponse.newBuilder();
@@ -158,12 +158,12 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   @Override
   public void createToken(CreateTokenRequest request, StreamObserver<CreateTokenResponse> out) {
-    answer(out, () -> tokens.createToken(request));
+    respond(out, () -> tokens.createToken(request));
   }
 
   @Override
   public void revokeToken(RevokeTokenRequest request, StreamObserver<RevokeTokenResponse> out) {
-    answer(
+    respond(
         out,
         () -> {
           tokens.revokeToken(request.getTenant(), request.getTokenId(), request.getCallerTokenId());
@@ -173,7 +173,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   @Override
   public void listTokens(ListTokensRequest request, StreamObserver<ListTokensResponse> out) {
-    answer(
+    respond(
         out,
         () ->
             ListTokensResponse.newBuilder()
@@ -183,22 +183,22 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   @Override
   public void putRole(Role request, StreamObserver<Role> out) {
-    answer(out, () -> roles.put(request));
+    respond(out, () -> roles.put(request));
   }
 
   @Override
   public void createRole(Role request, StreamObserver<Role> out) {
-    answer(out, () -> roles.create(request));
+    respond(out, () -> roles.create(request));
   }
 
   @Override
   public void changeRole(ChangeRoleRequest request, StreamObserver<Role> out) {
-    answer(out, () -> roles.change(request));
+    respond(out, () -> roles.change(request));
   }
 
   @Override
   public void deleteRole(DeleteRoleRequest request, StreamObserver<DeleteRoleResponse> out) {
-    answer(
+    respond(
         out,
         () -> {
           roles.delete(request.getTenant(), request.getName());
@@ -208,7 +208,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   @Override
   public void listRoles(ListRolesRequest request, StreamObserver<ListRolesResponse> out) {
-    answer(
+    respond(
         out,
         () ->
             ListRolesResponse.newBuilder()
@@ -219,7 +219,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   @Override
   public void renewNode(RenewNodeRequest request, StreamObserver<RenewNodeResponse> out) {
-    answer(
+    respond(
         out,
         () -> {
           nodes.renew(request);
@@ -229,14 +229,14 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   @Override
   public void listNodes(ListNodesRequest request, StreamObserver<ListNodesResponse> out) {
-    answer(
+    respond(
         out,
         () -> ListNodesResponse.newBuilder().addAllNodes(nodes.list(request.getCluster())).build());
   }
 
   @Override
   public void drainNodes(DrainNodesRequest request, StreamObserver<DrainNodesResponse> out) {
-    answer(
+    respond(
         out,
         () -> {
           nodes.drain(request.getCluster(), request.getIdsList());
@@ -247,7 +247,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   @Override
   public void putWarehouseSettings(
       WarehouseSettings request, StreamObserver<PutWarehouseSettingsResponse> out) {
-    answer(
+    respond(
         out,
         () -> PutWarehouseSettingsResponse.newBuilder().setChanged(settings.put(request)).build());
   }
@@ -255,17 +255,17 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   @Override
   public void getWarehouseSettings(
       GetWarehouseSettingsRequest request, StreamObserver<WarehouseSettings> out) {
-    answer(out, settings::load);
+    respond(out, settings::load);
   }
 
   @Override
   public void getStatus(GetStatusRequest request, StreamObserver<MetaStatus> out) {
-    answer(out, () -> MemberMessages.status(group.status()));
+    respond(out, () -> MemberMessages.status(group.status()));
   }
 
   @Override
   public void changeMembers(ChangeMembersRequest request, StreamObserver<MetaStatus> out) {
-    answer(
+    respond(
         out,
         () -> {
           group.changeMembers(

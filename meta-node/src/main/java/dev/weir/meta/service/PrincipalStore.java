@@ -6,8 +6,8 @@ import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
-import dev.weir.meta.state.Keys;
-import dev.weir.meta.state.Names;
+import dev.weir.meta.state.NameValidator;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.PrincipalRecord;
@@ -37,10 +37,10 @@ public final class PrincipalStore {
    */
   public Principal put(Principal principal, boolean onlyNew) {
     String tenant = principal.getTenant();
-    String name = Names.check("principal", principal.getName());
+    String name = NameValidator.check("principal", principal.getName());
     requireRolesUnchanged(principal);
     var unused =
-        Overtaken.retry(
+        WriteConflictException.retry(
             "the user '" + name + "'",
             () -> log.read(view -> prepare(view, principal, onlyNew)).commit(log));
     return directory.subject(tenant, name).principal();
@@ -48,8 +48,8 @@ public final class PrincipalStore {
 
   private static ConditionalWrite prepare(StateView view, Principal principal, boolean onlyNew) {
     String tenant = principal.getTenant();
-    byte[] key = Keys.principal(tenant, principal.getName());
-    byte[] former = Keys.formerUser(tenant, principal.getName());
+    byte[] key = StateKeys.principal(tenant, principal.getName());
+    byte[] former = StateKeys.formerUser(tenant, principal.getName());
     Versioned<byte[]> found = view.find(key);
     if (found != null && onlyNew) {
       throw new WeirException(
@@ -60,16 +60,17 @@ public final class PrincipalStore {
     ConditionalWrite write =
         ConditionalWrite.of(tenant)
             .changesAccess()
-            .requirePresent(Keys.tenant(tenant), () -> noTenant(tenant));
-    Overtaken.unlessUnchanged(write, key, found);
-    Overtaken.unlessUnchanged(write, former, view.find(former));
+            .requirePresent(StateKeys.tenant(tenant), () -> noTenant(tenant));
+    WriteConflictException.requireUnchanged(write, key, found);
+    WriteConflictException.requireUnchanged(write, former, view.find(former));
     PrincipalRecord.Builder record =
         PrincipalRecord.newBuilder()
             .setDisplayName(principal.getDisplayName())
             .setAdmin(principal.getAdmin());
     // The built-in administrator keeps generation 0: maintenance jobs refer to it by that id.
     if (found != null) {
-      record.setGeneration(Records.parse(found.value(), PrincipalRecord.parser()).getGeneration());
+      record.setGeneration(
+          RecordParser.parse(found.value(), PrincipalRecord.parser()).getGeneration());
     } else if (!principal.getAdmin() || !principal.getName().equals(BUILT_IN_ADMIN)) {
       record.setGeneration(FormerNames.nextGeneration(view, former));
     }
@@ -84,7 +85,7 @@ public final class PrincipalStore {
     List<String> known =
         log.read(
             view ->
-                view.find(Keys.principal(principal.getTenant(), principal.getName())) == null
+                view.find(StateKeys.principal(principal.getTenant(), principal.getName())) == null
                     ? List.<String>of()
                     : directory
                         .subject(view, principal.getTenant(), principal.getName())
@@ -100,11 +101,11 @@ public final class PrincipalStore {
 
   /** Deletes a principal, revokes its tokens and removes it from its roles. */
   public void delete(String tenant, String name) {
-    byte[] key = Keys.principal(tenant, name);
+    byte[] key = StateKeys.principal(tenant, name);
     ConditionalWrite write =
         log.read(
             view -> {
-              Versioned<byte[]> access = view.find(Keys.accessVersion(tenant));
+              Versioned<byte[]> access = view.find(StateKeys.accessVersion(tenant));
               Versioned<byte[]> found = view.find(key);
               if (access == null || found == null) {
                 throw noPrincipal(tenant, name);
@@ -114,12 +115,14 @@ public final class PrincipalStore {
                   ConditionalWrite.of(tenant)
                       .changesAccess()
                       .requireUnchanged(
-                          Keys.accessVersion(tenant), access.changedAt(), PrincipalStore::conflict)
+                          StateKeys.accessVersion(tenant),
+                          access.changedAt(),
+                          PrincipalStore::conflict)
                       .delete(key)
                       .put(
-                          Keys.formerUser(tenant, name),
+                          StateKeys.formerUser(tenant, name),
                           FormerNames.record(
-                              Records.parse(found.value(), PrincipalRecord.parser())
+                              RecordParser.parse(found.value(), PrincipalRecord.parser())
                                   .getGeneration()));
               TokenStore.revokeAll(view, tenant, name, deletion);
               leaveRoles(view, tenant, name, deletion);
@@ -131,8 +134,8 @@ public final class PrincipalStore {
   private static void leaveRoles(
       StateView view, String tenant, String principal, ConditionalWrite deletion) {
     for (StateView.Entry entry :
-        view.scan(Keys.roles(tenant), FROM_FIRST, AccessDirectory.ROLES_MAX)) {
-      RoleRecord role = Records.parse(entry, RoleRecord.parser());
+        view.scan(StateKeys.roles(tenant), FROM_FIRST, AccessDirectory.ROLES_MAX)) {
+      RoleRecord role = RecordParser.parse(entry, RoleRecord.parser());
       if (role.getMembersList().contains(principal)) {
         List<String> rest =
             role.getMembersList().stream().filter(member -> !member.equals(principal)).toList();
@@ -155,15 +158,15 @@ public final class PrincipalStore {
 
   /** Returns the names of dropped users and of removed role members. */
   public Set<String> listFormerNames(String tenant) {
-    return log.read(view -> FormerNames.list(view, Keys.formerUsers(tenant))).keySet();
+    return log.read(view -> FormerNames.list(view, StateKeys.formerUsers(tenant))).keySet();
   }
 
   /** Lists all principals, sorted by name. */
   public List<Principal> list(String tenant) {
     return log.read(
         view ->
-            view.scan(Keys.principals(tenant), FROM_FIRST, PRINCIPALS_MAX).stream()
-                .map(entry -> directory.subject(view, tenant, Keys.nameOf(entry.key())))
+            view.scan(StateKeys.principals(tenant), FROM_FIRST, PRINCIPALS_MAX).stream()
+                .map(entry -> directory.subject(view, tenant, StateKeys.nameOf(entry.key())))
                 .map(subject -> subject.principal())
                 .toList());
   }

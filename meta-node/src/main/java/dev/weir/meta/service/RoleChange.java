@@ -6,7 +6,7 @@ import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.PrivilegeChange;
 import dev.weir.meta.access.ObjectName;
-import dev.weir.meta.state.Names;
+import dev.weir.meta.state.NameValidator;
 import dev.weir.meta.state.v1.GrantRecord;
 import dev.weir.meta.state.v1.RoleRecord;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ record RoleChange(ChangeRoleRequest request) {
    * @throws WeirException BAD_REQUEST for a malformed object, member or privilege
    */
   static RoleChange of(ChangeRoleRequest request) {
-    request.getAddMembersList().forEach(member -> Names.check("principal", member));
+    request.getAddMembersList().forEach(member -> NameValidator.check("principal", member));
     List<PrivilegeChange> changes = new ArrayList<>(request.getGrantList());
     changes.addAll(request.getRevokeList());
     for (PrivilegeChange change : changes) {
@@ -66,9 +66,10 @@ record RoleChange(ChangeRoleRequest request) {
 
   private static void revoke(List<GrantRecord> grants, PrivilegeChange change) {
     ObjectName object = ObjectName.parse(change.getObject());
-    List<Integer> gone = change.getPrivilegesList().stream().map(Privilege::getNumber).toList();
+    List<Integer> revoked = change.getPrivilegesList().stream().map(Privilege::getNumber).toList();
     grants.replaceAll(
-        grant -> ObjectName.parse(grant.getObject()).equals(object) ? without(grant, gone) : grant);
+        grant ->
+            ObjectName.parse(grant.getObject()).equals(object) ? without(grant, revoked) : grant);
     grants.removeIf(grant -> grant.getPrivilegesCount() == 0);
   }
 
@@ -76,11 +77,11 @@ record RoleChange(ChangeRoleRequest request) {
    * Removes privileges from a grant. Row filters and masks restrict SELECT, so they are removed
    * with it.
    */
-  private static GrantRecord without(GrantRecord grant, List<Integer> gone) {
-    List<Integer> left =
-        grant.getPrivilegesList().stream().filter(number -> !gone.contains(number)).toList();
-    GrantRecord.Builder rest = grant.toBuilder().clearPrivileges().addAllPrivileges(left);
-    if (!left.contains(Privilege.SELECT_VALUE)) {
+  private static GrantRecord without(GrantRecord grant, List<Integer> revoked) {
+    List<Integer> remaining =
+        grant.getPrivilegesList().stream().filter(number -> !revoked.contains(number)).toList();
+    GrantRecord.Builder rest = grant.toBuilder().clearPrivileges().addAllPrivileges(remaining);
+    if (!remaining.contains(Privilege.SELECT_VALUE)) {
       rest.clearRowFilter().clearColumnMasks();
     }
     return rest.build();

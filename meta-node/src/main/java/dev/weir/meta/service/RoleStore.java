@@ -12,8 +12,8 @@ import dev.weir.meta.access.ObjectName;
 import dev.weir.meta.access.RoleRevisions;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
-import dev.weir.meta.state.Keys;
-import dev.weir.meta.state.Names;
+import dev.weir.meta.state.NameValidator;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.GrantRecord;
@@ -41,11 +41,11 @@ public final class RoleStore {
    * is created.
    */
   public Role put(Role role) {
-    RoleRecord wanted = record(role);
+    RoleRecord desired = record(role);
     return write(
         role.getTenant(),
         role.getName(),
-        before -> before == null ? wanted : keepBindings(before, wanted));
+        before -> before == null ? desired : keepBindings(before, desired));
   }
 
   /**
@@ -54,7 +54,7 @@ public final class RoleStore {
    * @throws WeirException ALREADY_EXISTS
    */
   public Role create(Role role) {
-    RoleRecord wanted = record(role);
+    RoleRecord desired = record(role);
     return write(
         role.getTenant(),
         role.getName(),
@@ -65,7 +65,7 @@ public final class RoleStore {
                 "role '" + role.getName() + "' already exists",
                 "Choose another name.");
           }
-          return wanted;
+          return desired;
         });
   }
 
@@ -90,7 +90,7 @@ public final class RoleStore {
   private static RoleRecord record(Role role) {
     RoleRecord.Builder record = RoleRecord.newBuilder();
     role.getMembersList().stream()
-        .map(member -> Names.check("principal", member))
+        .map(member -> NameValidator.check("principal", member))
         .sorted()
         .distinct()
         .forEach(record::addMembers);
@@ -99,13 +99,13 @@ public final class RoleStore {
   }
 
   /** Keeps grants bound to their objects when a client reads a role and writes it back. */
-  private static RoleRecord keepBindings(RoleRecord before, RoleRecord wanted) {
+  private static RoleRecord keepBindings(RoleRecord before, RoleRecord desired) {
     Set<String> bound =
         before.getGrantsList().stream()
             .filter(GrantRecord::getBound)
             .map(GrantRecord::getObject)
             .collect(Collectors.toSet());
-    RoleRecord.Builder after = wanted.toBuilder();
+    RoleRecord.Builder after = desired.toBuilder();
     after
         .getGrantsBuilderList()
         .forEach(grant -> grant.setBound(bound.contains(grant.getObject())));
@@ -120,29 +120,29 @@ public final class RoleStore {
    */
   private Role write(
       String tenant, String name, Function<@Nullable RoleRecord, RoleRecord> update) {
-    byte[] key = Keys.role(tenant, Names.check("role", name));
-    return Overtaken.retry(
+    byte[] key = StateKeys.role(tenant, NameValidator.check("role", name));
+    return WriteConflictException.retry(
         "the role '" + name + "'",
         () -> {
           ConditionalWrite write =
               ConditionalWrite.of(tenant)
                   .changesAccess()
-                  .requirePresent(Keys.tenant(tenant), () -> PrincipalStore.noTenant(tenant));
+                  .requirePresent(StateKeys.tenant(tenant), () -> PrincipalStore.noTenant(tenant));
           Replacement replacement =
               log.read(
                   view -> {
                     Versioned<byte[]> found = view.find(key);
-                    Overtaken.unlessUnchanged(write, key, found);
+                    WriteConflictException.requireUnchanged(write, key, found);
                     if (found == null) {
-                      byte[] former = Keys.formerRole(tenant, name);
-                      Overtaken.unlessUnchanged(write, former, view.find(former));
+                      byte[] former = StateKeys.formerRole(tenant, name);
+                      WriteConflictException.requireUnchanged(write, former, view.find(former));
                       return new Replacement(
                           null,
                           update.apply(null).toBuilder()
                               .setGeneration(FormerNames.nextGeneration(view, former))
                               .build());
                     }
-                    RoleRecord before = Records.parse(found.value(), RoleRecord.parser());
+                    RoleRecord before = RecordParser.parse(found.value(), RoleRecord.parser());
                     RoleRecord after = RoleRevisions.successor(before, update.apply(before));
                     FormerNames.addRemovedMembers(
                         view, tenant, before.getMembersList(), after.getMembersList(), write);
@@ -165,8 +165,8 @@ public final class RoleStore {
     ObjectName.parse(grant.getObject());
     List<Privilege> privileges = grant.getPrivilegesList();
     RoleChange.checkPrivileges(grant.getObject(), privileges);
-    boolean hides = !grant.getRowFilter().isBlank() || grant.getColumnMasksCount() > 0;
-    if (hides && !privileges.contains(Privilege.SELECT)) {
+    boolean restricted = !grant.getRowFilter().isBlank() || grant.getColumnMasksCount() > 0;
+    if (restricted && !privileges.contains(Privilege.SELECT)) {
       throw invalid(
           grant,
           "has a row filter or column masks but no SELECT privilege",
@@ -184,15 +184,15 @@ public final class RoleStore {
         .build();
   }
 
-  private static WeirException invalid(Grant grant, String what, String hint) {
+  private static WeirException invalid(Grant grant, String problem, String hint) {
     return new WeirException(
-        ErrorCode.BAD_REQUEST, "the grant on " + grant.getObject() + " " + what, hint);
+        ErrorCode.BAD_REQUEST, "the grant on " + grant.getObject() + " " + problem, hint);
   }
 
   public void delete(String tenant, String name) {
-    byte[] key = Keys.role(tenant, name);
+    byte[] key = StateKeys.role(tenant, name);
     var unused =
-        Overtaken.retry(
+        WriteConflictException.retry(
             "the role '" + name + "'",
             () ->
                 log.read(
@@ -201,13 +201,14 @@ public final class RoleStore {
                           if (found == null) {
                             throw noRole(name);
                           }
-                          RoleRecord role = Records.parse(found.value(), RoleRecord.parser());
+                          RoleRecord role = RecordParser.parse(found.value(), RoleRecord.parser());
                           ConditionalWrite write =
-                              Overtaken.unlessUnchanged(ConditionalWrite.of(tenant), key, found)
+                              WriteConflictException.requireUnchanged(
+                                      ConditionalWrite.of(tenant), key, found)
                                   .changesAccess()
                                   .delete(key)
                                   .put(
-                                      Keys.formerRole(tenant, name),
+                                      StateKeys.formerRole(tenant, name),
                                       FormerNames.record(role.getGeneration()));
                           FormerNames.addRemovedMembers(
                               view, tenant, role.getMembersList(), List.of(), write);
@@ -219,7 +220,7 @@ public final class RoleStore {
   /** Returns the ID that each dropped role's name gets if it is reused. */
   public Map<String, String> listNextIds(String tenant) {
     Map<String, String> ids = new HashMap<>();
-    log.read(view -> FormerNames.list(view, Keys.formerRoles(tenant)))
+    log.read(view -> FormerNames.list(view, StateKeys.formerRoles(tenant)))
         .forEach((name, generation) -> ids.put(name, Ids.of(name, generation)));
     return ids;
   }
@@ -227,11 +228,14 @@ public final class RoleStore {
   /** Lists all roles, sorted by name. */
   public List<Role> list(String tenant) {
     List<StateView.Entry> entries =
-        log.read(view -> view.scan(Keys.roles(tenant), FROM_FIRST, AccessDirectory.ROLES_MAX));
+        log.read(view -> view.scan(StateKeys.roles(tenant), FROM_FIRST, AccessDirectory.ROLES_MAX));
     return entries.stream()
         .map(
             entry ->
-                role(tenant, Keys.nameOf(entry.key()), Records.parse(entry, RoleRecord.parser())))
+                role(
+                    tenant,
+                    StateKeys.nameOf(entry.key()),
+                    RecordParser.parse(entry, RoleRecord.parser())))
         .toList();
   }
 

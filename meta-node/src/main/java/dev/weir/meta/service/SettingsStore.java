@@ -6,8 +6,8 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
-import dev.weir.meta.state.Keys;
-import dev.weir.meta.state.Names;
+import dev.weir.meta.state.NameValidator;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
 
 /**
@@ -27,10 +27,10 @@ public final class SettingsStore {
 
   /** Returns the stored settings, or the empty message if there are none. */
   public WarehouseSettings load() {
-    Versioned<byte[]> stored = log.read(view -> view.find(Keys.warehouseSettings()));
+    Versioned<byte[]> stored = log.read(view -> view.find(StateKeys.warehouseSettings()));
     return stored == null
         ? WarehouseSettings.getDefaultInstance()
-        : Records.parse(stored.value(), WarehouseSettings.parser());
+        : RecordParser.parse(stored.value(), WarehouseSettings.parser());
   }
 
   /**
@@ -44,7 +44,7 @@ public final class SettingsStore {
     if (settings.equals(load())) {
       return false;
     }
-    ConditionalWrite.of(NO_TENANT).put(Keys.warehouseSettings(), settings).commit(log);
+    ConditionalWrite.of(NO_TENANT).put(StateKeys.warehouseSettings(), settings).commit(log);
     return true;
   }
 
@@ -56,7 +56,7 @@ public final class SettingsStore {
           "Delete the clusters that are not needed.");
     }
     for (ClusterDefinition cluster : settings.getClustersList()) {
-      String name = Names.check("cluster", cluster.getName());
+      String name = NameValidator.check("cluster", cluster.getName());
       if (cluster.getQueueMax() < 1 || cluster.getConcurrentQueriesMax() < 1) {
         throw new WeirException(
             ErrorCode.BAD_REQUEST,

@@ -6,8 +6,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.access.Tokens;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
-import dev.weir.meta.state.Keys;
-import dev.weir.meta.state.Names;
+import dev.weir.meta.state.NameValidator;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.v1.NamespaceRecord;
 import dev.weir.meta.state.v1.PrincipalRecord;
 import dev.weir.meta.state.v1.TenantRecord;
@@ -35,7 +35,7 @@ public final class TenantStore {
    * @return the administrator's token if this call created the tenant; otherwise empty
    */
   public Optional<String> create(Bootstrap tenant) {
-    byte[] key = Keys.tenant(Names.check("tenant", tenant.tenant()));
+    byte[] key = StateKeys.tenant(NameValidator.check("tenant", tenant.tenant()));
     if (log.read(view -> view.find(key)) != null) {
       return Optional.empty();
     }
@@ -48,14 +48,15 @@ public final class TenantStore {
             .requireAbsent(key, TenantStore::exists)
             .put(key, TenantRecord.getDefaultInstance())
             .put(
-                Keys.principal(tenant.tenant(), Names.check("principal", tenant.principal())),
+                StateKeys.principal(
+                    tenant.tenant(), NameValidator.check("principal", tenant.principal())),
                 PrincipalRecord.newBuilder()
                     .setDisplayName(tenant.principal())
                     .setAdmin(true)
                     .build())
             .put(
-                Keys.namespace(
-                    tenant.tenant(), List.of(Names.check("namespace", tenant.namespace()))),
+                StateKeys.namespace(
+                    tenant.tenant(), List.of(NameValidator.check("namespace", tenant.namespace()))),
                 NamespaceRecord.getDefaultInstance());
     TokenStore.putToken(write, tenant.tenant(), Tokens.createId(), record);
     try {

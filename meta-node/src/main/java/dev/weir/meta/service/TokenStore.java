@@ -9,7 +9,7 @@ import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.meta.access.Tokens;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
-import dev.weir.meta.state.Keys;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.TokenPointer;
@@ -32,7 +32,7 @@ public final class TokenStore {
   /**
    * Maximum number of tokens per principal, so that no principal can exhaust the tenant's limit.
    */
-  public static final int TOKENS_EACH_MAX = 1_000;
+  public static final int TOKENS_PER_PRINCIPAL_MAX = 1_000;
 
   private static final int LABEL_LENGTH_MAX = 255;
 
@@ -74,14 +74,14 @@ public final class TokenStore {
         ConditionalWrite.of(tenant)
             .changesAccess()
             .requirePresent(
-                Keys.principal(tenant, principal),
+                StateKeys.principal(tenant, principal),
                 () -> PrincipalStore.noPrincipal(tenant, principal));
     TokenRecord record =
         withParent(
             record(principal, label, token, now, expiry(now, request.getLifetimeSeconds())),
             request,
             write);
-    makeRoom(tenant, principal, now, write);
+    enforceLimits(tenant, principal, now, write);
     putToken(write, tenant, id, record).commit(log);
     return CreateTokenResponse.newBuilder()
         .setTokenId(id)
@@ -101,13 +101,13 @@ public final class TokenStore {
     if (request.getParentTokenId().isEmpty()) {
       return token;
     }
-    byte[] key = Keys.token(request.getTenant(), request.getParentTokenId());
+    byte[] key = StateKeys.token(request.getTenant(), request.getParentTokenId());
     Versioned<byte[]> found = log.read(view -> view.find(key));
     if (found == null) {
       throw parentRevoked();
     }
     write.requirePresent(key, TokenStore::parentRevoked);
-    TokenRecord parent = Records.parse(found.value(), TokenRecord.parser());
+    TokenRecord parent = RecordParser.parse(found.value(), TokenRecord.parser());
     long limit = parent.getExpiresMillis();
     if (limit == 0 && !parent.getPrincipal().equals(token.getPrincipal())) {
       return token;
@@ -130,30 +130,30 @@ public final class TokenStore {
    * Deletes expired tokens and enforces the token limits. Concurrent requests can exceed the limits
    * slightly.
    */
-  private void makeRoom(String tenant, String principal, long now, ConditionalWrite write) {
+  private void enforceLimits(String tenant, String principal, long now, ConditionalWrite write) {
     int all = 0;
     int own = 0;
     int swept = 0;
     for (StateView.Entry entry :
-        log.read(view -> view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX))) {
-      TokenRecord token = Records.parse(entry, TokenRecord.parser());
+        log.read(view -> view.scan(StateKeys.tokens(tenant), FROM_FIRST, TOKENS_MAX))) {
+      TokenRecord token = RecordParser.parse(entry, TokenRecord.parser());
       boolean expired = token.getExpiresMillis() != 0 && token.getExpiresMillis() <= now;
       if (expired && swept < SWEPT_MAX) {
         swept++;
-        write.delete(entry.key()).delete(Keys.tokenByHash(token.getHash().toByteArray()));
+        write.delete(entry.key()).delete(StateKeys.tokenByHash(token.getHash().toByteArray()));
         continue;
       }
       all++;
       own += token.getPrincipal().equals(principal) ? 1 : 0;
     }
-    if (own >= TOKENS_EACH_MAX || all >= TOKENS_MAX) {
+    if (own >= TOKENS_PER_PRINCIPAL_MAX || all >= TOKENS_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          own >= TOKENS_EACH_MAX
+          own >= TOKENS_PER_PRINCIPAL_MAX
               ? "principal '"
                   + principal
                   + "' has reached the limit of "
-                  + TOKENS_EACH_MAX
+                  + TOKENS_PER_PRINCIPAL_MAX
                   + " tokens"
               : "tenant '" + tenant + "' has reached the limit of " + TOKENS_MAX + " tokens",
           "Revoke unused tokens.");
@@ -184,12 +184,12 @@ public final class TokenStore {
 
   static ConditionalWrite putToken(
       ConditionalWrite write, String tenant, String id, TokenRecord record) {
-    byte[] hashKey = Keys.tokenByHash(record.getHash().toByteArray());
+    byte[] hashKey = StateKeys.tokenByHash(record.getHash().toByteArray());
     return write
         .requireAbsent(
             hashKey,
             () -> new WeirException(ErrorCode.ALREADY_EXISTS, "the token is already in use"))
-        .put(Keys.token(tenant, id), record)
+        .put(StateKeys.token(tenant, id), record)
         .put(hashKey, TokenPointer.newBuilder().setTenant(tenant).setTokenId(id).build());
   }
 
@@ -202,25 +202,25 @@ public final class TokenStore {
    */
   public void revokeToken(String tenant, String tokenId, String callerTokenId) {
     var unused =
-        Overtaken.retry(
+        WriteConflictException.retry(
             "the list of tokens",
             () ->
                 log.read(
                         view -> {
-                          Versioned<byte[]> found = view.find(Keys.token(tenant, tokenId));
+                          Versioned<byte[]> found = view.find(StateKeys.token(tenant, tokenId));
                           if (found == null) {
                             throw new WeirException(
                                 ErrorCode.RESOURCE_NOT_FOUND,
                                 "token '" + tokenId + "' does not exist");
                           }
                           // Fail if a child token is created between this read and the write.
-                          byte[] version = Keys.accessVersion(tenant);
+                          byte[] version = StateKeys.accessVersion(tenant);
                           ConditionalWrite write =
-                              Overtaken.unlessUnchanged(
+                              WriteConflictException.requireUnchanged(
                                       ConditionalWrite.of(tenant), version, view.find(version))
                                   .changesAccess();
                           String grandparent =
-                              Records.parse(found.value(), TokenRecord.parser()).getParentId();
+                              RecordParser.parse(found.value(), TokenRecord.parser()).getParentId();
                           revoke(
                               view,
                               tenant,
@@ -249,9 +249,10 @@ public final class TokenStore {
       String survivorParent) {
     Map<String, List<Stored>> children = new HashMap<>();
     Deque<Stored> pending = new ArrayDeque<>();
-    for (StateView.Entry entry : view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX)) {
+    for (StateView.Entry entry : view.scan(StateKeys.tokens(tenant), FROM_FIRST, TOKENS_MAX)) {
       Stored token =
-          new Stored(Keys.nameOf(entry.key()), Records.parse(entry, TokenRecord.parser()));
+          new Stored(
+              StateKeys.nameOf(entry.key()), RecordParser.parse(entry, TokenRecord.parser()));
       if (isRoot.test(token)) {
         pending.add(token);
       } else {
@@ -261,12 +262,12 @@ public final class TokenStore {
     while (!pending.isEmpty()) {
       Stored token = pending.poll();
       write
-          .delete(Keys.token(tenant, token.id()))
-          .delete(Keys.tokenByHash(token.record().getHash().toByteArray()));
+          .delete(StateKeys.token(tenant, token.id()))
+          .delete(StateKeys.tokenByHash(token.record().getHash().toByteArray()));
       for (Stored child : children.getOrDefault(token.id(), List.of())) {
         if (child.id().equals(survivor)) {
           write.put(
-              Keys.token(tenant, survivor),
+              StateKeys.token(tenant, survivor),
               child.record().toBuilder().setParentId(survivorParent).build());
         } else {
           pending.add(child);
@@ -277,15 +278,15 @@ public final class TokenStore {
 
   /** Lists the metadata of all tokens, sorted by ID. Secrets are not included. */
   public List<TokenInfo> listTokens(String tenant) {
-    return log.read(view -> view.scan(Keys.tokens(tenant), FROM_FIRST, TOKENS_MAX)).stream()
+    return log.read(view -> view.scan(StateKeys.tokens(tenant), FROM_FIRST, TOKENS_MAX)).stream()
         .map(TokenStore::info)
         .toList();
   }
 
   private static TokenInfo info(StateView.Entry entry) {
-    TokenRecord token = Records.parse(entry, TokenRecord.parser());
+    TokenRecord token = RecordParser.parse(entry, TokenRecord.parser());
     return TokenInfo.newBuilder()
-        .setTokenId(Keys.nameOf(entry.key()))
+        .setTokenId(StateKeys.nameOf(entry.key()))
         .setPrincipal(token.getPrincipal())
         .setLabel(token.getLabel())
         .setCreatedEpochMillis(token.getCreatedMillis())

@@ -43,7 +43,7 @@ final class StateArchive {
       file.getFD().sync();
     }
     Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-    Folders.sync(target.toAbsolutePath().getParent());
+    StateDirectories.sync(target.toAbsolutePath().getParent());
   }
 
   static void unpack(Path archive, Path folder) throws IOException {
@@ -62,7 +62,7 @@ final class StateArchive {
         copy(in, target, in.readLong());
       }
     }
-    Folders.sync(folder);
+    StateDirectories.sync(folder);
   }
 
   private static void copy(InputStream in, Path target, long length) throws IOException {

@@ -81,7 +81,7 @@ final class StateDatabase implements StateView, AutoCloseable {
   public List<Entry> scan(byte[] prefix, byte[] after, int limit) {
     List<Entry> entries = new ArrayList<>();
     try (RocksIterator iterator = rocks.newIterator()) {
-      iterator.seek(after.length == 0 ? prefix : behind(after));
+      iterator.seek(after.length == 0 ? prefix : successor(after));
       while (iterator.isValid() && entries.size() < limit && startsWith(iterator.key(), prefix)) {
         entries.add(new Entry(iterator.key(), decode(iterator.value())));
         iterator.next();
@@ -95,11 +95,11 @@ final class StateDatabase implements StateView, AutoCloseable {
 
   @Override
   public long appliedIndex() {
-    Versioned<byte[]> position = find(Keys.APPLIED);
+    Versioned<byte[]> position = find(StateKeys.APPLIED);
     return position == null ? 0 : position.changedAt();
   }
 
-  private static byte[] behind(byte[] key) {
+  private static byte[] successor(byte[] key) {
     return Arrays.copyOf(key, key.length + 1);
   }
 

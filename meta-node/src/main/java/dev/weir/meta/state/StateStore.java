@@ -111,7 +111,7 @@ public final class StateStore implements AutoCloseable {
           batch.put(change.key(), StateDatabase.encode(index, change.value()));
         }
       }
-      batch.put(Keys.APPLIED, StateDatabase.encode(index, position.toByteArray()));
+      batch.put(StateKeys.APPLIED, StateDatabase.encode(index, position.toByteArray()));
       write(state, batch, touchesAccess(transaction));
       applied = position;
     } catch (RocksDBException e) {
@@ -134,7 +134,7 @@ public final class StateStore implements AutoCloseable {
   }
 
   private static boolean touchesAccess(Transaction transaction) {
-    byte[] marker = Keys.accessVersion(transaction.getTenant());
+    byte[] marker = StateKeys.accessVersion(transaction.getTenant());
     return transaction.getMutationsList().stream()
         .anyMatch(m -> m.getKey().asReadOnlyByteBuffer().equals(ByteBuffer.wrap(marker)));
   }
@@ -142,26 +142,26 @@ public final class StateStore implements AutoCloseable {
   /** Atomically writes the whole state to the file {@code target}. */
   public void archive(Path target) throws IOException {
     Path copy = folder.resolveSibling(folder.getFileName() + ".checkpoint");
-    Folders.delete(copy);
+    StateDirectories.delete(copy);
     try (Checkpoint checkpoint = Checkpoint.create(openDatabase().rocks())) {
       checkpoint.createCheckpoint(copy.toString());
       StateArchive.pack(copy, target);
     } catch (RocksDBException e) {
       throw new IOException("cannot create a checkpoint of " + folder, e);
     } finally {
-      Folders.delete(copy);
+      StateDirectories.delete(copy);
     }
   }
 
   /** Replaces the whole state with the contents of an archive. */
   public void restore(Path archive) throws IOException {
     Path unpacked = folder.resolveSibling(folder.getFileName() + ".restore");
-    Folders.delete(unpacked);
+    StateDirectories.delete(unpacked);
     StateArchive.unpack(archive, unpacked);
     lock.writeLock().lock();
     try {
       close();
-      Folders.delete(folder);
+      StateDirectories.delete(folder);
       Files.move(unpacked, folder);
       StateDatabase restored = openDatabase(folder);
       database = restored;
@@ -210,7 +210,7 @@ public final class StateStore implements AutoCloseable {
   }
 
   private static Applied positionOf(StateDatabase state) {
-    Versioned<byte[]> stored = state.find(Keys.APPLIED);
+    Versioned<byte[]> stored = state.find(StateKeys.APPLIED);
     try {
       Applied position =
           stored == null ? Applied.getDefaultInstance() : Applied.parseFrom(stored.value());

@@ -28,7 +28,7 @@ record TransactionPlan(Outcome outcome, List<Change> changes) {
   /**
    * Old request IDs evicted per transaction. More than one, so that eviction outpaces insertion.
    */
-  private static final int FORGOTTEN_PER_TRANSACTION = 4;
+  private static final int EVICTIONS_PER_TRANSACTION = 4;
 
   private static final byte[] FROM_FIRST = {};
 
@@ -37,11 +37,11 @@ record TransactionPlan(Outcome outcome, List<Change> changes) {
 
   static TransactionPlan of(Transaction transaction, long index, StateView state)
       throws InvalidProtocolBufferException {
-    byte[] requestKey = Keys.request(transaction.getTenant(), transaction.getRequestId());
+    byte[] requestKey = StateKeys.request(transaction.getTenant(), transaction.getRequestId());
     Versioned<byte[]> earlier = state.find(requestKey);
     if (earlier != null) {
       Request request = Request.parseFrom(earlier.value());
-      return nothing(
+      return withoutChanges(
           Outcome.newBuilder()
               .setStatus(Outcome.Status.REPLAYED)
               .setIndex(request.getIndex())
@@ -50,7 +50,7 @@ record TransactionPlan(Outcome outcome, List<Change> changes) {
     }
     for (int i = 0; i < transaction.getConditionsCount(); i++) {
       if (!holds(transaction.getConditions(i), state)) {
-        return nothing(
+        return withoutChanges(
             Outcome.newBuilder()
                 .setStatus(Outcome.Status.CONFLICT)
                 .setIndex(index)
@@ -61,13 +61,13 @@ record TransactionPlan(Outcome outcome, List<Change> changes) {
     for (Mutation mutation : transaction.getMutationsList()) {
       changes.add(new Change(mutation.getKey().toByteArray(), newValue(mutation, state)));
     }
-    remember(transaction, index, requestKey, changes);
-    forget(transaction.getProposedMillis(), index, state, changes);
+    recordRequest(transaction, index, requestKey, changes);
+    evictOldRequests(transaction.getProposedMillis(), index, state, changes);
     return new TransactionPlan(
         Outcome.newBuilder().setStatus(Outcome.Status.COMMITTED).setIndex(index).build(), changes);
   }
 
-  private static TransactionPlan nothing(Outcome.Builder outcome) {
+  private static TransactionPlan withoutChanges(Outcome.Builder outcome) {
     return new TransactionPlan(outcome.build(), List.of());
   }
 
@@ -110,7 +110,7 @@ record TransactionPlan(Outcome outcome, List<Change> changes) {
     return sum.build();
   }
 
-  private static void remember(
+  private static void recordRequest(
       Transaction transaction, long index, byte[] requestKey, List<Change> changes) {
     Request request =
         Request.newBuilder()
@@ -120,17 +120,18 @@ record TransactionPlan(Outcome outcome, List<Change> changes) {
             .setProposal(transaction.getProposal())
             .build();
     changes.add(new Change(requestKey, request.toByteArray()));
-    changes.add(new Change(Keys.requestByIndex(index), requestKey));
+    changes.add(new Change(StateKeys.requestByIndex(index), requestKey));
   }
 
-  private static void forget(long nowMillis, long index, StateView state, List<Change> changes)
+  private static void evictOldRequests(
+      long nowMillis, long index, StateView state, List<Change> changes)
       throws InvalidProtocolBufferException {
     List<StateView.Entry> oldest =
-        state.scan(Keys.requestsByIndex(), FROM_FIRST, FORGOTTEN_PER_TRANSACTION);
+        state.scan(StateKeys.requestsByIndex(), FROM_FIRST, EVICTIONS_PER_TRANSACTION);
     for (StateView.Entry entry : oldest) {
       byte[] requestKey = entry.value().value();
       Versioned<byte[]> found = state.find(requestKey);
-      boolean outOfWindow = Keys.requestIndexOf(entry.key()) < index - REQUEST_WINDOW_ENTRIES;
+      boolean outOfWindow = StateKeys.requestIndexOf(entry.key()) < index - REQUEST_WINDOW_ENTRIES;
       boolean expired =
           found == null
               || Request.parseFrom(found.value()).getProposedMillis()

@@ -53,9 +53,9 @@ class ObjectNameTest {
   void shouldMakeItsParentNamespacesVisible() {
     ObjectName table = ObjectName.parse("sales.eu.orders");
 
-    assertThat(table.liesIn(List.of("sales"))).isTrue();
-    assertThat(table.liesIn(List.of("sales", "eu"))).isTrue();
-    assertThat(table.liesIn(List.of("sales", "us"))).isFalse();
-    assertThat(table.liesIn(List.of("sales", "eu", "orders"))).isFalse();
+    assertThat(table.isInside(List.of("sales"))).isTrue();
+    assertThat(table.isInside(List.of("sales", "eu"))).isTrue();
+    assertThat(table.isInside(List.of("sales", "us"))).isFalse();
+    assertThat(table.isInside(List.of("sales", "eu", "orders"))).isFalse();
   }
 }

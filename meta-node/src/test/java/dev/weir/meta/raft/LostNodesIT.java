@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests thousands of commits from racing writers while nodes fail one after another. */
 @Tag("long")
 class LostNodesIT {
-  private static final long PATIENCE_MILLIS = 20_000;
+  private static final long TIMEOUT_MILLIS = 20_000;
   private static final int WRITERS = 96;
   private static final int POINTERS = 64;
   private static final long SNAPSHOT_EVERY_ENTRIES = 1_500;
@@ -26,7 +26,7 @@ class LostNodesIT {
 
   @Test
   void shouldNeitherLoseNorDuplicateCommitsWhenNodesFail() throws Exception {
-    try (TestingGroup group = TestingGroup.start(folder, SNAPSHOT_EVERY_ENTRIES, PATIENCE_MILLIS);
+    try (TestingGroup group = TestingGroup.start(folder, SNAPSHOT_EVERY_ENTRIES, TIMEOUT_MILLIS);
         RacingWriters writers = new RacingWriters(group, WRITERS, POINTERS)) {
       // Given writers that race for the same pointers
       writers.awaitMore(2_500);

@@ -13,18 +13,18 @@ class MembershipStepsTest {
 
   @Test
   void shouldAddOneMemberAtATime() {
-    assertThat(way(peers(0), peers(0, 1, 2))).containsExactly("[n0, n1]", "[n0, n1, n2]");
+    assertThat(steps(peers(0), peers(0, 1, 2))).containsExactly("[n0, n1]", "[n0, n1, n2]");
   }
 
   @Test
   void shouldRemoveOneMemberAtATime() {
-    assertThat(way(peers(0, 1, 2, 3, 4), peers(0, 1, 2)))
+    assertThat(steps(peers(0, 1, 2, 3, 4), peers(0, 1, 2)))
         .containsExactly("[n0, n1, n2, n4]", "[n0, n1, n2]");
   }
 
   @Test
   void shouldAddBeforeRemoving() {
-    assertThat(way(peers(0, 1, 2), peers(0, 1, 3)))
+    assertThat(steps(peers(0, 1, 2), peers(0, 1, 3)))
         .containsExactly("[n0, n1, n2, n3]", "[n0, n1, n3]");
   }
 
@@ -33,17 +33,17 @@ class MembershipStepsTest {
     RaftPeer fresh = RaftPeer.newBuilder().setId("fresh").setAddress("host:2").build();
     List<RaftPeer> wanted = List.of(peers(0).getFirst(), peers(1).getFirst(), fresh);
 
-    assertThat(way(peers(0, 1, 2), wanted)).containsExactly("[n0, n1]", "[n0, n1, fresh]");
-    assertThat(way(peers(0, 1, 2, 3), wanted))
+    assertThat(steps(peers(0, 1, 2), wanted)).containsExactly("[n0, n1]", "[n0, n1, fresh]");
+    assertThat(steps(peers(0, 1, 2, 3), wanted))
         .containsExactly("[n0, n1, n3]", "[n0, n1, n3, fresh]", "[n0, n1, fresh]");
   }
 
   @Test
   void shouldDoNothingWhenTheMembershipMatches() {
-    assertThat(way(peers(0, 1, 2), peers(2, 0, 1))).isEmpty();
+    assertThat(steps(peers(0, 1, 2), peers(2, 0, 1))).isEmpty();
   }
 
-  private static List<String> way(List<RaftPeer> from, List<RaftPeer> to) {
+  private static List<String> steps(List<RaftPeer> from, List<RaftPeer> to) {
     List<String> steps = new ArrayList<>();
     List<RaftPeer> current = from;
     for (Optional<List<RaftPeer>> next = MembershipSteps.next(current, to);

@@ -22,14 +22,14 @@ class RaftGroupIT {
   private static final long SNAPSHOT_EVERY_ENTRIES = 200;
 
   /** A timeout that outlasts the longest pause of a busy machine. */
-  private static final long PATIENCE_MILLIS = 20_000;
+  private static final long TIMEOUT_MILLIS = 20_000;
 
   @TempDir static Path folder;
   private static TestingGroup group;
 
   @BeforeAll
   static void startGroup() {
-    group = TestingGroup.start(folder.resolve("shared"), SNAPSHOT_EVERY_ENTRIES, PATIENCE_MILLIS);
+    group = TestingGroup.start(folder.resolve("shared"), SNAPSHOT_EVERY_ENTRIES, TIMEOUT_MILLIS);
   }
 
   @AfterAll
@@ -83,7 +83,7 @@ class RaftGroupIT {
     long term = node.status().term();
 
     // One attempt is enough, unless the machine is busy.
-    TestingGroup.await(node::handOver);
+    TestingGroup.await(node::transferLeadership);
 
     assertThat(node.status().term()).isGreaterThan(term);
     assertThat(node.status().leaderId()).isNotEqualTo("n" + leader);
@@ -96,10 +96,11 @@ class RaftGroupIT {
     try (TestingGroup small =
         TestingGroup.start(folder.resolve("small"), SNAPSHOT_EVERY_ENTRIES, 1_000)) {
       // Given a value that every node has read, more than once
-      TestingGroup.awaitAnswer(() -> small.node(0).orElseThrow().write(put("key", "value")));
+      TestingGroup.retryUntilAvailable(
+          () -> small.node(0).orElseThrow().write(put("key", "value")));
       for (int i = 0; i < 5 * TestingGroup.NODES; i++) {
         RaftNode reader = small.node(i % TestingGroup.NODES).orElseThrow();
-        TestingGroup.awaitAnswer(() -> assertThat(read(reader, "key")).isEqualTo("value"));
+        TestingGroup.retryUntilAvailable(() -> assertThat(read(reader, "key")).isEqualTo("value"));
       }
 
       // When

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class TestingGroup implements AutoCloseable {
   public static final int NODES = 3;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(60);
 
   private final Path folder;
   private final List<MetaConfig.Peer> peers;
@@ -179,7 +179,7 @@ public final class TestingGroup implements AutoCloseable {
   /**
    * Retries a call until the group responds, since a busy machine may exceed the call's timeout.
    */
-  static void awaitAnswer(Runnable call) {
+  static void retryUntilAvailable(Runnable call) {
     await(
         () -> {
           try {
@@ -193,10 +193,10 @@ public final class TestingGroup implements AutoCloseable {
   }
 
   public static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + AWAIT_TIMEOUT.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("did not come true within " + PATIENCE);
+        throw new AssertionError("did not come true within " + AWAIT_TIMEOUT);
       }
       LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
     }

@@ -139,7 +139,7 @@ class MetaServiceIT {
   @Test
   void shouldLimitTheTokensOfAPrincipalButNotThoseOfOthers() {
     // Given
-    for (int i = 0; i < TokenStore.TOKENS_EACH_MAX; i++) {
+    for (int i = 0; i < TokenStore.TOKENS_PER_PRINCIPAL_MAX; i++) {
       token(i == 0 ? 60 : 0);
     }
 

@@ -23,8 +23,8 @@ record AdmissionRequest(
   /** Parses a review. Empty if it is not a request of the supported API version. */
   static Optional<AdmissionRequest> of(@Nullable JsonNode review) {
     if (review == null
-        || !review.path("apiVersion").asText().equals(AdmissionAnswer.API_VERSION)
-        || !review.path("kind").asText().equals(AdmissionAnswer.KIND)
+        || !review.path("apiVersion").asText().equals(AdmissionReviewResponse.API_VERSION)
+        || !review.path("kind").asText().equals(AdmissionReviewResponse.KIND)
         || review.at("/request/uid").asText("").isEmpty()) {
       return Optional.empty();
     }
@@ -52,7 +52,7 @@ record AdmissionRequest(
    * Returns whether the request creates or changes a spec. An unchanged spec is always admitted, so
    * that the finalizers and labels of an invalid resource can still be changed.
    */
-  boolean isAboutSpecification() {
+  boolean changesSpec() {
     return kind != null
         && subresource.isEmpty()
         && object instanceof ObjectNode

@@ -1,6 +1,6 @@
 package dev.weir.operator.admission;
 
-import dev.weir.client.apply.Applied;
+import dev.weir.client.apply.ApplyResult;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Reason;
@@ -22,7 +22,7 @@ public record Verdict(Outcome outcome, String message, List<String> warnings) {
   public static final Verdict ALLOWED = new Verdict(Outcome.ALLOWED, "");
 
   /** The condition reasons that mean a spec could not be validated. */
-  private static final Set<String> UNKNOWN =
+  private static final Set<String> INCONCLUSIVE_REASONS =
       Stream.of(
               Reason.REFERENCE_NOT_FOUND,
               Reason.REFERENCE_NOT_READY,
@@ -53,7 +53,7 @@ public record Verdict(Outcome outcome, String message, List<String> warnings) {
   }
 
   /** Returns a copy with the given warnings. */
-  Verdict with(List<String> unimplemented) {
+  Verdict withWarnings(List<String> unimplemented) {
     return new Verdict(outcome, message, unimplemented);
   }
 
@@ -63,14 +63,14 @@ public record Verdict(Outcome outcome, String message, List<String> warnings) {
   }
 
   /** Admits the request without validation. */
-  public static Verdict unchecked(String why) {
+  public static Verdict unchecked(String cause) {
     return new Verdict(
         Outcome.UNCHECKED,
-        "not validated yet; the operator validates it during reconciliation: " + why);
+        "not validated yet; the operator validates it during reconciliation: " + cause);
   }
 
   /** Derives the verdict from the result of a dry-run reconciliation. */
-  public static Verdict of(Applied applied) {
+  public static Verdict of(ApplyResult applied) {
     Optional<Condition> accepted = failed(applied, ConditionType.ACCEPTED);
     if (accepted.isPresent()) {
       return refused(accepted.get().message());
@@ -78,13 +78,13 @@ public record Verdict(Outcome outcome, String message, List<String> warnings) {
     return failed(applied, ConditionType.READY)
         .map(
             ready ->
-                UNKNOWN.contains(ready.reason())
+                INCONCLUSIVE_REASONS.contains(ready.reason())
                     ? unchecked(ready.message())
                     : new Verdict(Outcome.ALLOWED, ready.message()))
         .orElse(ALLOWED);
   }
 
-  private static Optional<Condition> failed(Applied applied, ConditionType type) {
+  private static Optional<Condition> failed(ApplyResult applied, ConditionType type) {
     return applied.status().conditions().stream()
         .filter(
             condition ->

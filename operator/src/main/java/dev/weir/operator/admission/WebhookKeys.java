@@ -2,9 +2,9 @@ package dev.weir.operator.admission;
 
 import dev.weir.operator.tls.CertificateAuthority;
 import dev.weir.operator.tls.CertificateRequest;
-import dev.weir.operator.tls.Credential;
 import dev.weir.operator.tls.Pem;
-import dev.weir.operator.tls.Trust;
+import dev.weir.operator.tls.TlsCredential;
+import dev.weir.operator.tls.TrustBundle;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * @param serving the serving certificate and key
  * @param path the secret request path, with a leading slash
  */
-record WebhookKeys(Trust trust, Credential serving, String path) {
-  static final Duration AUTHORITY_LIFETIME = Duration.ofDays(730);
+record WebhookKeys(TrustBundle trust, TlsCredential serving, String path) {
+  static final Duration CA_LIFETIME = Duration.ofDays(730);
   static final Duration SERVING_LIFETIME = Duration.ofDays(90);
 
   private static final String NAME = "weir-operator-webhook";
-  private static final String AUTHORITIES = "ca.crt";
-  private static final String AUTHORITY_KEY = "ca.key";
+  private static final String CA_BUNDLE = "ca.crt";
+  private static final String CA_KEY = "ca.key";
   private static final String SERVING = "tls.crt";
   private static final String SERVING_KEY = "tls.key";
   private static final String PATH = "path";
@@ -46,8 +46,8 @@ record WebhookKeys(Trust trust, Credential serving, String path) {
    *
    * @param hosts the DNS names and IP addresses of the webhook
    */
-  static WebhookKeys fresh(Set<String> hosts, Instant now) {
-    Trust trust = Trust.create(NAME, now, AUTHORITY_LIFETIME);
+  static WebhookKeys generate(Set<String> hosts, Instant now) {
+    TrustBundle trust = TrustBundle.create(NAME, now, CA_LIFETIME);
     byte[] random = new byte[PATH_BYTES];
     new SecureRandom().nextBytes(random);
     return new WebhookKeys(trust, issue(trust, hosts, now), "/" + HexFormat.of().formatHex(random));
@@ -57,20 +57,20 @@ record WebhookKeys(Trust trust, Credential serving, String path) {
    * Returns renewed keys, or this instance if nothing is due. A new CA signs nothing until it has
    * propagated, unless there is no valid certificate.
    */
-  WebhookKeys next(Set<String> hosts, Instant now) {
-    Trust then = trust.renewed(NAME, now, AUTHORITY_LIFETIME);
-    if (then.keeps(serving.certificate(), hosts, now)) {
-      return then == trust ? this : new WebhookKeys(then, serving, path);
+  WebhookKeys renewed(Set<String> hosts, Instant now) {
+    TrustBundle renewedTrust = trust.renewed(NAME, now, CA_LIFETIME);
+    if (renewedTrust.canKeep(serving.certificate(), hosts, now)) {
+      return renewedTrust == trust ? this : new WebhookKeys(renewedTrust, serving, path);
     }
-    return new WebhookKeys(then, issue(then, hosts, now), path);
+    return new WebhookKeys(renewedTrust, issue(renewedTrust, hosts, now), path);
   }
 
-  private static Credential issue(Trust trust, Set<String> hosts, Instant now) {
+  private static TlsCredential issue(TrustBundle trust, Set<String> hosts, Instant now) {
     Map<Boolean, Set<String>> byKind =
         hosts.stream()
             .collect(Collectors.partitioningBy(WebhookKeys::isAddress, Collectors.toSet()));
     return trust
-        .authority()
+        .ca()
         .issue(
             new CertificateRequest(
                 NAME,
@@ -98,8 +98,8 @@ record WebhookKeys(Trust trust, Credential serving, String path) {
   /** Encodes the keys as Secret data. */
   Map<String, String> toData() {
     Map<String, String> data = new TreeMap<>();
-    data.put(AUTHORITIES, Pem.write(trust.bundle()));
-    data.put(AUTHORITY_KEY, Pem.write(trust.authority().self().key()));
+    data.put(CA_BUNDLE, Pem.write(trust.bundle()));
+    data.put(CA_KEY, Pem.write(trust.ca().self().key()));
     data.put(SERVING, Pem.write(List.of(serving.certificate())));
     data.put(SERVING_KEY, Pem.write(serving.key()));
     data.put(PATH, path);
@@ -112,19 +112,19 @@ record WebhookKeys(Trust trust, Credential serving, String path) {
   /** Decodes Secret data. Empty if the data is missing or malformed. */
   static Optional<WebhookKeys> read(@Nullable Map<String, String> data) {
     try {
-      List<X509Certificate> bundle = Pem.certificates(text(data, AUTHORITIES));
-      List<X509Certificate> shown = Pem.certificates(text(data, SERVING));
+      List<X509Certificate> bundle = Pem.certificates(text(data, CA_BUNDLE));
+      List<X509Certificate> servingChain = Pem.certificates(text(data, SERVING));
       String path = text(data, PATH);
-      if (bundle.isEmpty() || shown.size() != 1 || path.length() <= PATH_BYTES) {
+      if (bundle.isEmpty() || servingChain.size() != 1 || path.length() <= PATH_BYTES) {
         return Optional.empty();
       }
-      CertificateAuthority authority =
+      CertificateAuthority ca =
           new CertificateAuthority(
-              new Credential(bundle.getFirst(), Pem.key(text(data, AUTHORITY_KEY))));
+              new TlsCredential(bundle.getFirst(), Pem.key(text(data, CA_KEY))));
       return Optional.of(
           new WebhookKeys(
-              new Trust(authority, bundle.subList(1, bundle.size())),
-              new Credential(shown.getFirst(), Pem.key(text(data, SERVING_KEY))),
+              new TrustBundle(ca, bundle.subList(1, bundle.size())),
+              new TlsCredential(servingChain.getFirst(), Pem.key(text(data, SERVING_KEY))),
               path));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       return Optional.empty();

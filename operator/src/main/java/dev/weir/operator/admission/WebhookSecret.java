@@ -40,15 +40,17 @@ final class WebhookSecret {
    *
    * @param hosts the DNS names and IP addresses of the webhook
    */
-  WebhookKeys agree(Set<String> hosts, Instant now) {
+  WebhookKeys ensure(Set<String> hosts, Instant now) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Secret stored = client.secrets().inNamespace(namespace).withName(NAME).get();
-      Optional<WebhookKeys> kept =
+      Optional<WebhookKeys> current =
           stored == null ? Optional.empty() : WebhookKeys.read(stored.getData());
-      WebhookKeys wanted =
-          kept.map(keys -> keys.next(hosts, now)).orElseGet(() -> WebhookKeys.fresh(hosts, now));
-      if ((kept.isPresent() && kept.get() == wanted) || write(stored, wanted)) {
-        return wanted;
+      WebhookKeys desired =
+          current
+              .map(keys -> keys.renewed(hosts, now))
+              .orElseGet(() -> WebhookKeys.generate(hosts, now));
+      if ((current.isPresent() && current.get() == desired) || write(stored, desired)) {
+        return desired;
       }
     }
     throw new WeirException(
@@ -58,7 +60,7 @@ final class WebhookSecret {
   }
 
   /** Writes the Secret. Returns false on a conflict with another writer. */
-  private boolean write(@Nullable Secret stored, WebhookKeys wanted) {
+  private boolean write(@Nullable Secret stored, WebhookKeys desired) {
     try {
       if (stored == null) {
         Secret fresh =
@@ -69,15 +71,15 @@ final class WebhookSecret {
                 .withLabels(Map.of("app.kubernetes.io/name", Labels.OPERATOR))
                 .endMetadata()
                 .withType("Opaque")
-                .withData(wanted.toData())
+                .withData(desired.toData())
                 .build();
         var unused = client.resource(fresh).create();
       } else {
         // Keeps the resourceVersion that was read, for optimistic locking.
-        Secret changed = new SecretBuilder(stored).withData(wanted.toData()).build();
+        Secret changed = new SecretBuilder(stored).withData(desired.toData()).build();
         var unused = client.resource(changed).update();
       }
-      LOG.info("webhook certificate written secret={} until={}", NAME, end(wanted));
+      LOG.info("webhook certificate written secret={} until={}", NAME, expiry(desired));
       return true;
     } catch (KubernetesClientException e) {
       if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
@@ -87,7 +89,7 @@ final class WebhookSecret {
     }
   }
 
-  private static Instant end(WebhookKeys keys) {
+  private static Instant expiry(WebhookKeys keys) {
     return keys.serving().certificate().getNotAfter().toInstant();
   }
 }

@@ -27,10 +27,10 @@ final class Drift {
   private Drift() {}
 
   /** Returns the hex-encoded hash of all desired fields. */
-  static String hash(HasMetadata wanted) {
+  static String hash(HasMetadata desired) {
     try {
       byte[] text =
-          JSON.writeValueAsString(JSON.convertValue(wanted, Map.class))
+          JSON.writeValueAsString(JSON.convertValue(desired, Map.class))
               .getBytes(StandardCharsets.UTF_8);
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
     } catch (com.fasterxml.jackson.core.JsonProcessingException | NoSuchAlgorithmException e) {
@@ -38,28 +38,28 @@ final class Drift {
     }
   }
 
-  /** Returns whether any field of {@code wanted} is missing or different in {@code live}. */
-  static boolean between(HasMetadata wanted, HasMetadata live) {
-    return !carries(JSON.valueToTree(live), JSON.valueToTree(wanted));
+  /** Returns whether any field of {@code desired} is missing or different in {@code live}. */
+  static boolean between(HasMetadata desired, HasMetadata live) {
+    return !contains(JSON.valueToTree(live), JSON.valueToTree(desired));
   }
 
-  private static boolean carries(JsonNode live, JsonNode wanted) {
-    if (wanted.isObject()) {
-      return wanted.properties().stream()
-          .allMatch(field -> carries(live.path(field.getKey()), field.getValue()));
+  private static boolean contains(JsonNode live, JsonNode desired) {
+    if (desired.isObject()) {
+      return desired.properties().stream()
+          .allMatch(field -> contains(live.path(field.getKey()), field.getValue()));
     }
-    if (wanted.isArray()) {
-      return wanted.size() == live.size() && everyElement(live, wanted);
+    if (desired.isArray()) {
+      return desired.size() == live.size() && everyElement(live, desired);
     }
-    if (wanted.isNull() || wanted.asText().isEmpty()) {
+    if (desired.isNull() || desired.asText().isEmpty()) {
       return live.isMissingNode() || live.isNull() || live.asText().isEmpty();
     }
-    return wanted.equals(live) || sameText(live.asText(), wanted.asText());
+    return desired.equals(live) || sameScalar(live.asText(), desired.asText());
   }
 
-  private static boolean everyElement(JsonNode live, JsonNode wanted) {
-    for (int i = 0; i < wanted.size(); i++) {
-      if (!carries(live.path(i), wanted.path(i))) {
+  private static boolean everyElement(JsonNode live, JsonNode desired) {
+    for (int i = 0; i < desired.size(); i++) {
+      if (!contains(live.path(i), desired.path(i))) {
         return false;
       }
     }
@@ -70,16 +70,16 @@ final class Drift {
    * Compares scalars as strings, so that numeric types do not matter, and then as quantities, which
    * the API server normalizes.
    */
-  private static boolean sameText(String live, String wanted) {
-    if (live.equals(wanted)) {
+  private static boolean sameScalar(String live, String desired) {
+    if (live.equals(desired)) {
       return true;
     }
-    if (live.isEmpty() || !Character.isDigit(wanted.charAt(0))) {
+    if (live.isEmpty() || !Character.isDigit(desired.charAt(0))) {
       return false;
     }
     try {
       return Quantity.getAmountInBytes(new Quantity(live))
-              .compareTo(Quantity.getAmountInBytes(new Quantity(wanted)))
+              .compareTo(Quantity.getAmountInBytes(new Quantity(desired)))
           == 0;
     } catch (IllegalArgumentException e) {
       return false; // at least one value is not a quantity

@@ -77,7 +77,7 @@ public record Labels(String ownerKind, String owner, String warehouse) {
   }
 
   /** Returns whether an object belongs to this owner. */
-  public boolean has(HasMetadata object) {
+  public boolean owns(HasMetadata object) {
     Map<String, String> labels = object.getMetadata().getLabels();
     return labels != null
         && OPERATOR.equals(labels.get(MANAGED_BY))

@@ -55,34 +55,37 @@ public final class ObjectApplier {
    * Applies the objects that differ and prunes those that are no longer desired.
    *
    * @param labels the owner's labels
-   * @param wanted the desired objects, in write order
-   * @param seen the owner's objects in the informer caches
+   * @param desired the desired objects, in write order
+   * @param observed the owner's objects in the informer caches
    * @return the owner's objects after the changes
    * @throws WeirException ALREADY_EXISTS if a name is taken by an object of another owner
    */
-  public Observed apply(Labels labels, List<HasMetadata> wanted, Observed seen) {
-    return apply(labels, wanted, seen, object -> false);
+  public ObservedObjects apply(Labels labels, List<HasMetadata> desired, ObservedObjects observed) {
+    return apply(labels, desired, observed, object -> false);
   }
 
   /**
    * Applies and prunes objects, deferring updates to some of them.
    *
-   * @param waiting selects the objects to leave unchanged if they already exist
+   * @param deferred selects the objects to leave unchanged if they already exist
    */
-  public Observed apply(
-      Labels labels, List<HasMetadata> wanted, Observed seen, Predicate<HasMetadata> waiting) {
-    Observed result = new Observed();
-    Set<Observed.Key> kept = new HashSet<>();
-    for (HasMetadata object : wanted) {
-      kept.add(Observed.Key.of(object));
-      Optional<HasMetadata> live = seen.same(object);
+  public ObservedObjects apply(
+      Labels labels,
+      List<HasMetadata> desired,
+      ObservedObjects observed,
+      Predicate<HasMetadata> deferred) {
+    ObservedObjects result = new ObservedObjects();
+    Set<ObservedObjects.Key> desiredKeys = new HashSet<>();
+    for (HasMetadata object : desired) {
+      desiredKeys.add(ObservedObjects.Key.of(object));
+      Optional<HasMetadata> live = observed.findMatching(object);
       result.put(
-          live.isPresent() && waiting.test(object)
+          live.isPresent() && deferred.test(object)
               ? live.get()
-              : applyOne(labels, stamped(object), seen));
+              : applyOne(labels, withHash(object), observed));
     }
-    for (HasMetadata object : seen.all()) {
-      if (!kept.contains(Observed.Key.of(object))) {
+    for (HasMetadata object : observed.all()) {
+      if (!desiredKeys.contains(ObservedObjects.Key.of(object))) {
         prune(object, result);
       }
     }
@@ -95,47 +98,47 @@ public final class ObjectApplier {
    *
    * @throws WeirException ALREADY_EXISTS if its name is taken by an object of another owner
    */
-  public void ask(Labels labels, HasMetadata wanted) {
-    var unused = applyOne(labels, stamped(wanted), new Observed());
+  public void applyUnwatched(Labels labels, HasMetadata desired) {
+    var unused = applyOne(labels, withHash(desired), new ObservedObjects());
   }
 
-  private HasMetadata applyOne(Labels labels, HasMetadata wanted, Observed seen) {
-    HasMetadata live = seen.same(wanted).orElseGet(() -> read(labels, wanted));
-    if (live != null && !Drift.between(wanted, live)) {
+  private HasMetadata applyOne(Labels labels, HasMetadata desired, ObservedObjects observed) {
+    HasMetadata live = observed.findMatching(desired).orElseGet(() -> read(labels, desired));
+    if (live != null && !Drift.between(desired, live)) {
       return live;
     }
     LOG.info(
         "apply kind={} namespace={} name={} new={}",
-        wanted.getKind(),
-        wanted.getMetadata().getNamespace(),
-        wanted.getMetadata().getName(),
+        desired.getKind(),
+        desired.getMetadata().getNamespace(),
+        desired.getMetadata().getName(),
         live == null);
-    HasMetadata applied = resource(wanted).patch(APPLY, wanted);
-    metrics.wrote(wanted.getKind(), "apply");
+    HasMetadata applied = resource(desired).patch(APPLY, desired);
+    metrics.recordWrite(desired.getKind(), "apply");
     return applied;
   }
 
   /** Reads an object that is not in the informer cache yet. Returns null if it does not exist. */
-  private @Nullable HasMetadata read(Labels labels, HasMetadata wanted) {
-    HasMetadata live = resource(wanted).get();
-    if (live != null && !labels.has(live)) {
-      String what = wanted.getKind() + " \"" + wanted.getMetadata().getName() + "\"";
+  private @Nullable HasMetadata read(Labels labels, HasMetadata desired) {
+    HasMetadata live = resource(desired).get();
+    if (live != null && !labels.owns(live)) {
+      String description = desired.getKind() + " \"" + desired.getMetadata().getName() + "\"";
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
-          what + " already exists and is not managed by this resource",
+          description + " already exists and is not managed by this resource",
           "rename or delete that object, or give this resource another name");
     }
     return live;
   }
 
-  private void prune(HasMetadata object, Observed result) {
+  private void prune(HasMetadata object, ObservedObjects result) {
     if (NEVER_PRUNED.contains(object.getKind())) {
       result.put(object);
       return;
     }
     if (object.getMetadata().getDeletionTimestamp() == null) {
-      if (object instanceof StatefulSet set && bearsData(set)) {
-        releaseDisks(set);
+      if (object instanceof StatefulSet set && holdsData(set)) {
+        deleteRetainingVolumes(set);
         return;
       }
       LOG.info(
@@ -144,7 +147,7 @@ public final class ObjectApplier {
           object.getMetadata().getNamespace(),
           object.getMetadata().getName());
       var unused = client.resource(object).delete();
-      metrics.wrote(object.getKind(), "delete");
+      metrics.recordWrite(object.getKind(), "delete");
     }
   }
 
@@ -152,7 +155,7 @@ public final class ObjectApplier {
    * Returns whether the set's volumes hold data. Data volumes are retained on scale-down, cache
    * volumes are not.
    */
-  private static boolean bearsData(StatefulSet set) {
+  private static boolean holdsData(StatefulSet set) {
     var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
     return policy == null || !"Delete".equals(policy.getWhenScaled());
   }
@@ -162,11 +165,11 @@ public final class ObjectApplier {
    * longer using a service does not imply that its data may be deleted. Scales to zero first, then
    * deletes the set and orphans its claims.
    */
-  private void releaseDisks(StatefulSet set) {
+  private void deleteRetainingVolumes(StatefulSet set) {
     if (set.getSpec().getReplicas() != 0) {
       LOG.info("stop name={} reason=NotWanted", set.getMetadata().getName());
       client.resource(set).patch(MERGE, "{\"spec\":{\"replicas\":0}}");
-      metrics.wrote(set.getKind(), "apply");
+      metrics.recordWrite(set.getKind(), "apply");
       return;
     }
     boolean stopped =
@@ -177,7 +180,7 @@ public final class ObjectApplier {
       LOG.info(
           "delete name={} reason=NotWanted, retaining its volumes", set.getMetadata().getName());
       var unused = client.resource(set).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-      metrics.wrote(set.getKind(), "delete");
+      metrics.recordWrite(set.getKind(), "delete");
     }
   }
 
@@ -185,14 +188,14 @@ public final class ObjectApplier {
     return client.resource(object);
   }
 
-  private static HasMetadata stamped(HasMetadata wanted) {
+  private static HasMetadata withHash(HasMetadata desired) {
     Map<String, String> annotations = new LinkedHashMap<>();
-    Map<String, String> own = wanted.getMetadata().getAnnotations();
+    Map<String, String> own = desired.getMetadata().getAnnotations();
     if (own != null) {
       annotations.putAll(own);
     }
-    annotations.put(Drift.HASH, Drift.hash(wanted));
-    wanted.getMetadata().setAnnotations(annotations);
-    return wanted;
+    annotations.put(Drift.HASH, Drift.hash(desired));
+    desired.getMetadata().setAnnotations(annotations);
+    return desired;
   }
 }

@@ -10,52 +10,52 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rollout progress of a workload. Immutable.
  *
- * @param wanted the desired number of pods
+ * @param desired the desired number of pods
  * @param existing the number of pods, old and new
  * @param ready the number of ready pods
  * @param updated whether the controller has observed the spec and every pod runs that revision
  */
-public record Rollout(int wanted, int existing, int ready, boolean updated) {
+public record Rollout(int desired, int existing, int ready, boolean updated) {
 
   /** Returns the progress of a StatefulSet. */
   public static Rollout of(StatefulSet set) {
-    int wanted = or(set.getSpec().getReplicas(), 1);
+    int desired = or(set.getSpec().getReplicas(), 1);
     StatefulSetStatus status = set.getStatus();
     if (status == null
-        || !seen(set.getMetadata().getGeneration(), status.getObservedGeneration())) {
-      return new Rollout(wanted, 0, status == null ? 0 : or(status.getReadyReplicas(), 0), false);
+        || !isObserved(set.getMetadata().getGeneration(), status.getObservedGeneration())) {
+      return new Rollout(desired, 0, status == null ? 0 : or(status.getReadyReplicas(), 0), false);
     }
     boolean oneRevision =
         status.getUpdateRevision() == null
             || Objects.equals(status.getUpdateRevision(), status.getCurrentRevision())
-            || or(status.getUpdatedReplicas(), 0) >= wanted;
+            || or(status.getUpdatedReplicas(), 0) >= desired;
     return new Rollout(
-        wanted, or(status.getReplicas(), 0), or(status.getReadyReplicas(), 0), oneRevision);
+        desired, or(status.getReplicas(), 0), or(status.getReadyReplicas(), 0), oneRevision);
   }
 
   /** Returns the progress of a Deployment. */
   public static Rollout of(Deployment deployment) {
-    int wanted = or(deployment.getSpec().getReplicas(), 1);
+    int desired = or(deployment.getSpec().getReplicas(), 1);
     DeploymentStatus status = deployment.getStatus();
     if (status == null
-        || !seen(deployment.getMetadata().getGeneration(), status.getObservedGeneration())) {
-      return new Rollout(wanted, 0, status == null ? 0 : or(status.getReadyReplicas(), 0), false);
+        || !isObserved(deployment.getMetadata().getGeneration(), status.getObservedGeneration())) {
+      return new Rollout(desired, 0, status == null ? 0 : or(status.getReadyReplicas(), 0), false);
     }
     int existing = or(status.getReplicas(), 0);
     int updated = or(status.getUpdatedReplicas(), 0);
     return new Rollout(
-        wanted,
+        desired,
         existing,
         or(status.getReadyReplicas(), 0),
-        updated >= wanted && existing <= updated);
+        updated >= desired && existing <= updated);
   }
 
   /** Returns whether exactly the desired number of pods exist, all updated and ready. */
   public boolean complete() {
-    return updated && ready >= wanted && existing <= wanted;
+    return updated && ready >= desired && existing <= desired;
   }
 
-  private static boolean seen(@Nullable Long generation, @Nullable Long observed) {
+  private static boolean isObserved(@Nullable Long generation, @Nullable Long observed) {
     return generation == null || (observed != null && observed >= generation);
   }
 

@@ -28,15 +28,19 @@ public final class StatusPatch {
    * Writes the status after a successful reconcile.
    *
    * @param resource the resource as it was reconciled
-   * @param again the delay until the next reconcile; null to wait for an event
+   * @param requeueAfter the delay until the next reconcile; null to wait for an event
    */
   public static <S, T extends WeirStatus, R extends WeirResource<S, T>> UpdateControl<R> of(
-      Context<R> context, R resource, T status, Supplier<R> empty, @Nullable Duration again) {
+      Context<R> context,
+      R resource,
+      T status,
+      Supplier<R> empty,
+      @Nullable Duration requeueAfter) {
     UpdateControl<R> control = UpdateControl.noUpdate();
-    if (isOvertaken(context, resource, status, empty)) {
+    if (writeAndDetectChange(context, resource, status, empty)) {
       return control.reschedule();
     }
-    return again == null ? control : control.rescheduleAfter(again);
+    return requeueAfter == null ? control : control.rescheduleAfter(requeueAfter);
   }
 
   /** Writes the status after a failed reconcile, which will be retried. */
@@ -45,7 +49,7 @@ public final class StatusPatch {
           Context<R> context, R resource, T status, Supplier<R> empty, Exception failure) {
     ErrorStatusUpdateControl<R> control = ErrorStatusUpdateControl.noStatusUpdate();
     try {
-      return isOvertaken(context, resource, status, empty)
+      return writeAndDetectChange(context, resource, status, empty)
           ? control.rescheduleAfter(Duration.ZERO)
           : control;
     } catch (KubernetesClientException e) {
@@ -64,7 +68,7 @@ public final class StatusPatch {
     var unused =
         context
             .getClient()
-            .resource(with(resource, status, empty))
+            .resource(statusOnly(resource, status, empty))
             .subresource("status")
             .patch(
                 new PatchContext.Builder()
@@ -78,21 +82,23 @@ public final class StatusPatch {
   /**
    * Writes the status if it changed, and returns whether the resource was modified concurrently.
    */
-  private static <S, T extends WeirStatus, R extends WeirResource<S, T>> boolean isOvertaken(
-      Context<R> context, R resource, T status, Supplier<R> empty) {
+  private static <S, T extends WeirStatus, R extends WeirResource<S, T>>
+      boolean writeAndDetectChange(Context<R> context, R resource, T status, Supplier<R> empty) {
     if (status.equals(resource.getStatus())) {
       return false;
     }
     R stored =
-        context.resourceOperations().serverSideApplyPrimaryStatus(with(resource, status, empty));
-    return Pause.matters(stored, resource);
+        context
+            .resourceOperations()
+            .serverSideApplyPrimaryStatus(statusOnly(resource, status, empty));
+    return PauseAnnotation.needsReconcile(stored, resource);
   }
 
   /**
    * Returns a copy with only the name and status, so that the operator does not take ownership of
    * labels or spec fields.
    */
-  private static <S, T extends WeirStatus, R extends WeirResource<S, T>> R with(
+  private static <S, T extends WeirStatus, R extends WeirResource<S, T>> R statusOnly(
       R resource, T status, Supplier<R> empty) {
     ObjectMeta own = resource.getMetadata();
     R copy = empty.get();

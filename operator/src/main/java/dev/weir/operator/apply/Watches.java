@@ -42,9 +42,10 @@ public final class Watches {
   }
 
   /** Returns the cached objects of the resource that is being reconciled. */
-  public static Observed observed(Context<?> context, List<Class<? extends HasMetadata>> types) {
+  public static ObservedObjects observed(
+      Context<?> context, List<Class<? extends HasMetadata>> types) {
     List<HasMetadata> objects = new ArrayList<>();
     types.forEach(type -> objects.addAll(context.getSecondaryResources(type)));
-    return Observed.of(objects);
+    return ObservedObjects.of(objects);
   }
 }

@@ -38,7 +38,7 @@ public record WarehouseNames(String namespace, String name) {
   public static final int SEARCH_PORT = 9200;
 
   /** The name of the bucket, database and database user in managed services. */
-  public static final String OWN = "weir";
+  public static final String MANAGED_NAME = "weir";
 
   public static WarehouseNames of(Warehouse warehouse) {
     return new WarehouseNames(warehouse.namespaceOrDefault(), warehouse.getMetadata().getName());
@@ -118,7 +118,7 @@ public record WarehouseNames(String namespace, String name) {
   }
 
   /** Returns the name of the Secret with the token that the components share. */
-  public String partsSecret() {
+  public String componentsSecret() {
     return name + "-parts";
   }
 
@@ -130,13 +130,13 @@ public record WarehouseNames(String namespace, String name) {
   /**
    * Returns the name of the Secret with the CA that signs component certificates. No pod mounts it.
    */
-  public String authoritySecret() {
-    return partsSecret() + "-authority";
+  public String caSecret() {
+    return componentsSecret() + "-authority";
   }
 
   /** Returns the name of the Secret with the certificate of a component or of the operator. */
   public String tlsSecret(String component) {
-    return partsSecret() + "-" + component;
+    return componentsSecret() + "-" + component;
   }
 
   /**
@@ -189,14 +189,14 @@ public record WarehouseNames(String namespace, String name) {
 
   /** Returns the address to which components send new queries. */
   public String gatewayTarget() {
-    return host(gatewayPods()) + ":" + PodEnvironment.PARTS_PORT;
+    return host(gatewayPods()) + ":" + PodEnvironment.INTERNAL_PORT;
   }
 
   /**
    * Returns the address from which components fetch results, which includes terminating gateways.
    */
   public String gatewayAllTarget() {
-    return host(gatewayAll()) + ":" + PodEnvironment.PARTS_PORT;
+    return host(gatewayAll()) + ":" + PodEnvironment.INTERNAL_PORT;
   }
 
   /** Returns the in-cluster URL of the web app for browsers and clients. */

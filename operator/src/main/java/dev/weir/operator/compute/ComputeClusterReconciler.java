@@ -6,24 +6,24 @@ import dev.weir.crds.cluster.ComputeClusterStatus;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.apply.Events;
-import dev.weir.operator.apply.Failures;
+import dev.weir.operator.apply.EventRecorder;
+import dev.weir.operator.apply.FailureMessages;
 import dev.weir.operator.apply.Labels;
 import dev.weir.operator.apply.ObjectApplier;
-import dev.weir.operator.apply.Observed;
-import dev.weir.operator.apply.Pause;
+import dev.weir.operator.apply.ObservedObjects;
+import dev.weir.operator.apply.PauseAnnotation;
 import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.apply.StatusPatch;
-import dev.weir.operator.apply.Transitions;
+import dev.weir.operator.apply.TransitionRecorder;
 import dev.weir.operator.apply.Watches;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.disk.ClaimedDisks;
 import dev.weir.operator.disk.DiskChange;
 import dev.weir.operator.metrics.OperatorMetrics;
+import dev.weir.operator.scaling.AggregateDemand;
 import dev.weir.operator.scaling.Autoscaler;
-import dev.weir.operator.scaling.Demand;
-import dev.weir.operator.scaling.Scaling;
+import dev.weir.operator.scaling.ScalingResult;
 import dev.weir.operator.warehouse.SecretRestarts;
 import dev.weir.operator.warehouse.WarehouseWatch;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -49,11 +49,11 @@ import org.jspecify.annotations.Nullable;
 /** Reconciles ComputeClusters: dereference, validate, build, apply, status. */
 @ControllerConfiguration(name = "computecluster", fieldManager = Labels.OPERATOR)
 public final class ComputeClusterReconciler implements Reconciler<ComputeCluster> {
-  private static final List<Class<? extends HasMetadata>> MADE =
+  private static final List<Class<? extends HasMetadata>> OWNED_TYPES =
       List.of(NetworkPolicy.class, Deployment.class, StatefulSet.class);
 
   /** The requeue delay while a StatefulSet is being recreated with a new volume claim template. */
-  private static final Duration DISKS_CHANGE = Duration.ofSeconds(1);
+  private static final Duration DISK_CHANGE_DELAY = Duration.ofSeconds(1);
 
   /** Refreshes the query counts of an idle cluster, and keeps its gateways' streams open. */
   private static final Duration IDLE_POLL = Duration.ofSeconds(30);
@@ -63,8 +63,8 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
   private final OperatorMetrics metrics;
   private final Autoscaler autoscaler;
   private final DemandEvents demand;
-  private final Events events;
-  private final Transitions transitions;
+  private final EventRecorder events;
+  private final TransitionRecorder transitions;
 
   /**
    * @param applier writes the objects
@@ -78,25 +78,26 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
       OperatorMetrics metrics,
       Autoscaler autoscaler,
       DemandEvents demand,
-      Events events) {
+      EventRecorder events) {
     this.config = config;
     this.applier = applier;
     this.metrics = metrics;
     this.autoscaler = autoscaler;
     this.demand = demand;
     this.events = events;
-    this.transitions = new Transitions(events);
+    this.transitions = new TransitionRecorder(events);
   }
 
   @Override
   public List<EventSource<?, ComputeCluster>> prepareEventSources(
       EventSourceContext<ComputeCluster> context) {
-    List<EventSource<?, ComputeCluster>> sources = new ArrayList<>(Watches.of(context, MADE));
+    List<EventSource<?, ComputeCluster>> sources =
+        new ArrayList<>(Watches.of(context, OWNED_TYPES));
     sources.add(
         WarehouseWatch.of(
             context,
             cluster -> cluster.getSpec().warehouseRef().name(),
-            WarehouseWatch::isOtherSpecification));
+            WarehouseWatch::specChanged));
     sources.add(
         WarehouseWatch.ofSecrets(context, cluster -> cluster.getSpec().warehouseRef().name()));
     sources.add(demand);
@@ -107,16 +108,16 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
   public UpdateControl<ComputeCluster> reconcile(
       ComputeCluster cluster, Context<ComputeCluster> context) {
     ComputeClusterStatusFactory status = new ComputeClusterStatusFactory(cluster, Instant.now());
-    if (Pause.of(cluster)) {
-      return store(context, status.paused(), null);
+    if (PauseAnnotation.isSet(cluster)) {
+      return storeStatus(context, status.paused(), null);
     }
     Optional<Warehouse> warehouse = context.getSecondaryResource(Warehouse.class);
     Optional<String> unsupported = UnimplementedField.blocking(cluster);
     if (unsupported.isPresent()) {
-      return store(context, status.unimplemented(unsupported.get()), null);
+      return storeStatus(context, status.unimplemented(unsupported.get()), null);
     }
     if (warehouse.isEmpty()) {
-      return store(
+      return storeStatus(
           context,
           status.unresolved(
               Reason.REFERENCE_NOT_FOUND,
@@ -125,62 +126,69 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
                   + "\" does not exist"),
           null);
     }
-    Observed seen = Watches.observed(context, MADE);
+    ObservedObjects observed = Watches.observed(context, OWNED_TYPES);
     for (ClaimedDisks disks : ComputeProblems.disks(cluster)) {
-      Optional<String> problem = disks.problem(seen);
+      Optional<String> problem = disks.problem(observed);
       if (problem.isPresent()) {
-        return store(context, status.refused(Reason.INCOMPATIBLE_CHANGE, problem.get()), null);
+        return storeStatus(
+            context, status.rejected(Reason.INCOMPATIBLE_CHANGE, problem.get()), null);
       }
     }
-    if (DiskChange.make(context.getClient(), ComputeProblems.disks(cluster), seen)) {
-      return UpdateControl.<ComputeCluster>noUpdate().rescheduleAfter(DISKS_CHANGE);
+    if (DiskChange.apply(context.getClient(), ComputeProblems.disks(cluster), observed)) {
+      return UpdateControl.<ComputeCluster>noUpdate().rescheduleAfter(DISK_CHANGE_DELAY);
     }
-    Optional<Rollout> before = nodes(cluster, seen);
+    Optional<Rollout> before = nodes(cluster, observed);
     if (cluster.getSpec().replicas() == null && cluster.getSpec().autoscaling() == null) {
       // Writing spec.replicas triggers another reconcile.
-      StartingReplicas.write(context.getClient(), cluster, before.map(Rollout::wanted).orElse(1));
+      InitialReplicas.write(context.getClient(), cluster, before.map(Rollout::desired).orElse(1));
       return UpdateControl.noUpdate();
     }
-    Scaling scaling = scaling(cluster, warehouse.get(), before);
+    ScalingResult scaling = scaling(cluster, warehouse.get(), before);
     ComputeModel model =
         new ComputeModel(cluster, warehouse.get(), config, replicas(cluster, scaling));
     SecretRestarts restarts =
         new SecretRestarts(
             WarehouseNames.of(warehouse.get()), context.getSecondaryResources(Secret.class));
-    Observed objects =
-        applier.apply(model.labels(), restarts.annotate(ComputeObjects.of(model), seen), seen);
+    ObservedObjects objects =
+        applier.apply(
+            model.labels(), restarts.annotate(ComputeObjects.of(model), observed), observed);
     Rollout nodes = nodes(cluster, objects).orElseThrow();
-    before.ifPresent(old -> scaled(cluster, old.wanted(), nodes.wanted(), scaling));
-    Demand reported = autoscaler.sample(cluster, warehouse.get());
-    return store(context, status.applied(nodes, scaling, reported), again(scaling, reported));
+    before.ifPresent(old -> recordScaling(cluster, old.desired(), nodes.desired(), scaling));
+    AggregateDemand reported = autoscaler.sample(cluster, warehouse.get());
+    return storeStatus(
+        context, status.applied(nodes, scaling, reported), requeueDelay(scaling, reported));
   }
 
   /** Rising demand triggers a reconcile; falling demand has to be polled. */
-  private static Duration again(@Nullable Scaling scaling, Demand reported) {
-    Duration poll = reported.wanted() > 0 ? Autoscaler.SAMPLE_PERIOD : IDLE_POLL;
-    return scaling != null && scaling.again().compareTo(poll) < 0 ? scaling.again() : poll;
+  private static Duration requeueDelay(@Nullable ScalingResult scaling, AggregateDemand reported) {
+    Duration poll = reported.activeQueries() > 0 ? Autoscaler.SAMPLE_PERIOD : IDLE_POLL;
+    return scaling != null && scaling.requeueAfter().compareTo(poll) < 0
+        ? scaling.requeueAfter()
+        : poll;
   }
 
-  private UpdateControl<ComputeCluster> store(
-      Context<ComputeCluster> context, ComputeClusterStatus status, @Nullable Duration again) {
+  private UpdateControl<ComputeCluster> storeStatus(
+      Context<ComputeCluster> context,
+      ComputeClusterStatus status,
+      @Nullable Duration requeueAfter) {
     ComputeCluster resource = context.getPrimaryResource();
-    transitions.tell(resource, status);
-    return StatusPatch.of(context, resource, status, ComputeCluster::new, again);
+    transitions.record(resource, status);
+    return StatusPatch.of(context, resource, status, ComputeCluster::new, requeueAfter);
   }
 
   /**
    * Returns the autoscaler's decision, or null if the cluster is not autoscaled or is suspended.
    */
-  private @Nullable Scaling scaling(
+  private @Nullable ScalingResult scaling(
       ComputeCluster cluster, Warehouse warehouse, Optional<Rollout> before) {
     ComputeClusterSpec spec = cluster.getSpec();
     if (spec.autoscaling() == null || spec.suspend()) {
       return null;
     }
-    return autoscaler.look(
+    return autoscaler.evaluate(
         cluster,
         warehouse,
-        before.map(Rollout::wanted).orElse(desired(cluster)),
+        before.map(Rollout::desired).orElse(desired(cluster)),
         ComputeModel.labelsOf(cluster).selector(WarehouseNames.COMPUTE),
         spec.cache().storageClassName() != null);
   }
@@ -193,26 +201,27 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
     return cluster.getStatus() == null ? null : cluster.getStatus().desiredReplicas();
   }
 
-  static int replicas(ComputeCluster cluster, @Nullable Scaling scaling) {
+  static int replicas(ComputeCluster cluster, @Nullable ScalingResult scaling) {
     if (cluster.getSpec().suspend()) {
       return 0;
     }
     return scaling == null ? Objects.requireNonNull(cluster.getSpec().replicas()) : scaling.nodes();
   }
 
-  private void scaled(ComputeCluster cluster, int from, int to, @Nullable Scaling scaling) {
-    metrics.scaled(from, to);
+  private void recordScaling(
+      ComputeCluster cluster, int from, int to, @Nullable ScalingResult scaling) {
+    metrics.recordScaling(from, to);
     if (from != to && scaling != null && scaling.reason() != null) {
       events.write(
           cluster,
-          Events.Type.NORMAL,
+          EventRecorder.Type.NORMAL,
           "Scale",
           from < to ? "ScaledUp" : "ScaledDown",
           "from %d to %d nodes: %s".formatted(from, to, scaling.reason()));
     }
   }
 
-  private static Optional<Rollout> nodes(ComputeCluster cluster, Observed objects) {
+  private static Optional<Rollout> nodes(ComputeCluster cluster, ObservedObjects objects) {
     String name = ComputeModel.nameOf(cluster);
     return objects
         .find(Deployment.class, name)
@@ -224,8 +233,9 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
   public ErrorStatusUpdateControl<ComputeCluster> updateErrorStatus(
       ComputeCluster cluster, Context<ComputeCluster> context, Exception failure) {
     ComputeClusterStatus status =
-        new ComputeClusterStatusFactory(cluster, Instant.now()).failed(Failures.text(failure));
-    transitions.tell(cluster, status);
+        new ComputeClusterStatusFactory(cluster, Instant.now())
+            .failed(FailureMessages.text(failure));
+    transitions.record(cluster, status);
     return StatusPatch.ofFailure(context, cluster, status, ComputeCluster::new, failure);
   }
 }

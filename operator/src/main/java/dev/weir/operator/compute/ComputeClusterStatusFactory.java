@@ -6,11 +6,11 @@ import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.validation.UnimplementedField;
-import dev.weir.operator.apply.Pause;
+import dev.weir.operator.apply.PauseAnnotation;
 import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.component.WarehouseNames;
-import dev.weir.operator.scaling.Demand;
-import dev.weir.operator.scaling.Scaling;
+import dev.weir.operator.scaling.AggregateDemand;
+import dev.weir.operator.scaling.ScalingResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the status of a ComputeCluster from the observed state. Performs no I/O. */
 final class ComputeClusterStatusFactory {
-  private static final Duration SAME_TIME = Duration.ofSeconds(20);
+  private static final Duration TIME_TOLERANCE = Duration.ofSeconds(20);
 
   private final ComputeCluster cluster;
   private final Instant now;
@@ -40,8 +40,8 @@ final class ComputeClusterStatusFactory {
   }
 
   /** Returns the status for a spec that is rejected. */
-  ComputeClusterStatus refused(Reason reason, String message) {
-    conditions.fails(ConditionType.ACCEPTED, reason, message);
+  ComputeClusterStatus rejected(Reason reason, String message) {
+    conditions.setFalse(ConditionType.ACCEPTED, reason, message);
     return stopped(reason, message);
   }
 
@@ -54,14 +54,15 @@ final class ComputeClusterStatusFactory {
   /** Returns the status for a cluster whose Warehouse does not exist. */
   ComputeClusterStatus unresolved(Reason reason, String message) {
     accept();
-    conditions.fails(ConditionType.RESOLVED_REFS, reason, message);
+    conditions.setFalse(ConditionType.RESOLVED_REFS, reason, message);
     return stopped(reason, message);
   }
 
   /** Returns the status of a paused cluster, whose pods keep running. */
   ComputeClusterStatus paused() {
-    Pause.tell(cluster, before == null ? List.of() : before.conditions(), conditions);
-    return kept(null);
+    PauseAnnotation.setConditions(
+        cluster, before == null ? List.of() : before.conditions(), conditions);
+    return withPreviousCounts(null);
   }
 
   /** Returns the status after a failure to write the objects. */
@@ -71,13 +72,13 @@ final class ComputeClusterStatusFactory {
 
   private ComputeClusterStatus stopped(Reason reason, String message) {
     conditions
-        .fails(ConditionType.RECONCILING, reason, "no changes are in progress")
-        .fails(ConditionType.READY, reason, message);
-    return kept(message);
+        .setFalse(ConditionType.RECONCILING, reason, "no changes are in progress")
+        .setFalse(ConditionType.READY, reason, message);
+    return withPreviousCounts(message);
   }
 
   /** Returns a status with the previous replica counts. */
-  private ComputeClusterStatus kept(@Nullable String error) {
+  private ComputeClusterStatus withPreviousCounts(@Nullable String error) {
     return status(
         before == null ? null : before.replicas(),
         before == null ? null : before.readyReplicas(),
@@ -93,63 +94,68 @@ final class ComputeClusterStatusFactory {
    * @param scaling null if the spec sets the node count
    * @param demand the query counts to report
    */
-  ComputeClusterStatus applied(Rollout nodes, @Nullable Scaling scaling, Demand demand) {
+  ComputeClusterStatus applied(
+      Rollout nodes, @Nullable ScalingResult scaling, AggregateDemand demand) {
     accept();
-    conditions.holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "the Warehouse was found");
-    Reason asleep = asleep(nodes, scaling);
-    boolean suspended = asleep != null;
-    String text = text(nodes, scaling, demand);
-    if (asleep == Reason.SUSPENDED_BY_USER) {
-      conditions.holds(
-          ConditionType.SUSPENDED, asleep, "spec.suspend is set; unset it to resume the cluster");
-    } else if (asleep != null) {
-      conditions.holds(
-          ConditionType.SUSPENDED, asleep, "the cluster is idle; the next query resumes it");
+    conditions.setTrue(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "the Warehouse was found");
+    Reason suspension = suspensionReason(nodes, scaling);
+    boolean suspended = suspension != null;
+    String text = message(nodes, scaling, demand);
+    if (suspension == Reason.SUSPENDED_BY_USER) {
+      conditions.setTrue(
+          ConditionType.SUSPENDED,
+          suspension,
+          "spec.suspend is set; unset it to resume the cluster");
+    } else if (suspension != null) {
+      conditions.setTrue(
+          ConditionType.SUSPENDED, suspension, "the cluster is idle; the next query resumes it");
     } else {
-      conditions.fails(ConditionType.SUSPENDED, Reason.AS_SPECIFIED, "the cluster accepts queries");
+      conditions.setFalse(
+          ConditionType.SUSPENDED, Reason.AS_SPECIFIED, "the cluster accepts queries");
     }
     if (nodes.complete()) {
       conditions
-          .fails(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
-          .holds(ConditionType.READY, suspended ? asleep : Reason.AS_SPECIFIED, text);
+          .setFalse(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
+          .setTrue(ConditionType.READY, suspended ? suspension : Reason.AS_SPECIFIED, text);
     } else {
       Reason reason = nodes.updated() ? Reason.PROGRESSING : Reason.ROLLING_UPDATE;
       conditions
-          .holds(ConditionType.RECONCILING, reason, text)
-          .fails(ConditionType.READY, reason, text);
+          .setTrue(ConditionType.RECONCILING, reason, text)
+          .setFalse(ConditionType.READY, reason, text);
     }
-    if (nodes.ready() > 0 && nodes.ready() < nodes.wanted()) {
-      conditions.holds(ConditionType.DEGRADED, Reason.REPLICAS_MISSING, text);
+    if (nodes.ready() > 0 && nodes.ready() < nodes.desired()) {
+      conditions.setTrue(ConditionType.DEGRADED, Reason.REPLICAS_MISSING, text);
     } else {
-      conditions.fails(
+      conditions.setFalse(
           ConditionType.DEGRADED,
           Reason.AS_SPECIFIED,
           "the cluster is not running below its desired node count");
     }
-    return status(nodes.existing(), nodes.ready(), nodes.wanted(), scaling, demand, null);
+    return status(nodes.existing(), nodes.ready(), nodes.desired(), scaling, demand, null);
   }
 
   /** Returns why the cluster is suspended, or null if it is not. */
-  private @Nullable Reason asleep(Rollout nodes, @Nullable Scaling scaling) {
+  private @Nullable Reason suspensionReason(Rollout nodes, @Nullable ScalingResult scaling) {
     if (cluster.getSpec().suspend()) {
       return Reason.SUSPENDED_BY_USER;
     }
-    return scaling != null && nodes.wanted() == 0 ? Reason.IDLE : null;
+    return scaling != null && nodes.desired() == 0 ? Reason.IDLE : null;
   }
 
-  private static String text(Rollout nodes, @Nullable Scaling scaling, Demand demand) {
-    String text = "%d of %d nodes ready".formatted(nodes.ready(), nodes.wanted());
+  private static String message(
+      Rollout nodes, @Nullable ScalingResult scaling, AggregateDemand demand) {
+    String text = "%d of %d nodes ready".formatted(nodes.ready(), nodes.desired());
     if (scaling == null) {
       return text;
     }
     if (!demand.complete()) {
       text += "; scale-down is blocked because not every gateway reports its demand";
     }
-    return scaling.waiting() == null ? text : text + "; " + scaling.waiting();
+    return scaling.blockedBy() == null ? text : text + "; " + scaling.blockedBy();
   }
 
   private void accept() {
-    conditions.holds(
+    conditions.setTrue(
         ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(cluster));
   }
 
@@ -157,8 +163,8 @@ final class ComputeClusterStatusFactory {
       @Nullable Integer replicas,
       @Nullable Integer ready,
       @Nullable Integer desired,
-      @Nullable Scaling scaling,
-      @Nullable Demand demand,
+      @Nullable ScalingResult scaling,
+      @Nullable AggregateDemand demand,
       @Nullable String error) {
     return new ComputeClusterStatus(
         conditions.toList(),
@@ -174,7 +180,7 @@ final class ComputeClusterStatusFactory {
         error);
   }
 
-  private @Nullable String lastScaleReason(@Nullable Scaling scaling) {
+  private @Nullable String lastScaleReason(@Nullable ScalingResult scaling) {
     if (scaling != null && scaling.reason() != null) {
       return scaling.reason();
     }
@@ -185,7 +191,7 @@ final class ComputeClusterStatusFactory {
    * Returns the time of the last query. It is derived from unsynchronized clocks at one-second
    * resolution, so a nearby value is treated as unchanged.
    */
-  private @Nullable String lastQueryTime(@Nullable Demand demand) {
+  private @Nullable String lastQueryTime(@Nullable AggregateDemand demand) {
     String known = before == null ? null : before.lastQueryTime();
     if (demand == null || !demand.asked()) {
       return known;
@@ -193,7 +199,7 @@ final class ComputeClusterStatusFactory {
     Instant last = now.minus(demand.idle()).truncatedTo(ChronoUnit.SECONDS);
     boolean same =
         known != null
-            && Duration.between(Instant.parse(known), last).abs().compareTo(SAME_TIME) <= 0;
+            && Duration.between(Instant.parse(known), last).abs().compareTo(TIME_TOLERANCE) <= 0;
     return same ? known : last.toString();
   }
 

@@ -5,7 +5,7 @@ import dev.weir.crds.cluster.Cache;
 import dev.weir.crds.cluster.CacheStrategy;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.Claims;
-import dev.weir.operator.pod.PartPod;
+import dev.weir.operator.pod.ComponentPodBuilder;
 import dev.weir.operator.pod.PodDefaults;
 import dev.weir.operator.warehouse.NetworkPolicies;
 import dev.weir.operator.warehouse.StorageSettings;
@@ -36,7 +36,7 @@ final class ComputeObjects {
   static List<HasMetadata> of(ComputeModel model) {
     return List.of(
         NetworkPolicies.compute(model.metadata(WarehouseNames.COMPUTE), model.labels()),
-        model.spec().cache().storageClassName() == null ? ephemeral(model) : lasting(model));
+        model.spec().cache().storageClassName() == null ? ephemeral(model) : persistent(model));
   }
 
   /**
@@ -44,10 +44,10 @@ final class ComputeObjects {
    * elsewhere with an empty cache.
    */
   private static HasMetadata ephemeral(ComputeModel model) {
-    PartPod pod =
+    ComponentPodBuilder pod =
         node(model)
-            .emptyFolder(WarehouseNames.DATA, WeirPods.DATA_FOLDER, model.spec().cache().size())
-            .leavesLostMachine();
+            .emptyDirVolume(WarehouseNames.DATA, WeirPods.DATA_FOLDER, model.spec().cache().size())
+            .evictFromLostNode();
     return new DeploymentBuilder()
         .withMetadata(model.metadata(WarehouseNames.COMPUTE))
         .withNewSpec()
@@ -69,9 +69,9 @@ final class ComputeObjects {
   }
 
   /** Builds a StatefulSet whose caches are on persistent volumes and survive restarts. */
-  private static HasMetadata lasting(ComputeModel model) {
+  private static HasMetadata persistent(ComputeModel model) {
     Cache cache = model.spec().cache();
-    PartPod pod = node(model).claimedFolder(WarehouseNames.DATA, WeirPods.DATA_FOLDER);
+    ComponentPodBuilder pod = node(model).claimedVolume(WarehouseNames.DATA, WeirPods.DATA_FOLDER);
     return new StatefulSetBuilder()
         .withMetadata(model.metadata(WarehouseNames.COMPUTE))
         .withNewSpec()
@@ -89,8 +89,8 @@ final class ComputeObjects {
         .build();
   }
 
-  private static PartPod node(ComputeModel model) {
-    PartPod pod =
+  private static ComponentPodBuilder node(ComputeModel model) {
+    ComponentPodBuilder pod =
         WeirPods.of(WarehouseNames.COMPUTE, model.warehouse(), model.config(), model.spec().node())
             .defaults(DEFAULTS)
             .graceSeconds(GRACE_SECONDS)
@@ -103,9 +103,9 @@ final class ComputeObjects {
                 PodEnvironment.QUERIES_RUNNING_MAX,
                 String.valueOf(model.spec().limits().concurrentQueriesMax()))
             .port("query", PodEnvironment.COMPUTE_PORT)
-            .apart(selector(model));
-    WeirPods.connections(pod, model.warehouse());
-    return StorageSettings.of(model.warehouse()).into(pod);
+            .spreadFrom(selector(model));
+    WeirPods.mountConnections(pod, model.warehouse());
+    return StorageSettings.of(model.warehouse()).addTo(pod);
   }
 
   private static @Nullable String strategy(Cache cache) {
@@ -123,7 +123,7 @@ final class ComputeObjects {
     return model.labels().selector(WarehouseNames.COMPUTE);
   }
 
-  private static PodTemplateSpec template(ComputeModel model, PartPod pod) {
+  private static PodTemplateSpec template(ComputeModel model, ComponentPodBuilder pod) {
     return pod.template(model.labels().of(WarehouseNames.COMPUTE));
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.operator.compute;
 
 import dev.weir.crds.cluster.Cache;
 import dev.weir.crds.cluster.ComputeCluster;
-import dev.weir.operator.apply.Observed;
+import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.disk.ClaimedDisks;
 import dev.weir.operator.disk.DiskChange;
@@ -25,10 +25,14 @@ public final class ComputeProblems {
             .inNamespace(cluster.namespaceOrDefault())
             .withName(ComputeModel.nameOf(cluster))
             .get();
-    Observed seen = Observed.of(live == null ? List.of() : List.of(live));
+    ObservedObjects observed = ObservedObjects.of(live == null ? List.of() : List.of(live));
     return disks(cluster).stream()
         .flatMap(
-            disks -> disks.problem(seen).or(() -> DiskChange.refusal(client, disks, seen)).stream())
+            disks ->
+                disks
+                    .problem(observed)
+                    .or(() -> DiskChange.dryRunError(client, disks, observed))
+                    .stream())
         .findFirst();
   }
 

@@ -1,7 +1,7 @@
 package dev.weir.operator.compute;
 
 import dev.weir.crds.cluster.ComputeCluster;
-import dev.weir.operator.scaling.Demand;
+import dev.weir.operator.scaling.AggregateDemand;
 import io.javaoperatorsdk.operator.processing.event.Event;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
@@ -11,13 +11,13 @@ import java.util.Set;
  * An event source that triggers an immediate reconcile of a ComputeCluster when its demand rises.
  * Thread-safe.
  */
-public final class DemandEvents extends AbstractEventSource<Demand, ComputeCluster> {
+public final class DemandEvents extends AbstractEventSource<AggregateDemand, ComputeCluster> {
   public DemandEvents() {
-    super(Demand.class, "demand");
+    super(AggregateDemand.class, "demand");
   }
 
   /** Signals that the cluster's demand has risen. */
-  public void more(String namespace, String cluster) {
+  public void onDemandIncrease(String namespace, String cluster) {
     if (isRunning()) {
       getEventHandler().handleEvent(new Event(new ResourceID(cluster, namespace)));
     }
@@ -25,7 +25,7 @@ public final class DemandEvents extends AbstractEventSource<Demand, ComputeClust
 
   /** Returns nothing: the autoscaler reads demand directly from the feed. */
   @Override
-  public Set<Demand> getSecondaryResources(ComputeCluster cluster) {
+  public Set<AggregateDemand> getSecondaryResources(ComputeCluster cluster) {
     return Set.of();
   }
 }

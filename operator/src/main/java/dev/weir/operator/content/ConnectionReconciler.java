@@ -30,7 +30,7 @@ public final class ConnectionReconciler
   public UpdateControl<Connection> reconcile(Connection resource, Context<Connection> context) {
     context
         .getSecondaryResource(Warehouse.class)
-        .ifPresent(warehouse -> ConnectionSecrets.keep(context.getClient(), resource, warehouse));
+        .ifPresent(warehouse -> ConnectionSecrets.sync(context.getClient(), resource, warehouse));
     return super.reconcile(resource, context);
   }
 

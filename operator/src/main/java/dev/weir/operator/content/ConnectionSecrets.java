@@ -27,20 +27,20 @@ final class ConnectionSecrets {
   private ConnectionSecrets() {}
 
   /** Applies a Connection's entries if they are missing or outdated. */
-  static void keep(KubernetesClient client, Connection connection, Warehouse warehouse) {
+  static void sync(KubernetesClient client, Connection connection, Warehouse warehouse) {
     var ref = connection.getSpec().secretRef();
     String namespace = connection.namespaceOrDefault();
     Secret source =
         ref == null ? null : client.secrets().inNamespace(namespace).withName(ref.name()).get();
-    Secret wanted = desired(connection, warehouse, source);
-    Secret live = client.resource(wanted).get();
-    boolean there =
+    Secret desired = desired(connection, warehouse, source);
+    Secret live = client.resource(desired).get();
+    boolean upToDate =
         live == null
-            ? wanted.getData().isEmpty()
+            ? desired.getData().isEmpty()
             : live.getData() != null
-                && live.getData().entrySet().containsAll(wanted.getData().entrySet());
-    if (!there) {
-      apply(client, connection, wanted);
+                && live.getData().entrySet().containsAll(desired.getData().entrySet());
+    if (!upToDate) {
+      apply(client, connection, desired);
     }
   }
 
@@ -52,14 +52,14 @@ final class ConnectionSecrets {
     }
   }
 
-  private static void apply(KubernetesClient client, Connection connection, Secret wanted) {
+  private static void apply(KubernetesClient client, Connection connection, Secret desired) {
     PatchContext own =
         new PatchContext.Builder()
             .withPatchType(PatchType.SERVER_SIDE_APPLY)
             .withFieldManager("weir-connection-" + connection.getMetadata().getUid())
             .withForce(true)
             .build();
-    var unused = client.resource(wanted).patch(own, wanted);
+    var unused = client.resource(desired).patch(own, desired);
   }
 
   /**

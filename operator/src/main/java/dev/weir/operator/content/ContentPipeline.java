@@ -1,14 +1,14 @@
 package dev.weir.operator.content;
 
 import dev.weir.client.WeirApi;
-import dev.weir.client.apply.Applied;
+import dev.weir.client.apply.ApplyResult;
 import dev.weir.client.apply.ContentAppliers;
 import dev.weir.client.apply.ResourceLookup;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.warehouse.Serving;
+import dev.weir.operator.warehouse.WarehouseAvailability;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -39,7 +39,7 @@ public final class ContentPipeline {
    * Returns the metadata without the API server's bookkeeping fields, so that the Warehouse stores
    * only user-supplied metadata.
    */
-  public static ObjectMeta written(ObjectMeta own) {
+  public static ObjectMeta userMetadata(ObjectMeta own) {
     Map<String, String> annotations = new LinkedHashMap<>();
     if (own.getAnnotations() != null) {
       annotations.putAll(own.getAnnotations());
@@ -59,35 +59,36 @@ public final class ContentPipeline {
    *
    * @param resource the resource, with user-supplied metadata only
    * @param name the name of its Warehouse
-   * @param named the Warehouse, if it exists
+   * @param warehouse the Warehouse, if it exists
    */
-  Applied apply(WeirResource<?, ?> resource, String name, Optional<Warehouse> named, Instant now) {
-    return through(resource, name, named, now, appliers -> appliers.apply(resource, now));
+  ApplyResult apply(
+      WeirResource<?, ?> resource, String name, Optional<Warehouse> warehouse, Instant now) {
+    return withWarehouse(resource, name, warehouse, now, appliers -> appliers.apply(resource, now));
   }
 
   /** Returns the result that {@link #apply} would have, without writing anything. */
-  public Applied check(
-      WeirResource<?, ?> resource, String name, Optional<Warehouse> named, Instant now) {
-    return through(resource, name, named, now, appliers -> appliers.check(resource, now));
+  public ApplyResult check(
+      WeirResource<?, ?> resource, String name, Optional<Warehouse> warehouse, Instant now) {
+    return withWarehouse(resource, name, warehouse, now, appliers -> appliers.check(resource, now));
   }
 
-  private Applied through(
+  private ApplyResult withWarehouse(
       WeirResource<?, ?> resource,
       String name,
-      Optional<Warehouse> named,
+      Optional<Warehouse> warehouse,
       Instant now,
-      Function<ContentAppliers, Applied> act) {
-    String what = "spec.warehouseRef: Warehouse \"" + name + "\"";
-    if (named.isEmpty()) {
+      Function<ContentAppliers, ApplyResult> action) {
+    String reference = "spec.warehouseRef: Warehouse \"" + name + "\"";
+    if (warehouse.isEmpty()) {
       return ContentAppliers.postpone(
-          resource, Reason.REFERENCE_NOT_FOUND, what + " does not exist", now);
+          resource, Reason.REFERENCE_NOT_FOUND, reference + " does not exist", now);
     }
-    return Serving.of(named.get())
-        ? act.apply(appliers(named.get()))
+    return WarehouseAvailability.isServing(warehouse.get())
+        ? action.apply(appliers(warehouse.get()))
         : ContentAppliers.postpone(
             resource,
             Reason.REFERENCE_NOT_READY,
-            what + " is not serving requests yet; see its status for the reason",
+            reference + " is not serving requests yet; see its status for the reason",
             now);
   }
 
@@ -95,24 +96,24 @@ public final class ContentPipeline {
    * Deletes the objects that a resource created and returns a human-readable description of the
    * outcome.
    */
-  String delete(WeirResource<?, ?> resource, Warehouse named) {
-    return appliers(named).delete(resource);
+  String delete(WeirResource<?, ?> resource, Warehouse warehouse) {
+    return appliers(warehouse).delete(resource);
   }
 
   /** Returns the REST client for a Warehouse. */
-  WeirApi api(Warehouse of) {
-    return apis.of(of);
+  WeirApi api(Warehouse warehouse) {
+    return apis.of(warehouse);
   }
 
   /** Returns the appliers for a Warehouse. */
-  ContentAppliers appliers(Warehouse of) {
-    return new ContentAppliers(apis.of(of), lookup(of));
+  ContentAppliers appliers(Warehouse warehouse) {
+    return new ContentAppliers(apis.of(warehouse), lookup(warehouse));
   }
 
-  private ResourceLookup lookup(Warehouse known) {
+  private ResourceLookup lookup(Warehouse warehouse) {
     return (kind, namespace, name) ->
         switch (kind) {
-          case WAREHOUSE -> Optional.of(known);
+          case WAREHOUSE -> Optional.of(warehouse);
           case COMPUTE_CLUSTER -> find(ComputeCluster.class, namespace, name);
           default -> Optional.empty();
         };

@@ -1,6 +1,6 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.apply.Applied;
+import dev.weir.client.apply.ApplyResult;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
@@ -64,24 +64,24 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
         WarehouseWatch.of(
             context,
             resource -> warehouse.apply(resource.getSpec()).name(),
-            WarehouseWatch::isOtherwiseServing));
+            WarehouseWatch::servingChanged));
   }
 
   @Override
   public UpdateControl<R> reconcile(R resource, Context<R> context) {
     Instant now = Instant.now();
-    Optional<Warehouse> named = context.getSecondaryResource(Warehouse.class);
-    R written = asWritten(resource);
+    Optional<Warehouse> referenced = context.getSecondaryResource(Warehouse.class);
+    R written = withUserMetadata(resource);
     ContentPipeline pipeline = pipeline(context);
-    Applied applied =
-        pipeline.apply(written, warehouse.apply(resource.getSpec()).name(), named, now);
+    ApplyResult applied =
+        pipeline.apply(written, warehouse.apply(resource.getSpec()).name(), referenced, now);
     if (applied.hasReason(Reason.LOADING)) {
       applied =
           load(
               written,
               applied,
               pipeline,
-              named.orElseThrow(),
+              referenced.orElseThrow(),
               interim -> StatusPatch.interim(context, resource, interim, empty));
     }
     T status = statusType.cast(applied.status());
@@ -91,7 +91,7 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
         applied.isReady()
             || applied.hasReason(Reason.APPLY_FAILED)
             || applied.hasReason(Reason.PERMISSION_DENIED);
-    Duration poll = polled ? again(resource, status, now) : null;
+    Duration poll = polled ? pollDelay(resource, status, now) : null;
     return StatusPatch.of(
         context, resource, status, empty, applied.retry() ? RetryDelay.after(status, now) : poll);
   }
@@ -102,13 +102,13 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
    *
    * @param resource the resource with its previous status
    */
-  @Nullable Duration again(R resource, T status, Instant now) {
+  @Nullable Duration pollDelay(R resource, T status, Instant now) {
     return null;
   }
 
-  private R asWritten(R resource) {
+  private R withUserMetadata(R resource) {
     R copy = empty.get();
-    copy.setMetadata(ContentPipeline.written(resource.getMetadata()));
+    copy.setMetadata(ContentPipeline.userMetadata(resource.getMetadata()));
     copy.setSpec(resource.getSpec());
     copy.setStatus(resource.getStatus());
     return copy;
@@ -121,8 +121,12 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
    * @param interim stores intermediate statuses during the load
    * @return the final result
    */
-  Applied load(
-      R resource, Applied applied, ContentPipeline pipeline, Warehouse named, Consumer<T> interim) {
+  ApplyResult load(
+      R resource,
+      ApplyResult applied,
+      ContentPipeline pipeline,
+      Warehouse referenced,
+      Consumer<T> interim) {
     return applied;
   }
 
@@ -132,15 +136,14 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
 
   @Override
   public DeleteControl cleanup(R resource, Context<R> context) {
-    Optional<Warehouse> named = context.getSecondaryResource(Warehouse.class);
-    if (named.isEmpty() || named.get().getMetadata().getDeletionTimestamp() != null) {
-      apis.forget(
-          resource.getMetadata().getNamespace(), warehouse.apply(resource.getSpec()).name());
+    Optional<Warehouse> referenced = context.getSecondaryResource(Warehouse.class);
+    if (referenced.isEmpty() || referenced.get().getMetadata().getDeletionTimestamp() != null) {
+      apis.evict(resource.getMetadata().getNamespace(), warehouse.apply(resource.getSpec()).name());
       LOG.info("skipping cleanup of {}: its Warehouse was deleted", resource.label());
       return DeleteControl.defaultDelete();
     }
     try {
-      LOG.info("deleted: {}", pipeline(context).delete(resource, named.get()));
+      LOG.info("deleted: {}", pipeline(context).delete(resource, referenced.get()));
       return DeleteControl.defaultDelete();
     } catch (WeirException e) {
       LOG.warn("cannot delete {} yet: {} {}", resource.label(), e.code(), e.getMessage());

@@ -35,7 +35,7 @@ public final class NotebookReconciler
   }
 
   @Override
-  @Nullable Duration again(Notebook resource, NotebookStatus status, Instant now) {
+  @Nullable Duration pollDelay(Notebook resource, NotebookStatus status, Instant now) {
     return resource.getSpec().runsAutomatically()
         ? RunDelay.after(status.nextRunTime(), now)
         : null;

@@ -33,7 +33,7 @@ public final class ReportReconciler extends ContentReconciler<Report, ReportSpec
   }
 
   @Override
-  Duration again(Report resource, ReportStatus status, Instant now) {
+  Duration pollDelay(Report resource, ReportStatus status, Instant now) {
     return RunDelay.after(status.nextRunTime(), now);
   }
 }

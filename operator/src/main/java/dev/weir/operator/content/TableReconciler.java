@@ -1,8 +1,8 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.apply.Applied;
-import dev.weir.client.apply.LoadFiles;
-import dev.weir.client.apply.TableFiller;
+import dev.weir.client.apply.ApplyResult;
+import dev.weir.client.apply.InitialTableLoader;
+import dev.weir.client.apply.LoadFileFetcher;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableSpec;
 import dev.weir.crds.table.TableStatus;
@@ -31,42 +31,42 @@ public final class TableReconciler extends ContentReconciler<Table, TableSpec, T
 
   private static final Duration IDLE_POLL = Duration.ofSeconds(30);
 
-  private final LoadFiles files;
+  private final LoadFileFetcher files;
   private final Semaphore loads = new Semaphore(LOADS_MAX);
 
   /**
    * @param apis provides the REST clients of Warehouses
    * @param files fetches the source files that Tables reference
    */
-  public TableReconciler(WarehouseApis apis, LoadFiles files) {
+  public TableReconciler(WarehouseApis apis, LoadFileFetcher files) {
     super(apis, TableStatus.class, TableSpec::warehouseRef, Table::new);
     this.files = files;
   }
 
   @Override
-  Duration again(Table table, TableStatus status, Instant now) {
+  Duration pollDelay(Table table, TableStatus status, Instant now) {
     return status.equals(table.getStatus()) ? IDLE_POLL : CHANGING_POLL;
   }
 
   @Override
-  Applied load(
+  ApplyResult load(
       Table table,
-      Applied applied,
+      ApplyResult applied,
       ContentPipeline pipeline,
-      Warehouse named,
+      Warehouse warehouse,
       Consumer<TableStatus> interim) {
     if (!loads.tryAcquire()) {
-      return new Applied(applied.status(), true);
+      return new ApplyResult(applied.status(), true);
     }
     try {
-      Seldom<TableStatus> seldom = new Seldom<>(interim);
-      return new TableFiller(files, pipeline.api(named))
-          .fill(
+      ThrottledConsumer<TableStatus> throttled = new ThrottledConsumer<>(interim);
+      return new InitialTableLoader(files, pipeline.api(warehouse))
+          .loadPending(
               table,
               applied,
               null,
-              pipeline.appliers(named),
-              status -> seldom.accept((TableStatus) status));
+              pipeline.appliers(warehouse),
+              status -> throttled.accept((TableStatus) status));
     } finally {
       loads.release();
     }

@@ -1,13 +1,13 @@
 package dev.weir.operator.content;
 
 import dev.weir.client.WeirApi;
-import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.TlsIdentity;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.warehouse.AdminToken;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -32,10 +32,10 @@ public final class WarehouseApis implements AutoCloseable {
   /**
    * How long a token and a certificate are cached. Rotated credentials take effect after this time.
    */
-  private static final Duration REMEMBERED = Duration.ofSeconds(15);
+  private static final Duration CREDENTIALS_TTL = Duration.ofSeconds(15);
 
   private final KubernetesClient client;
-  private final Addresses addresses;
+  private final ComponentAddresses addresses;
   private final Function<WarehouseNames, TlsIdentity> identities;
   private final Map<Key, WeirApi> apis = new ConcurrentHashMap<>();
 
@@ -46,7 +46,7 @@ public final class WarehouseApis implements AutoCloseable {
    */
   public WarehouseApis(
       KubernetesClient client,
-      Addresses addresses,
+      ComponentAddresses addresses,
       Function<WarehouseNames, TlsIdentity> identities) {
     this.client = client;
     this.addresses = addresses;
@@ -60,30 +60,30 @@ public final class WarehouseApis implements AutoCloseable {
     return apis.computeIfAbsent(key, this::open);
   }
 
-  private WeirApi open(Key wanted) {
-    WarehouseNames names = wanted.names();
+  private WeirApi open(Key key) {
+    WarehouseNames names = key.names();
     AtomicReference<TlsIdentity> identity = new AtomicReference<>();
-    boolean tls = "https".equals(wanted.address().getScheme());
+    boolean tls = "https".equals(key.address().getScheme());
     // Each request fetches the token before it connects, so the TLS identity is refreshed along
     // with it.
-    RememberedToken token =
-        new RememberedToken(
+    CachedToken token =
+        new CachedToken(
             () -> {
               if (tls) {
                 identity.set(identities.apply(names));
               }
-              return read(names.namespace(), wanted.token());
+              return read(names.namespace(), key.token());
             },
-            REMEMBERED);
+            CREDENTIALS_TTL);
     return new WeirApi(
-        wanted.address(),
+        key.address(),
         token,
         REQUEST_TIMEOUT,
-        tls ? new PartTls(identity::get).context() : null);
+        tls ? new ComponentTls(identity::get).context() : null);
   }
 
   /** Closes and evicts the clients of a deleted Warehouse. */
-  public void forget(String namespace, String name) {
+  public void evict(String namespace, String name) {
     WarehouseNames names = new WarehouseNames(namespace, name);
     apis.keySet().stream()
         .filter(key -> key.names().equals(names))
@@ -119,13 +119,13 @@ public final class WarehouseApis implements AutoCloseable {
   private record Key(WarehouseNames names, URI address, SecretKeyRef token) {}
 
   /** A cached token that is read again when it expires. */
-  private static final class RememberedToken implements Supplier<String> {
+  private static final class CachedToken implements Supplier<String> {
     private final Supplier<String> source;
     private final long nanos;
     private String token = "";
     private long readAt;
 
-    RememberedToken(Supplier<String> source, Duration lifetime) {
+    CachedToken(Supplier<String> source, Duration lifetime) {
       this.source = source;
       this.nanos = lifetime.toNanos();
     }

@@ -1,6 +1,6 @@
 package dev.weir.operator.disk;
 
-import dev.weir.operator.apply.Observed;
+import dev.weir.operator.apply.ObservedObjects;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -13,13 +13,15 @@ import java.util.Optional;
  *
  * @param path the path of the resource field that configures them
  * @param set the name of the StatefulSet
- * @param wanted the desired claim template; if it has no storage class, existing claims keep theirs
+ * @param desired the desired claim template; if it has no storage class, existing claims keep
+ *     theirs
  */
-public record ClaimedDisks(String path, String set, PersistentVolumeClaim wanted) {
+public record ClaimedDisks(String path, String set, PersistentVolumeClaim desired) {
 
   /** Returns the live StatefulSet, or empty if none with volume claims exists yet. */
-  Optional<StatefulSet> live(Observed seen) {
-    return seen.find(StatefulSet.class, set)
+  Optional<StatefulSet> live(ObservedObjects observed) {
+    return observed
+        .find(StatefulSet.class, set)
         .filter(found -> !found.getSpec().getVolumeClaimTemplates().isEmpty());
   }
 
@@ -30,17 +32,17 @@ public record ClaimedDisks(String path, String set, PersistentVolumeClaim wanted
   /**
    * Returns why the existing volumes cannot be changed to the desired ones, or empty if they can.
    */
-  public Optional<String> problem(Observed seen) {
-    return live(seen).flatMap(found -> problem(template(found)));
+  public Optional<String> problem(ObservedObjects observed) {
+    return live(observed).flatMap(found -> problem(template(found)));
   }
 
   private Optional<String> problem(PersistentVolumeClaim claim) {
-    if (bytes(wanted).compareTo(bytes(claim)) < 0) {
+    if (bytes(desired).compareTo(bytes(claim)) < 0) {
       return Optional.of(
           "%s.size: the volumes of %s have size %s and cannot shrink to %s; revert the change"
               .formatted(path, set, size(claim), size()));
     }
-    String storageClass = wanted.getSpec().getStorageClassName();
+    String storageClass = desired.getSpec().getStorageClassName();
     if (storageClass != null && !storageClass.equals(claim.getSpec().getStorageClassName())) {
       return Optional.of(
           ("%s.storageClassName: the volumes of %s use storage class %s, which cannot "
@@ -57,11 +59,11 @@ public record ClaimedDisks(String path, String set, PersistentVolumeClaim wanted
   }
 
   boolean areLarger(PersistentVolumeClaim claim) {
-    return bytes(wanted).compareTo(bytes(claim)) > 0;
+    return bytes(desired).compareTo(bytes(claim)) > 0;
   }
 
   Map<String, String> annotations() {
-    return annotations(wanted);
+    return annotations(desired);
   }
 
   private static Map<String, String> annotations(PersistentVolumeClaim claim) {
@@ -70,7 +72,7 @@ public record ClaimedDisks(String path, String set, PersistentVolumeClaim wanted
   }
 
   Quantity size() {
-    return size(wanted);
+    return size(desired);
   }
 
   private static Quantity size(PersistentVolumeClaim claim) {

@@ -1,6 +1,6 @@
 package dev.weir.operator.disk;
 
-import dev.weir.operator.apply.Observed;
+import dev.weir.operator.apply.ObservedObjects;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -36,22 +36,23 @@ public final class DiskChange {
    * @return whether a StatefulSet is being deleted; nothing may be applied until it is gone
    * @throws KubernetesClientException if the storage class does not allow expansion
    */
-  public static boolean make(KubernetesClient client, List<ClaimedDisks> wanted, Observed seen) {
-    boolean leaving = false;
-    for (ClaimedDisks disks : wanted) {
-      StatefulSet live = disks.live(seen).orElse(null);
+  public static boolean apply(
+      KubernetesClient client, List<ClaimedDisks> desired, ObservedObjects observed) {
+    boolean anyDeleting = false;
+    for (ClaimedDisks disks : desired) {
+      StatefulSet live = disks.live(observed).orElse(null);
       if (live == null) {
         continue;
       }
-      boolean left = live.getMetadata().getDeletionTimestamp() != null;
-      if (!left && disks.differ(ClaimedDisks.template(live))) {
+      boolean deleting = live.getMetadata().getDeletionTimestamp() != null;
+      if (!deleting && disks.differ(ClaimedDisks.template(live))) {
         LOG.info("updating volumes of={} size={}", disks.set(), disks.size());
         change(client, disks, live);
-        left = true;
+        deleting = true;
       }
-      leaving |= left;
+      anyDeleting |= deleting;
     }
-    return leaving;
+    return anyDeleting;
   }
 
   private static void change(KubernetesClient client, ClaimedDisks disks, StatefulSet live) {
@@ -87,9 +88,9 @@ public final class DiskChange {
   }
 
   /** Dry-runs the expansion and returns the API server's objection, or empty if it is allowed. */
-  public static Optional<String> refusal(
-      KubernetesClient client, ClaimedDisks disks, Observed seen) {
-    StatefulSet live = disks.live(seen).orElse(null);
+  public static Optional<String> dryRunError(
+      KubernetesClient client, ClaimedDisks disks, ObservedObjects observed) {
+    StatefulSet live = disks.live(observed).orElse(null);
     if (live == null || !disks.areLarger(ClaimedDisks.template(live))) {
       return Optional.empty();
     }
@@ -99,11 +100,11 @@ public final class DiskChange {
         try {
           claim.dryRun().patch(MERGE, change(disks, found));
         } catch (KubernetesClientException e) {
-          String said = e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
+          String cause = e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage();
           return Optional.of(
               ("%s.size: the volumes of %s cannot grow to %s; revert the change, or "
                       + "enable volume expansion in their storage class: %s")
-                  .formatted(disks.path(), disks.set(), disks.size(), said));
+                  .formatted(disks.path(), disks.set(), disks.size(), cause));
         }
       }
     }

@@ -51,24 +51,25 @@ public final class InstallManifest {
     objects.add(new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build());
     objects.add(new ServiceAccountBuilder().withMetadata(metadata(namespace, NAME)).build());
     if (settings.watchedNamespaces().isEmpty()) {
-      objects.addAll(everywhere(NAME, namespace, Permissions.inWatchedNamespaces()));
+      objects.addAll(clusterRbac(NAME, namespace, Permissions.inWatchedNamespaces()));
     } else {
       settings.watchedNamespaces().stream()
           .sorted()
           .forEach(
               watched ->
                   objects.addAll(
-                      rights(NAME, watched, namespace, Permissions.inWatchedNamespaces())));
+                      namespacedRbac(NAME, watched, namespace, Permissions.inWatchedNamespaces())));
       if (settings.webhook()) { // disabling the webhook also opts out of all ClusterRoles
         objects.addAll(
-            everywhere(FINALIZERS + "-" + namespace, namespace, Permissions.ofFinalizers()));
+            clusterRbac(FINALIZERS + "-" + namespace, namespace, Permissions.ofFinalizers()));
       }
     }
-    objects.addAll(rights(LEASES, namespace, namespace, Permissions.inOwnNamespace()));
+    objects.addAll(namespacedRbac(LEASES, namespace, namespace, Permissions.inOwnNamespace()));
     if (settings.webhook()) {
-      objects.addAll(rights(WEBHOOK, namespace, namespace, Permissions.ofWebhookInOwnNamespace()));
       objects.addAll(
-          everywhere(WEBHOOK + "-" + namespace, namespace, Permissions.ofWebhook(namespace)));
+          namespacedRbac(WEBHOOK, namespace, namespace, Permissions.ofWebhookInOwnNamespace()));
+      objects.addAll(
+          clusterRbac(WEBHOOK + "-" + namespace, namespace, Permissions.ofWebhook(namespace)));
     }
     objects.add(service(settings));
     objects.add(deployment(settings));
@@ -105,7 +106,7 @@ public final class InstallManifest {
         .build();
   }
 
-  private static List<HasMetadata> everywhere(
+  private static List<HasMetadata> clusterRbac(
       String name, String namespace, List<PolicyRule> rules) {
     return List.of(
         new ClusterRoleBuilder()
@@ -125,12 +126,12 @@ public final class InstallManifest {
             .build());
   }
 
-  private static List<HasMetadata> rights(
-      String name, String where, String namespace, List<PolicyRule> rules) {
+  private static List<HasMetadata> namespacedRbac(
+      String name, String roleNamespace, String namespace, List<PolicyRule> rules) {
     return List.of(
-        new RoleBuilder().withMetadata(metadata(where, name)).withRules(rules).build(),
+        new RoleBuilder().withMetadata(metadata(roleNamespace, name)).withRules(rules).build(),
         new RoleBindingBuilder()
-            .withMetadata(metadata(where, name))
+            .withMetadata(metadata(roleNamespace, name))
             .withNewRoleRef("rbac.authorization.k8s.io", "Role", name)
             .addNewSubject(null, "ServiceAccount", NAME, namespace)
             .build());
@@ -152,7 +153,7 @@ public final class InstallManifest {
         .withServiceAccountName(NAME)
         .withEnableServiceLinks(false)
         .withTerminationGracePeriodSeconds(30L)
-        .withTolerations(Tolerations.leaving())
+        .withTolerations(Tolerations.fastEviction())
         .withNewSecurityContext()
         .withRunAsNonRoot(true)
         .withRunAsUser(UID)

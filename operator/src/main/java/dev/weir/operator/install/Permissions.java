@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * makes, and another with the copy in the Helm chart.
  */
 public final class Permissions {
-  private static final List<String> KEPT = List.of("get", "list", "watch", "create", "patch");
-  private static final List<String> KEPT_AND_DELETED =
+  private static final List<String> MANAGE = List.of("get", "list", "watch", "create", "patch");
+  private static final List<String> MANAGE_AND_DELETE =
       List.of("get", "list", "watch", "create", "patch", "delete");
 
   private static final List<String> ALL = Arrays.stream(Kind.values()).map(Kind::plural).toList();
@@ -49,15 +49,15 @@ public final class Permissions {
         // To set blockOwnerDeletion on owner references, in clusters that enforce this permission.
         rule(ApiGroup.NAME, with(owners, "/finalizers"), List.of("update")),
         // No delete: the data that a Secret gives access to may outlive its Warehouse.
-        rule("", List.of("configmaps", "secrets"), KEPT),
+        rule("", List.of("configmaps", "secrets"), MANAGE),
         // To set the pod deletion cost, which selects the pods to remove on scale-down.
         rule("", List.of("pods"), List.of("get", "list", "patch")),
         // To expand volumes, and to delete those of members removed from the meta group.
         rule("", List.of("persistentvolumeclaims"), List.of("get", "patch", "delete")),
-        rule("", List.of("services"), KEPT_AND_DELETED),
-        rule("apps", List.of("deployments", "statefulsets"), KEPT_AND_DELETED),
-        rule("networking.k8s.io", List.of("ingresses", "networkpolicies"), KEPT_AND_DELETED),
-        rule("policy", List.of("poddisruptionbudgets"), KEPT_AND_DELETED),
+        rule("", List.of("services"), MANAGE_AND_DELETE),
+        rule("apps", List.of("deployments", "statefulsets"), MANAGE_AND_DELETE),
+        rule("networking.k8s.io", List.of("ingresses", "networkpolicies"), MANAGE_AND_DELETE),
+        rule("policy", List.of("poddisruptionbudgets"), MANAGE_AND_DELETE),
         // For Warehouses that reference a cert-manager issuer.
         rule("cert-manager.io", List.of("certificates"), List.of("get", "create", "patch")),
         rule("events.k8s.io", List.of("events"), List.of("create")));

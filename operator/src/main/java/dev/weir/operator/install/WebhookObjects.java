@@ -30,7 +30,7 @@ public final class WebhookObjects {
    * The match condition that skips deletions and changes that affect only metadata, such as
    * finalizers and labels.
    */
-  private static final String OTHER_SPECIFICATION =
+  private static final String SPEC_CHANGED =
       "!has(object.metadata.deletionTimestamp) && (oldObject == null || object.spec !="
           + " oldObject.spec)";
 
@@ -79,7 +79,7 @@ public final class WebhookObjects {
         .endRule()
         .addNewMatchCondition()
         .withName("other-specification")
-        .withExpression(OTHER_SPECIFICATION)
+        .withExpression(SPEC_CHANGED)
         .endMatchCondition()
         .endWebhook()
         .build();

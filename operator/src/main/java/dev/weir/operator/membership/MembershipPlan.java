@@ -25,31 +25,31 @@ public record MembershipPlan(
   /**
    * Plans the next step.
    *
-   * @param wanted the desired number of members: 1, 3 or 5
+   * @param desired the desired number of members: 1, 3 or 5
    * @param present the StatefulSet's current replica count; 0 if it does not exist yet
    * @param foundedBefore whether the group has ever been observed
-   * @param answers the statuses of the pods that responded, by ordinal
+   * @param statuses the statuses of the pods that responded, by ordinal
    */
   public static MembershipPlan of(
-      int wanted, int present, boolean foundedBefore, Map<Integer, MemberAnswer> answers) {
-    Optional<MemberAnswer> group =
-        answers.values().stream()
-            .filter(answer -> !answer.leader().isEmpty())
-            .max(Comparator.comparingLong(MemberAnswer::term));
-    int atLeast = Math.max(wanted, present);
+      int desired, int present, boolean foundedBefore, Map<Integer, MetaMemberStatus> statuses) {
+    Optional<MetaMemberStatus> group =
+        statuses.values().stream()
+            .filter(status -> !status.leader().isEmpty())
+            .max(Comparator.comparingLong(MetaMemberStatus::term));
+    int atLeast = Math.max(desired, present);
     if (group.isEmpty()) {
       return foundedBefore
           ? waiting(atLeast, true, "no meta pod reports a leader")
-          : waiting(wanted, false, "the first meta pod has not bootstrapped its group yet");
+          : waiting(desired, false, "the first meta pod has not bootstrapped its group yet");
     }
-    List<Integer> ordinals = IntStream.range(0, wanted).boxed().toList();
-    List<Integer> silent = ordinals.stream().filter(i -> !answers.containsKey(i)).toList();
-    if (!silent.isEmpty()) {
-      return waiting(atLeast, true, "these meta pods do not respond: " + silent);
+    List<Integer> ordinals = IntStream.range(0, desired).boxed().toList();
+    List<Integer> unresponsive = ordinals.stream().filter(i -> !statuses.containsKey(i)).toList();
+    if (!unresponsive.isEmpty()) {
+      return waiting(atLeast, true, "these meta pods do not respond: " + unresponsive);
     }
-    Set<String> ids = ordinals.stream().map(i -> answers.get(i).id()).collect(Collectors.toSet());
+    Set<String> ids = ordinals.stream().map(i -> statuses.get(i).id()).collect(Collectors.toSet());
     if (ids.equals(group.get().peers())) {
-      return new MembershipPlan(wanted, true, List.of(), true, wanted + " members");
+      return new MembershipPlan(desired, true, List.of(), true, desired + " members");
     }
     return new MembershipPlan(atLeast, true, ordinals, false, change(ids, group.get().peers()));
   }
@@ -58,11 +58,11 @@ public record MembershipPlan(
     return new MembershipPlan(replicas, founded, List.of(), false, message);
   }
 
-  private static String change(Set<String> wanted, Set<String> present) {
-    Set<String> coming = new HashSet<>(wanted);
-    coming.removeAll(present);
+  private static String change(Set<String> desired, Set<String> present) {
+    Set<String> joining = new HashSet<>(desired);
+    joining.removeAll(present);
     Set<String> leaving = new HashSet<>(present);
-    leaving.removeAll(wanted);
-    return "the meta group is adding " + coming.size() + " members and removing " + leaving.size();
+    leaving.removeAll(desired);
+    return "the meta group is adding " + joining.size() + " members and removing " + leaving.size();
   }
 }

@@ -104,17 +104,17 @@ public final class OperatorMetrics implements Metrics {
   }
 
   /** Counts a write to the API server. */
-  public void wrote(String kind, String operation) {
+  public void recordWrite(String kind, String operation) {
     writes.labels(kind, operation).inc();
   }
 
   /** Counts an admission review. */
-  public void admitted(String kind, String outcome) {
+  public void recordAdmission(String kind, String outcome) {
     admissions.labels(kind, outcome).inc();
   }
 
   /** Counts a change to the node count of a cluster. */
-  public void scaled(int from, int to) {
+  public void recordScaling(int from, int to) {
     if (from != to) {
       scalings.labels((from < to ? "Up" : "Down").toLowerCase(Locale.ROOT)).inc();
     }

@@ -20,7 +20,7 @@ public final class Claims {
    * app.kubernetes.io/instance}, and prunes those that are not in Git. These annotations make Argo
    * CD leave the object alone.
    */
-  public static final Map<String, String> OUTLIVING = outliving();
+  public static final Map<String, String> RETAIN_ANNOTATIONS = outliving();
 
   private Claims() {}
 
@@ -36,7 +36,7 @@ public final class Claims {
       String name, String size, @Nullable String storageClass) {
     return new PersistentVolumeClaimBuilder(of(name, size, storageClass))
         .editMetadata()
-        .withAnnotations(OUTLIVING)
+        .withAnnotations(RETAIN_ANNOTATIONS)
         .endMetadata()
         .build();
   }
@@ -65,7 +65,7 @@ public final class Claims {
   }
 
   /** Returns the retention policy for data volumes, which are never deleted on scale-down. */
-  public static StatefulSetPersistentVolumeClaimRetentionPolicy kept(DeletionPolicy policy) {
+  public static StatefulSetPersistentVolumeClaimRetentionPolicy retained(DeletionPolicy policy) {
     return new StatefulSetPersistentVolumeClaimRetentionPolicy(
         policy == DeletionPolicy.DELETE ? "Delete" : "Retain", "Retain");
   }

@@ -21,7 +21,7 @@ public record PodDefaults(String cpu, String memory) {
    * Returns the container's requests and limits, filling in these defaults where the settings have
    * none.
    */
-  ResourceRequirements with(PodSettings settings) {
+  ResourceRequirements resolve(PodSettings settings) {
     Resources resources = settings.resources();
     ResourceAmounts requests = resources == null ? null : resources.requests();
     ResourceAmounts limits = resources == null ? null : resources.limits();

@@ -11,7 +11,7 @@ public final class Tolerations {
   /**
    * The taints of a lost node. By default, Kubernetes lets a pod tolerate both for five minutes.
    */
-  private static final List<String> LOST =
+  private static final List<String> LOST_NODE_TAINTS =
       List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable");
 
   private static final long LOST_SECONDS = 5;
@@ -19,18 +19,18 @@ public final class Tolerations {
   private Tolerations() {}
 
   /** Returns the tolerations of a pod that is evicted from a lost node within seconds. */
-  public static List<io.fabric8.kubernetes.api.model.Toleration> leaving() {
+  public static List<io.fabric8.kubernetes.api.model.Toleration> fastEviction() {
     return of(List.of(), true);
   }
 
   /**
-   * @param leaves whether to evict the pod from a lost node within seconds, unless {@code given}
-   *     has a toleration for that taint
+   * @param fastEviction whether to evict the pod from a lost node within seconds, unless {@code
+   *     given} has a toleration for that taint
    */
   static List<io.fabric8.kubernetes.api.model.Toleration> of(
-      List<Toleration> given, boolean leaves) {
+      List<Toleration> given, boolean fastEviction) {
     List<io.fabric8.kubernetes.api.model.Toleration> all = new ArrayList<>(of(given));
-    for (String lost : leaves ? LOST : List.<String>of()) {
+    for (String lost : fastEviction ? LOST_NODE_TAINTS : List.<String>of()) {
       if (given.stream().noneMatch(toleration -> lost.equals(toleration.key()))) {
         all.add(
             new TolerationBuilder()

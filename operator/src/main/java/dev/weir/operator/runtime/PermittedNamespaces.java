@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PermittedNamespaces implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PermittedNamespaces.class);
-  private static final long LOOK_SECONDS = 30;
+  private static final long CHECK_INTERVAL_SECONDS = 30;
 
   private final KubernetesClient client;
   private final Set<String> watched;
@@ -44,7 +44,10 @@ final class PermittedNamespaces implements AutoCloseable {
     if (!watched.isEmpty()) {
       var unused =
           timer.scheduleWithFixedDelay(
-              () -> look(onChange), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+              () -> checkForChange(onChange),
+              CHECK_INTERVAL_SECONDS,
+              CHECK_INTERVAL_SECONDS,
+              TimeUnit.SECONDS);
     }
   }
 
@@ -65,9 +68,9 @@ final class PermittedNamespaces implements AutoCloseable {
    * Falls back to all watched namespaces if none is permitted. No other namespace is blocked in
    * that case, and the informers start once permissions exist.
    */
-  private Set<String> orAll(Supplier<Set<String>> question) {
+  private Set<String> orAll(Supplier<Set<String>> request) {
     try {
-      Set<String> permitted = question.get();
+      Set<String> permitted = request.get();
       if (permitted.size() < watched.size()) {
         LOG.error(
             "namespaces.forbidden: the operator has permissions only in {} of the "
@@ -82,7 +85,7 @@ final class PermittedNamespaces implements AutoCloseable {
     }
   }
 
-  private void look(Runnable onChange) {
+  private void checkForChange(Runnable onChange) {
     try {
       Set<String> now = withSecrets();
       if (!now.isEmpty() && !now.equals(ofOwners)) {
@@ -109,7 +112,7 @@ final class PermittedNamespaces implements AutoCloseable {
   }
 
   private boolean mayList(String namespace, String group, String resource) {
-    SelfSubjectAccessReview question =
+    SelfSubjectAccessReview request =
         new SelfSubjectAccessReviewBuilder()
             .withNewSpec()
             .withNewResourceAttributes()
@@ -124,7 +127,7 @@ final class PermittedNamespaces implements AutoCloseable {
         .authorization()
         .v1()
         .selfSubjectAccessReview()
-        .create(question)
+        .create(request)
         .getStatus()
         .getAllowed();
   }

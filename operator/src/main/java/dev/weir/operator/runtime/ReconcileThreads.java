@@ -34,11 +34,11 @@ final class ReconcileThreads {
   }
 
   /** Discards queued reconciles and waits for running ones, up to the timeout. */
-  void end(Duration patience) {
+  void shutdown(Duration timeout) {
     threads.getQueue().clear();
     threads.shutdown();
     try {
-      boolean ignored = threads.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
+      boolean ignored = threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,18 +1,18 @@
 package dev.weir.operator.runtime;
 
 import dev.weir.client.npm.NpmRegistry;
-import dev.weir.operator.admission.Admission;
-import dev.weir.operator.admission.SpecificationChecks;
-import dev.weir.operator.admission.Webhook;
-import dev.weir.operator.apply.Events;
+import dev.weir.operator.admission.AdmissionReviewer;
+import dev.weir.operator.admission.AdmissionWebhook;
+import dev.weir.operator.admission.SpecValidator;
+import dev.weir.operator.apply.EventRecorder;
 import dev.weir.operator.apply.ObjectApplier;
-import dev.weir.operator.apply.Pause;
-import dev.weir.operator.apply.Transitions;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.apply.PauseAnnotation;
+import dev.weir.operator.apply.TransitionRecorder;
+import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.compute.ComputeClusterReconciler;
 import dev.weir.operator.compute.DemandEvents;
 import dev.weir.operator.config.OperatorConfig;
-import dev.weir.operator.content.ClusterFiles;
+import dev.weir.operator.content.ClusterLoadFiles;
 import dev.weir.operator.content.ConnectionReconciler;
 import dev.weir.operator.content.ContentPipeline;
 import dev.weir.operator.content.DashboardReconciler;
@@ -21,14 +21,14 @@ import dev.weir.operator.content.ReportReconciler;
 import dev.weir.operator.content.TableReconciler;
 import dev.weir.operator.content.WarehouseApis;
 import dev.weir.operator.content.WarehouseRoleReconciler;
-import dev.weir.operator.membership.MetaGroup;
+import dev.weir.operator.membership.MetaGroupClient;
 import dev.weir.operator.metrics.OperatorMetrics;
 import dev.weir.operator.scaling.Autoscaler;
-import dev.weir.operator.scaling.ComputeNodes;
 import dev.weir.operator.scaling.DeletionCosts;
 import dev.weir.operator.scaling.DemandFeed;
+import dev.weir.operator.scaling.NodeDrainer;
 import dev.weir.operator.scaling.WorkerScaler;
-import dev.weir.operator.warehouse.PartPasses;
+import dev.weir.operator.warehouse.ComponentCredentialsReader;
 import dev.weir.operator.warehouse.WarehouseReconciler;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -90,7 +90,7 @@ public final class WeirOperator implements AutoCloseable {
   private final WarehouseApis apis;
   private final DemandFeed feed;
   private final PermittedNamespaces namespaces;
-  private final @Nullable Webhook webhook;
+  private final @Nullable AdmissionWebhook webhook;
   private final Runnable onLeaseLost;
   private volatile boolean closing;
 
@@ -104,30 +104,38 @@ public final class WeirOperator implements AutoCloseable {
   public WeirOperator(
       OperatorConfig config,
       KubernetesClient client,
-      Addresses addresses,
+      ComponentAddresses addresses,
       OperatorMetrics metrics,
       InstantSource clock,
       Runnable onLeaseLost) {
     this.onLeaseLost = onLeaseLost;
-    PartPasses passes = new PartPasses(client);
-    this.apis = new WarehouseApis(client, addresses, passes::identity);
+    ComponentCredentialsReader credentials = new ComponentCredentialsReader(client);
+    this.apis = new WarehouseApis(client, addresses, credentials::identity);
     this.operator = new Operator(overrider -> configure(overrider, config, client, metrics));
     ObjectApplier applier = new ObjectApplier(client, metrics);
     DemandEvents demand = new DemandEvents();
     this.feed =
         new DemandFeed(
-            addresses, passes, (names, cluster) -> demand.more(names.namespace(), cluster));
+            addresses,
+            credentials,
+            (names, cluster) -> demand.onDemandIncrease(names.namespace(), cluster));
     DeletionCosts costs = new DeletionCosts(client);
     Autoscaler autoscaler =
-        new Autoscaler(feed, new ComputeNodes(addresses, passes), costs, config.scaleDownWindow());
+        new Autoscaler(
+            feed, new NodeDrainer(addresses, credentials), costs, config.scaleDownWindow());
     WorkerScaler workers = new WorkerScaler(apis::of, costs, config.scaleDownWindow(), clock);
-    Events events = new Events(client, config.pod());
+    EventRecorder events = new EventRecorder(client, config.pod());
     List<Reconciler<? extends HasMetadata>> reconcilers =
         List.of(
             new WarehouseReconciler(
-                config, applier, new MetaGroup(addresses), workers, new Transitions(events), clock),
+                config,
+                applier,
+                new MetaGroupClient(addresses),
+                workers,
+                new TransitionRecorder(events),
+                clock),
             new ComputeClusterReconciler(config, applier, metrics, autoscaler, demand, events),
-            new TableReconciler(apis, new ClusterFiles(npm(config))),
+            new TableReconciler(apis, new ClusterLoadFiles(npm(config))),
             new DashboardReconciler(apis),
             new NotebookReconciler(apis, metrics.failedRuns()),
             new ConnectionReconciler(apis),
@@ -139,7 +147,7 @@ public final class WeirOperator implements AutoCloseable {
     this.webhook = webhook(config, client, metrics, clock);
   }
 
-  private @Nullable Webhook webhook(
+  private @Nullable AdmissionWebhook webhook(
       OperatorConfig config,
       KubernetesClient client,
       OperatorMetrics metrics,
@@ -147,11 +155,15 @@ public final class WeirOperator implements AutoCloseable {
     if (config.webhook() == null) {
       return null;
     }
-    SpecificationChecks checks =
-        new SpecificationChecks(
+    SpecValidator checks =
+        new SpecValidator(
             new ContentPipeline(apis, client), client, config.watchedNamespaces(), clock);
-    return new Webhook(
-        config.webhook(), config.namespace(), client, new Admission(checks, metrics), clock);
+    return new AdmissionWebhook(
+        config.webhook(),
+        config.namespace(),
+        client,
+        new AdmissionReviewer(checks, metrics),
+        clock);
   }
 
   private static @Nullable NpmRegistry npm(OperatorConfig config) {
@@ -174,7 +186,9 @@ public final class WeirOperator implements AutoCloseable {
           if (!content) {
             // These kinds have no finalizer, so only spec, pause and deletion changes need a
             // reconcile.
-            overrider.withGenerationAware(false).withOnUpdateFilter(Pause::matters);
+            overrider
+                .withGenerationAware(false)
+                .withOnUpdateFilter(PauseAnnotation::needsReconcile);
           }
           overrider
               .withReconciliationMaxInterval(RESYNC)
@@ -263,7 +277,7 @@ public final class WeirOperator implements AutoCloseable {
     if (webhook != null) {
       webhook.close();
     }
-    reconciles.end(STOP_TIMEOUT);
+    reconciles.shutdown(STOP_TIMEOUT);
     operator.stop();
     feed.close();
     apis.close();

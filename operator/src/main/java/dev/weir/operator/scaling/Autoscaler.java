@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Autoscaler {
   /** The polling interval while nodes are draining. */
-  private static final Duration SOON = Duration.ofSeconds(1);
+  private static final Duration DRAINING_POLL = Duration.ofSeconds(1);
 
   /** The polling interval while the cluster is above its minimum size. */
-  private static final Duration LATER = Duration.ofSeconds(5);
+  private static final Duration ACTIVE_POLL = Duration.ofSeconds(5);
 
-  private static final Duration SELDOM = Duration.ofSeconds(30);
+  private static final Duration IDLE_POLL = Duration.ofSeconds(30);
 
   /** How long a busy cluster's query counts stay in its status; limits the rate of writes. */
   public static final Duration SAMPLE_PERIOD = Duration.ofSeconds(5);
@@ -31,7 +31,7 @@ public final class Autoscaler {
   private static final int CLUSTERS_MAX = 10_000;
 
   private final DemandFeed feed;
-  private final ComputeNodes nodes;
+  private final NodeDrainer nodes;
   private final DeletionCosts costs;
   private final Duration window;
   private final Map<String, State> states =
@@ -46,20 +46,21 @@ public final class Autoscaler {
 
   /** The scaling state of a cluster. Losing it on a restart only delays scale-down. */
   private static final class State {
-    private final NeededHistory history;
+    private final NodeDemandWindow history;
 
     /** Whether any node may be marked as draining. Initially true, because the state is unknown. */
-    private boolean marked = true;
+    private boolean mayBeDraining = true;
 
-    private Demand sample = Demand.UNKNOWN;
+    private AggregateDemand sample = AggregateDemand.UNKNOWN;
     private long sampledNanos;
 
     State(Duration window) {
-      this.history = new NeededHistory(window);
+      this.history = new NodeDemandWindow(window);
     }
 
-    Demand sample(Demand demand) {
-      if (sample.wanted() == 0 || System.nanoTime() - sampledNanos >= SAMPLE_PERIOD.toNanos()) {
+    AggregateDemand sample(AggregateDemand demand) {
+      if (sample.activeQueries() == 0
+          || System.nanoTime() - sampledNanos >= SAMPLE_PERIOD.toNanos()) {
         sample = demand;
         sampledNanos = System.nanoTime();
       }
@@ -70,7 +71,7 @@ public final class Autoscaler {
   /**
    * @param window how long a cluster must be underused before it is scaled down
    */
-  public Autoscaler(DemandFeed feed, ComputeNodes nodes, DeletionCosts costs, Duration window) {
+  public Autoscaler(DemandFeed feed, NodeDrainer nodes, DeletionCosts costs, Duration window) {
     this.feed = feed;
     this.nodes = nodes;
     this.costs = costs;
@@ -81,39 +82,40 @@ public final class Autoscaler {
    * Evaluates a cluster's demand and decides its node count.
    *
    * @param cluster a cluster with {@code autoscaling}
-   * @param now the current desired node count; null if the workload has never been created
+   * @param current the current desired node count; null if the workload has never been created
    * @param selector the label selector of the cluster's pods
    * @param ordered whether pods are removed in ordinal order, as in a StatefulSet
    */
-  public Scaling look(
+  public ScalingResult evaluate(
       ComputeCluster cluster,
       Warehouse warehouse,
-      @Nullable Integer now,
+      @Nullable Integer current,
       Map<String, String> selector,
       boolean ordered) {
     Autoscaling settings = Objects.requireNonNull(cluster.getSpec().autoscaling());
     String name = cluster.getMetadata().getName();
-    Demand demand = feed.of(WarehouseNames.of(warehouse), name);
+    AggregateDemand demand = feed.of(WarehouseNames.of(warehouse), name);
     State state = state(cluster.getMetadata().getUid());
-    if (now == null) {
+    if (current == null) {
       // Start with at least one node, so that the user sees that the new cluster works.
-      return new Scaling(Math.max(1, settings.min()), null, null, LATER);
+      return new ScalingResult(Math.max(1, settings.min()), null, null, ACTIVE_POLL);
     }
     long nanos = System.nanoTime();
-    state.history.add(nanos, demand.complete() ? ScalingRule.needed(settings, demand) : now);
+    state.history.add(nanos, demand.complete() ? ScalingRule.needed(settings, demand) : current);
     ScalingRule.Decision decision =
-        ScalingRule.decide(settings, now, demand, state.history.peak(nanos));
-    String waiting = drain(cluster, warehouse, now, decision.nodes(), selector, ordered, state);
+        ScalingRule.decide(settings, current, demand, state.history.peak(nanos));
+    String waiting = drain(cluster, warehouse, current, decision.nodes(), selector, ordered, state);
     if (waiting != null) {
-      return new Scaling(now, null, waiting, SOON);
+      return new ScalingResult(current, null, waiting, DRAINING_POLL);
     }
-    boolean mayLose = decision.nodes() > settings.min();
-    Duration again = state.marked ? SOON : mayLose ? LATER : SELDOM;
-    return new Scaling(decision.nodes(), decision.reason(), null, again);
+    boolean aboveMin = decision.nodes() > settings.min();
+    Duration requeueAfter =
+        state.mayBeDraining ? DRAINING_POLL : aboveMin ? ACTIVE_POLL : IDLE_POLL;
+    return new ScalingResult(decision.nodes(), decision.reason(), null, requeueAfter);
   }
 
   /** Returns the demand to report in a cluster's status, whether or not it is autoscaled. */
-  public Demand sample(ComputeCluster cluster, Warehouse warehouse) {
+  public AggregateDemand sample(ComputeCluster cluster, Warehouse warehouse) {
     return state(cluster.getMetadata().getUid())
         .sample(feed.of(WarehouseNames.of(warehouse), cluster.getMetadata().getName()));
   }
@@ -125,46 +127,46 @@ public final class Autoscaler {
   }
 
   /**
-   * Drains the excess nodes. Returns what blocks scaling down to {@code wanted} nodes, or null if
+   * Drains the excess nodes. Returns what blocks scaling down to {@code desired} nodes, or null if
    * nothing does.
    */
   private @Nullable String drain(
       ComputeCluster cluster,
       Warehouse warehouse,
-      int now,
-      int wanted,
+      int current,
+      int desired,
       Map<String, String> selector,
       boolean ordered,
       State state) {
-    if (wanted >= now && !state.marked) {
+    if (desired >= current && !state.mayBeDraining) {
       return null;
     }
     DrainPlan plan;
     try {
       plan =
-          nodes.keep(
+          nodes.drainTo(
               WarehouseNames.of(warehouse),
               warehouse.getSpec().meta().replicas(),
               cluster.getMetadata().getName(),
-              wanted,
+              desired,
               ordered);
     } catch (WeirException e) {
       // Without meta, there is no way to know whether a node is idle.
-      return wanted < now ? "meta is unavailable: " + e.getMessage() : null;
+      return desired < current ? "meta is unavailable: " + e.getMessage() : null;
     }
-    state.marked = !plan.going().isEmpty();
-    if (wanted >= now) {
+    state.mayBeDraining = !plan.draining().isEmpty();
+    if (desired >= current) {
       return null;
     }
-    if (!plan.free()) {
+    if (!plan.drained()) {
       return "%d nodes are finishing their queries before they are removed"
-          .formatted(plan.going().size());
+          .formatted(plan.draining().size());
     }
     if (!ordered) {
-      costs.goFirst(
+      costs.markForRemoval(
           cluster.getMetadata().getNamespace(),
           selector,
-          plan.going().stream().map(ComputeNode::getHost).toList());
+          plan.draining().stream().map(ComputeNode::getHost).toList());
     }
     return null;
   }

@@ -17,7 +17,7 @@ public final class DeletionCosts {
   private static final String ANNOTATION = "controller.kubernetes.io/pod-deletion-cost";
 
   /** The cost of a pod that is removed first. Unannotated pods have cost 0. */
-  private static final String FIRST = "-1000";
+  private static final String LOWEST_COST = "-1000";
 
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
@@ -34,10 +34,11 @@ public final class DeletionCosts {
    * @param selector the label selector of the cluster's pods
    * @param addresses the IP addresses of the pods to remove
    */
-  void goFirst(String namespace, Map<String, String> selector, Collection<String> addresses) {
-    Set<String> going = Set.copyOf(addresses);
+  void markForRemoval(
+      String namespace, Map<String, String> selector, Collection<String> addresses) {
+    Set<String> toRemove = Set.copyOf(addresses);
     for (Pod pod : client.pods().inNamespace(namespace).withLabels(selector).list().getItems()) {
-      if (pod.getStatus() != null && going.contains(pod.getStatus().getPodIP())) {
+      if (pod.getStatus() != null && toRemove.contains(pod.getStatus().getPodIP())) {
         mark(pod);
       }
     }
@@ -50,7 +51,7 @@ public final class DeletionCosts {
    * @param busy the names of the busy pods
    * @return false if all pods are busy
    */
-  boolean oneGoesFirst(String namespace, Map<String, String> selector, Set<String> busy) {
+  boolean markIdlePodForRemoval(String namespace, Map<String, String> selector, Set<String> busy) {
     Optional<Pod> free =
         client.pods().inNamespace(namespace).withLabels(selector).list().getItems().stream()
             .filter(pod -> !busy.contains(pod.getMetadata().getName()))
@@ -61,7 +62,7 @@ public final class DeletionCosts {
 
   private void mark(Pod pod) {
     Map<String, String> annotations = pod.getMetadata().getAnnotations();
-    if (annotations == null || !FIRST.equals(annotations.get(ANNOTATION))) {
+    if (annotations == null || !LOWEST_COST.equals(annotations.get(ANNOTATION))) {
       var unused =
           client
               .pods()
@@ -69,7 +70,11 @@ public final class DeletionCosts {
               .withName(pod.getMetadata().getName())
               .patch(
                   MERGE,
-                  "{\"metadata\":{\"annotations\":{\"" + ANNOTATION + "\":\"" + FIRST + "\"}}}");
+                  "{\"metadata\":{\"annotations\":{\""
+                      + ANNOTATION
+                      + "\":\""
+                      + LOWEST_COST
+                      + "\"}}}");
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.weir.operator.scaling;
 
-import dev.weir.operator.component.Addresses;
-import dev.weir.operator.component.PartPass;
+import dev.weir.operator.component.ComponentAddresses;
+import dev.weir.operator.component.ComponentCredentials;
 import dev.weir.operator.component.WarehouseNames;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,51 +21,55 @@ public final class DemandFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DemandFeed.class);
 
   /** The interval at which added, removed and disconnected gateways are detected. */
-  private static final long LOOK_MILLIS = 1_000;
+  private static final long REFRESH_MILLIS = 1_000;
 
   /** The time after which a Warehouse whose demand is not read is no longer tracked. */
-  private static final long FORGOTTEN_NANOS = TimeUnit.MINUTES.toNanos(30);
+  private static final long EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(30);
 
-  private final Addresses addresses;
-  private final Function<WarehouseNames, PartPass> passes;
-  private final BiConsumer<WarehouseNames, String> more;
+  private final ComponentAddresses addresses;
+  private final Function<WarehouseNames, ComponentCredentials> credentialsProvider;
+  private final BiConsumer<WarehouseNames, String> onIncrease;
   private final Map<WarehouseNames, WarehouseFeed> feeds = new ConcurrentHashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("demand-feed").factory());
 
   /**
-   * @param passes provides the operator's credentials for a Warehouse; called for each new stream
-   * @param more called with the Warehouse and the cluster name when demand rises; must not block
+   * @param credentialsProvider provides the operator's credentials for a Warehouse; called for each
+   *     new stream
+   * @param onIncrease called with the Warehouse and the cluster name when demand rises; must not
+   *     block
    */
   public DemandFeed(
-      Addresses addresses,
-      Function<WarehouseNames, PartPass> passes,
-      BiConsumer<WarehouseNames, String> more) {
+      ComponentAddresses addresses,
+      Function<WarehouseNames, ComponentCredentials> credentialsProvider,
+      BiConsumer<WarehouseNames, String> onIncrease) {
     this.addresses = addresses;
-    this.passes = passes;
-    this.more = more;
+    this.credentialsProvider = credentialsProvider;
+    this.onIncrease = onIncrease;
     var unused =
-        timer.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+            this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Returns the demand on a cluster. The first call starts tracking its Warehouse. */
-  public Demand of(WarehouseNames warehouse, String cluster) {
+  public AggregateDemand of(WarehouseNames warehouse, String cluster) {
     WarehouseFeed feed =
         feeds.computeIfAbsent(
-            warehouse, names -> new WarehouseFeed(names, changed -> more.accept(names, changed)));
+            warehouse,
+            names -> new WarehouseFeed(names, changed -> onIncrease.accept(names, changed)));
     return feed.of(cluster);
   }
 
-  private void look() {
+  private void refresh() {
     for (WarehouseFeed feed : feeds.values()) {
       WarehouseNames names = feed.warehouse();
       try {
-        if (feed.unusedNanos() > FORGOTTEN_NANOS) {
+        if (feed.unusedNanos() > EXPIRY_NANOS) {
           feeds.remove(names);
           feed.close();
         } else {
-          feed.follow(addresses.gateways(names), () -> passes.apply(names));
+          feed.follow(addresses.gateways(names), () -> credentialsProvider.apply(names));
         }
       } catch (RuntimeException e) {
         // Retried on the next refresh.

@@ -8,10 +8,10 @@ import java.util.List;
  * The nodes of a cluster to remove, and whether they are drained: no gateway sends them queries and
  * their running queries have finished. Immutable.
  *
- * @param going the nodes that take no new queries from now on
- * @param free whether all of them are idle
+ * @param draining the nodes that take no new queries from now on
+ * @param drained whether all of them are idle
  */
-record DrainPlan(List<ComputeNode> going, boolean free) {
+record DrainPlan(List<ComputeNode> draining, boolean drained) {
   /**
    * The time after the start of a drain from which a node's report is reliable. Gateways refresh
    * the node list every second and nodes report their query count every two to three seconds, so an
@@ -37,15 +37,15 @@ record DrainPlan(List<ComputeNode> going, boolean free) {
    * @param ordered whether pods are removed in ordinal order
    */
   static DrainPlan of(List<ComputeNode> nodes, int keep, boolean ordered) {
-    List<ComputeNode> going =
+    List<ComputeNode> draining =
         nodes.stream()
             .sorted(ordered ? LAST : IDLEST)
             .limit(Math.max(0, nodes.size() - keep))
             .toList();
-    return new DrainPlan(going, going.stream().allMatch(DrainPlan::isFree));
+    return new DrainPlan(draining, draining.stream().allMatch(DrainPlan::isDrained));
   }
 
-  private static boolean isFree(ComputeNode node) {
+  private static boolean isDrained(ComputeNode node) {
     long since = node.getDrainingSinceEpochMillis();
     return since > 0
         && node.getRunning() == 0
@@ -53,11 +53,11 @@ record DrainPlan(List<ComputeNode> going, boolean free) {
   }
 
   List<String> ids() {
-    return going.stream().map(ComputeNode::getId).toList();
+    return draining.stream().map(ComputeNode::getId).toList();
   }
 
   /** Returns whether meta already marks exactly this plan's nodes as draining. */
-  boolean isKnown(List<ComputeNode> nodes) {
+  boolean isApplied(List<ComputeNode> nodes) {
     return nodes.stream()
         .filter(node -> node.getDrainingSinceEpochMillis() > 0)
         .map(ComputeNode::getId)

@@ -4,8 +4,8 @@ import dev.weir.contracts.scaling.v1.ClusterDemand;
 import dev.weir.contracts.scaling.v1.DemandReport;
 import dev.weir.contracts.scaling.v1.DemandServiceGrpc;
 import dev.weir.contracts.scaling.v1.WatchDemandRequest;
-import dev.weir.operator.component.Addresses.HostPort;
-import dev.weir.operator.component.PartPass;
+import dev.weir.operator.component.ComponentAddresses.HostPort;
+import dev.weir.operator.component.ComponentCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -28,12 +28,12 @@ final class GatewayStream implements AutoCloseable {
 
   private static final int REPORT_BYTES_MAX = 1 << 20;
 
-  private record Heard(DemandReport report, long nanos) {}
+  private record ReceivedReport(DemandReport report, long nanos) {}
 
   private final HostPort gateway;
   private final ManagedChannel channel;
   private final long openedNanos = System.nanoTime();
-  private volatile @Nullable Heard heard;
+  private volatile @Nullable ReceivedReport latest;
   private volatile boolean ended;
 
   private GatewayStream(HostPort gateway, ManagedChannel channel) {
@@ -46,10 +46,14 @@ final class GatewayStream implements AutoCloseable {
    * @param listener called for each report, on a gRPC thread
    */
   static GatewayStream open(
-      HostPort gateway, String name, PartPass pass, Consumer<List<ClusterDemand>> listener) {
+      HostPort gateway,
+      String name,
+      ComponentCredentials credentials,
+      Consumer<List<ClusterDemand>> listener) {
     GatewayStream stream =
         new GatewayStream(
-            gateway, pass.channel(gateway, name).maxInboundMessageSize(REPORT_BYTES_MAX).build());
+            gateway,
+            credentials.channel(gateway, name).maxInboundMessageSize(REPORT_BYTES_MAX).build());
     DemandServiceGrpc.newStub(stream.channel)
         .watch(WatchDemandRequest.getDefaultInstance(), stream.receiver(listener));
     return stream;
@@ -59,7 +63,7 @@ final class GatewayStream implements AutoCloseable {
     return new StreamObserver<>() {
       @Override
       public void onNext(DemandReport report) {
-        heard = new Heard(report, System.nanoTime());
+        latest = new ReceivedReport(report, System.nanoTime());
         listener.accept(report.getClustersList());
       }
 
@@ -82,27 +86,28 @@ final class GatewayStream implements AutoCloseable {
   }
 
   private long silentNanos() {
-    Heard last = heard;
+    ReceivedReport last = latest;
     return System.nanoTime() - (last == null ? openedNanos : last.nanos());
   }
 
   /** Returns the gateway's last reported demand on a cluster. */
-  Demand of(String cluster) {
-    Heard last = heard;
+  AggregateDemand of(String cluster) {
+    ReceivedReport last = latest;
     if (last == null || isBroken()) {
-      return Demand.UNKNOWN;
+      return AggregateDemand.UNKNOWN;
     }
-    for (ClusterDemand one : last.report().getClustersList()) {
-      if (one.getCluster().equals(cluster)) {
-        return new Demand(
-            one.getQueued(),
-            one.getRunning(),
-            Duration.ofMillis(one.getIdleMillis()),
-            one.getAsked(),
+    for (ClusterDemand demand : last.report().getClustersList()) {
+      if (demand.getCluster().equals(cluster)) {
+        return new AggregateDemand(
+            demand.getQueued(),
+            demand.getRunning(),
+            Duration.ofMillis(demand.getIdleMillis()),
+            demand.getAsked(),
             true);
       }
     }
-    return new Demand(0, 0, Duration.ofMillis(last.report().getUptimeMillis()), false, true);
+    return new AggregateDemand(
+        0, 0, Duration.ofMillis(last.report().getUptimeMillis()), false, true);
   }
 
   @Override

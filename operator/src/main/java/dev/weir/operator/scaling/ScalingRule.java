@@ -23,32 +23,33 @@ final class ScalingRule {
   /**
    * Returns the number of nodes that the current demand needs, ignoring the minimum and maximum.
    */
-  static int needed(Autoscaling settings, Demand demand) {
-    int each = settings.targetConcurrentQueries();
-    return (demand.wanted() + each - 1) / each;
+  static int needed(Autoscaling settings, AggregateDemand demand) {
+    int perNode = settings.targetConcurrentQueries();
+    return (demand.activeQueries() + perNode - 1) / perNode;
   }
 
   /**
-   * @param now the current desired node count
+   * @param current the current desired node count
    * @param peak the maximum number of nodes needed in the last window; null until a full window has
    *     been observed
    */
-  static Decision decide(Autoscaling settings, int now, Demand demand, @Nullable Integer peak) {
+  static Decision decide(
+      Autoscaling settings, int current, AggregateDemand demand, @Nullable Integer peak) {
     int needed = bounded(settings, needed(settings, demand));
-    if (now < settings.min()) {
+    if (current < settings.min()) {
       return new Decision(Math.max(needed, settings.min()), "min is " + settings.min());
     }
-    if (now > settings.max()) {
+    if (current > settings.max()) {
       return new Decision(settings.max(), "max is " + settings.max());
     }
-    if (needed > now) {
-      return new Decision(needed, work(settings, demand));
+    if (needed > current) {
+      return new Decision(needed, describeDemand(settings, demand));
     }
     if (peak == null || !demand.complete()) {
-      return new Decision(now, null);
+      return new Decision(current, null);
     }
     int enough = Math.max(needed, bounded(settings, peak));
-    if (enough == 0 && now > 0) {
+    if (enough == 0 && current > 0) {
       Duration until = Durations.parse(settings.suspendAfter());
       if (demand.idle().compareTo(until) < 0) {
         enough = 1;
@@ -56,16 +57,16 @@ final class ScalingRule {
         return new Decision(0, "idle for " + settings.suspendAfter());
       }
     }
-    return enough < now
-        ? new Decision(enough, "lower demand: " + work(settings, demand))
-        : new Decision(now, null);
+    return enough < current
+        ? new Decision(enough, "lower demand: " + describeDemand(settings, demand))
+        : new Decision(current, null);
   }
 
   private static int bounded(Autoscaling settings, int nodes) {
     return Math.clamp(nodes, settings.min(), settings.max());
   }
 
-  private static String work(Autoscaling settings, Demand demand) {
+  private static String describeDemand(Autoscaling settings, AggregateDemand demand) {
     return "%d queries running and %d queued, target %d per node"
         .formatted(demand.running(), demand.queued(), settings.targetConcurrentQueries());
   }

@@ -1,8 +1,8 @@
 package dev.weir.operator.scaling;
 
 import dev.weir.contracts.scaling.v1.ClusterDemand;
-import dev.weir.operator.component.Addresses.HostPort;
-import dev.weir.operator.component.PartPass;
+import dev.weir.operator.component.ComponentAddresses.HostPort;
+import dev.weir.operator.component.ComponentCredentials;
 import dev.weir.operator.component.WarehouseNames;
 import java.time.Duration;
 import java.util.Collection;
@@ -17,21 +17,21 @@ import java.util.function.Supplier;
 /** Aggregates the demand streams of one Warehouse's gateways. Thread-safe. */
 final class WarehouseFeed implements AutoCloseable {
   private final WarehouseNames warehouse;
-  private final Consumer<String> more;
+  private final Consumer<String> onIncrease;
   private final Map<HostPort, GatewayStream> streams = new HashMap<>();
 
   /** The query count of each cluster at the last report, used to detect increases. */
-  private final Map<String, Integer> told = new HashMap<>();
+  private final Map<String, Integer> lastCounts = new HashMap<>();
 
   private boolean known;
   private long usedNanos = System.nanoTime();
 
   /**
-   * @param more called with the name of a cluster whose demand has risen
+   * @param onIncrease called with the name of a cluster whose demand has risen
    */
-  WarehouseFeed(WarehouseNames warehouse, Consumer<String> more) {
+  WarehouseFeed(WarehouseNames warehouse, Consumer<String> onIncrease) {
     this.warehouse = warehouse;
-    this.more = more;
+    this.onIncrease = onIncrease;
   }
 
   WarehouseNames warehouse() {
@@ -44,7 +44,8 @@ final class WarehouseFeed implements AutoCloseable {
   }
 
   /** Opens and closes streams so that exactly the given gateways are tracked. */
-  synchronized void follow(Collection<HostPort> gateways, Supplier<PartPass> pass) {
+  synchronized void follow(
+      Collection<HostPort> gateways, Supplier<ComponentCredentials> credentials) {
     known = !gateways.isEmpty();
     Set<HostPort> gone = new HashSet<>(streams.keySet());
     gone.removeAll(gateways);
@@ -58,49 +59,51 @@ final class WarehouseFeed implements AutoCloseable {
       if (stream == null) {
         streams.put(
             gateway,
-            GatewayStream.open(gateway, warehouse.gatewayName(), pass.get(), this::reported));
+            GatewayStream.open(
+                gateway, warehouse.gatewayName(), credentials.get(), this::onReport));
       }
     }
   }
 
-  private void reported(List<ClusterDemand> clusters) {
+  private void onReport(List<ClusterDemand> clusters) {
     for (ClusterDemand cluster : clusters) {
-      if (isMore(cluster.getCluster())) {
-        more.accept(cluster.getCluster());
+      if (hasIncreased(cluster.getCluster())) {
+        onIncrease.accept(cluster.getCluster());
       }
     }
   }
 
-  private synchronized boolean isMore(String cluster) {
-    int now = sum(cluster).wanted();
-    Integer before = told.put(cluster, now);
+  private synchronized boolean hasIncreased(String cluster) {
+    int now = sum(cluster).activeQueries();
+    Integer before = lastCounts.put(cluster, now);
     return now > (before == null ? 0 : before);
   }
 
   /** Returns the total demand on a cluster. */
-  synchronized Demand of(String cluster) {
+  synchronized AggregateDemand of(String cluster) {
     usedNanos = System.nanoTime();
     return sum(cluster);
   }
 
-  private Demand sum(String cluster) {
+  private AggregateDemand sum(String cluster) {
     if (!known) {
-      return Demand.UNKNOWN;
+      return AggregateDemand.UNKNOWN;
     }
     int queued = 0;
     int running = 0;
     Duration idle = null;
-    boolean asked = false;
+    boolean everQueried = false;
     boolean complete = true;
     for (GatewayStream stream : streams.values()) {
-      Demand one = stream.of(cluster);
-      queued += one.queued();
-      running += one.running();
-      asked |= one.asked();
-      complete &= one.complete();
-      idle = idle == null || one.idle().compareTo(idle) < 0 ? one.idle() : idle;
+      AggregateDemand demand = stream.of(cluster);
+      queued += demand.queued();
+      running += demand.running();
+      everQueried |= demand.asked();
+      complete &= demand.complete();
+      idle = idle == null || demand.idle().compareTo(idle) < 0 ? demand.idle() : idle;
     }
-    return new Demand(queued, running, idle == null ? Duration.ZERO : idle, asked, complete);
+    return new AggregateDemand(
+        queued, running, idle == null ? Duration.ZERO : idle, everQueried, complete);
   }
 
   @Override

@@ -56,22 +56,22 @@ public final class WorkerScaler {
    * @param pods the current worker rollout
    * @param selector the label selector of the worker pods
    */
-  public int look(Warehouse warehouse, Rollout pods, Map<String, String> selector) {
-    int now = pods.wanted();
+  public int evaluate(Warehouse warehouse, Rollout pods, Map<String, String> selector) {
+    int now = pods.desired();
     WorkerSettings settings = Objects.requireNonNull(warehouse.getSpec().worker());
-    int fewest = settings.replicasMin();
-    int most = settings.replicasMax();
-    if (fewest == most || now < fewest || now > most) {
-      return Math.clamp(now, fewest, most);
+    int min = settings.replicasMin();
+    int max = settings.replicasMax();
+    if (min == max || now < min || now > max) {
+      return Math.clamp(now, min, max);
     }
     try {
       WeirApi api = apis.apply(warehouse);
       long time = clock.millis();
       if (hasWaited(api.get(JOBS + "&state=QUEUED"), time, 0)) {
         // Wait for recently added pods: they may be enough once they are ready.
-        return pods.ready() < now ? now : Math.min(most, 2 * now);
+        return pods.ready() < now ? now : Math.min(max, 2 * now);
       }
-      if (now == fewest || hasWaited(api.get(JOBS), time, time - window.toMillis())) {
+      if (now == min || hasWaited(api.get(JOBS), time, time - window.toMillis())) {
         return now;
       }
       Set<String> busy =
@@ -79,7 +79,7 @@ public final class WorkerScaler {
               .map(job -> job.path("worker").asText())
               .collect(Collectors.toSet());
       String namespace = warehouse.getMetadata().getNamespace();
-      return costs.oneGoesFirst(namespace, selector, busy) ? now - 1 : now;
+      return costs.markIdlePodForRemoval(namespace, selector, busy) ? now - 1 : now;
     } catch (WeirException unreachable) {
       return now;
     }

@@ -1,6 +1,6 @@
 package dev.weir.operator.server;
 
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.metrics.OperatorMetrics;
 import dev.weir.operator.runtime.WeirOperator;
@@ -27,7 +27,7 @@ public class OperatorBeans {
       new WeirOperator(
           OperatorConfig.of(System.getenv()),
           client,
-          Addresses.inCluster(),
+          ComponentAddresses.inCluster(),
           new OperatorMetrics(CollectorRegistry.defaultRegistry),
           InstantSource.system(),
           OperatorBeans::halt);

@@ -39,10 +39,10 @@ public final class CertificateAuthority {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  private final Credential self;
+  private final TlsCredential self;
 
   /** Creates a CA from an existing certificate and key. */
-  public CertificateAuthority(Credential self) {
+  public CertificateAuthority(TlsCredential self) {
     this.self = self;
   }
 
@@ -52,11 +52,11 @@ public final class CertificateAuthority {
       KeyPair keys = newKeyPair();
       X509v3CertificateBuilder builder =
           new JcaX509v3CertificateBuilder(
-              named(name),
+              commonName(name),
               newSerial(),
               Date.from(now.minus(LEEWAY)),
               Date.from(now.plus(lifetime)),
-              named(name),
+              commonName(name),
               keys.getPublic());
       builder
           .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
@@ -67,14 +67,14 @@ public final class CertificateAuthority {
               false,
               new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
       return new CertificateAuthority(
-          new Credential(sign(builder, keys.getPrivate()), keys.getPrivate()));
+          new TlsCredential(sign(builder, keys.getPrivate()), keys.getPrivate()));
     } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
       throw new IllegalStateException("this JVM cannot create certificates", e);
     }
   }
 
   /** Returns the CA's own certificate and key. */
-  public Credential self() {
+  public TlsCredential self() {
     return self;
   }
 
@@ -84,10 +84,10 @@ public final class CertificateAuthority {
   }
 
   /** Issues a certificate with a new key. */
-  public Credential issue(CertificateRequest request, Instant now) {
+  public TlsCredential issue(CertificateRequest request, Instant now) {
     try {
       KeyPair keys = newKeyPair();
-      return new Credential(
+      return new TlsCredential(
           sign(describe(request, keys.getPublic(), now), self.key()), keys.getPrivate());
     } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
       throw new IllegalStateException("cannot sign a certificate for " + request.name(), e);
@@ -96,16 +96,16 @@ public final class CertificateAuthority {
 
   private X509v3CertificateBuilder describe(CertificateRequest request, PublicKey key, Instant now)
       throws IOException, GeneralSecurityException {
-    Instant wanted = now.plus(request.lifetime());
-    Instant last = self.certificate().getNotAfter().toInstant();
+    Instant requestedExpiry = now.plus(request.lifetime());
+    Instant caExpiry = self.certificate().getNotAfter().toInstant();
     JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
     X509v3CertificateBuilder builder =
         new JcaX509v3CertificateBuilder(
             self.certificate(),
             newSerial(),
             Date.from(now.minus(LEEWAY)),
-            Date.from(wanted.isBefore(last) ? wanted : last),
-            new X500Principal(named(request.name()).getEncoded()),
+            Date.from(requestedExpiry.isBefore(caExpiry) ? requestedExpiry : caExpiry),
+            new X500Principal(commonName(request.name()).getEncoded()),
             key);
     builder
         .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
@@ -143,7 +143,7 @@ public final class CertificateAuthority {
   }
 
   /** Builds the name with a builder, so that special characters are not parsed as DN syntax. */
-  private static X500Name named(String name) {
+  private static X500Name commonName(String name) {
     return new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
   }
 

@@ -1,6 +1,6 @@
 package dev.weir.operator.tls;
 
-import dev.weir.contracts.component.PartKeys;
+import dev.weir.contracts.component.ComponentKeyManager;
 import dev.weir.contracts.component.TlsIdentity;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * replacement; new connections use the new certificate. Thread-safe.
  */
 public final class ServingKey {
-  private final AtomicReference<@Nullable TlsIdentity> shown = new AtomicReference<>();
+  private final AtomicReference<@Nullable TlsIdentity> identity = new AtomicReference<>();
 
   /** Uses this certificate for new connections. */
-  public void use(Credential credential) {
-    shown.set(new TlsIdentity(List.of(credential.certificate()), credential.key(), List.of()));
+  public void use(TlsCredential credential) {
+    identity.set(new TlsIdentity(List.of(credential.certificate()), credential.key(), List.of()));
   }
 
   /** Returns an SSL context for listeners. Handshakes fail until {@link #use} has been called. */
   public SSLContext context() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(new KeyManager[] {new PartKeys(shown::get)}, null, null);
+      context.init(new KeyManager[] {new ComponentKeyManager(identity::get)}, null, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this JVM does not support TLS", e);

@@ -1,8 +1,8 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.operator.apply.Observed;
+import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.WarehouseNames;
-import dev.weir.operator.tls.Trust;
+import dev.weir.operator.tls.TrustBundle;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the certificate Secrets in the state that {@link PartCertificates} computes. Writes only
- * changes, with optimistic locking.
+ * Keeps the certificate Secrets in the state that {@link ComponentCertificates} computes. Writes
+ * only changes, with optimistic locking.
  */
 final class CertificateSecrets {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateSecrets.class);
@@ -30,26 +30,26 @@ final class CertificateSecrets {
 
   private final KubernetesClient client;
   private final WarehouseModel model;
-  private final Observed seen;
+  private final ObservedObjects observed;
 
-  CertificateSecrets(KubernetesClient client, WarehouseModel model, Observed seen) {
+  CertificateSecrets(KubernetesClient client, WarehouseModel model, ObservedObjects observed) {
     this.client = client;
     this.model = model;
-    this.seen = seen;
+    this.observed = observed;
   }
 
   /**
    * Writes the Secrets that differ. On a conflict, the remaining writes wait until the informer has
    * caught up, so that no certificate is distributed before its CA is stored.
    */
-  void keep(Instant now) {
+  void sync(Instant now) {
     WarehouseNames names = model.names();
-    PartCertificates certificates = new PartCertificates(names, seen, now);
-    Trust trust = certificates.trust();
-    if (!write(authority(model), PartCertificates.entries(trust))) {
+    ComponentCertificates certificates = new ComponentCertificates(names, observed, now);
+    TrustBundle trust = certificates.trust();
+    if (!write(caMetadata(model), ComponentCertificates.entries(trust))) {
       return;
     }
-    for (String holder : PartCertificates.HOLDERS) {
+    for (String holder : ComponentCertificates.HOLDERS) {
       if (!write(metadata(model, holder), certificates.entries(holder, trust))) {
         return;
       }
@@ -65,14 +65,14 @@ final class CertificateSecrets {
       return List.of(); // cert-manager owns the Secrets
     }
     List<HasMetadata> metadata = new ArrayList<>();
-    metadata.add(new SecretBuilder().withMetadata(authority(model)).build());
-    PartCertificates.HOLDERS.forEach(
+    metadata.add(new SecretBuilder().withMetadata(caMetadata(model)).build());
+    ComponentCertificates.HOLDERS.forEach(
         holder -> metadata.add(new SecretBuilder().withMetadata(metadata(model, holder)).build()));
     return metadata;
   }
 
-  private static ObjectMeta authority(WarehouseModel model) {
-    return model.metadata(WarehouseNames.OPERATOR, model.names().authoritySecret());
+  private static ObjectMeta caMetadata(WarehouseModel model) {
+    return model.metadata(WarehouseNames.OPERATOR, model.names().caSecret());
   }
 
   private static ObjectMeta metadata(WarehouseModel model, String holder) {
@@ -81,7 +81,7 @@ final class CertificateSecrets {
 
   /** Writes a Secret if its data differs. Returns false on a conflict. */
   private boolean write(ObjectMeta metadata, Map<String, String> entries) {
-    Secret live = seen.find(Secret.class, metadata.getName()).orElse(null);
+    Secret live = observed.find(Secret.class, metadata.getName()).orElse(null);
     if (live != null && entries.equals(live.getData())) {
       return true;
     }
@@ -102,7 +102,7 @@ final class CertificateSecrets {
                         .build())
                 .create();
       } else {
-        var unused = client.resource(live).patch(MERGE, change(live, entries));
+        var unused = client.resource(live).patch(MERGE, patch(live, entries));
       }
       return true;
     } catch (KubernetesClientException e) {
@@ -117,7 +117,7 @@ final class CertificateSecrets {
    * Builds a merge patch with the observed resourceVersion, so that it fails after a concurrent
    * change.
    */
-  private static String change(Secret live, Map<String, String> entries) {
+  private static String patch(Secret live, Map<String, String> entries) {
     return Serialization.asJson(
         Map.of(
             "metadata",

@@ -4,7 +4,7 @@ import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.warehouse.ExternalService;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.WarehouseNames;
-import dev.weir.operator.pod.PartPod;
+import dev.weir.operator.pod.ComponentPodBuilder;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url the JDBC URL
  * @param secret the Secret with the user name and password; null to connect without credentials
- * @param foreign whether the database is external, in which case the Secret may also contain its CA
+ * @param external whether the database is external, in which case the Secret may also contain its
+ *     CA
  */
-record DatabaseSettings(String url, @Nullable String secret, boolean foreign) {
+record DatabaseSettings(String url, @Nullable String secret, boolean external) {
   static final String USERNAME = "username";
   static final String PASSWORD = "password";
 
@@ -30,7 +31,7 @@ record DatabaseSettings(String url, @Nullable String secret, boolean foreign) {
               + ":"
               + WarehouseNames.DATABASE_PORT
               + "/"
-              + WarehouseNames.OWN,
+              + WarehouseNames.MANAGED_NAME,
           names.database(),
           false);
     }
@@ -39,18 +40,18 @@ record DatabaseSettings(String url, @Nullable String secret, boolean foreign) {
   }
 
   /** Adds the settings to a pod. */
-  void into(PartPod pod) {
+  void addTo(ComponentPodBuilder pod) {
     pod.environment(PodEnvironment.DATABASE_URL, url);
     if (secret == null) {
       return;
     }
-    pod.secretFolder(
+    pod.secretVolume(
         "database",
         PodEnvironment.DATABASE_FOLDER,
         secret,
         Map.of(USERNAME, "username", PASSWORD, "password"));
-    if (foreign) {
-      pod.optionalSecretFolder(
+    if (external) {
+      pod.optionalSecretVolume(
           "database-ca",
           PodEnvironment.DATABASE_CA_FOLDER,
           secret,

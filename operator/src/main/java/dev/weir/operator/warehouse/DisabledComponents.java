@@ -24,7 +24,7 @@ final class DisabledComponents {
               spec.worker() == null ? "spec.worker" : "spec.worker.replicasMin"));
     }
     boolean externalSearch = spec.search() != null && spec.search().external() != null;
-    if (!externalSearch && ManagedParts.search(warehouse) == null) {
+    if (!externalSearch && ManagedServices.search(warehouse) == null) {
       disabled.add(
           OptionalComponent.SEARCH.disabled(
               spec.profile() == Profile.PRODUCTION ? "spec.search.external" : "spec.search"));

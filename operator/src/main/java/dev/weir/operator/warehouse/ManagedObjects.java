@@ -5,7 +5,7 @@ import dev.weir.crds.warehouse.ManagedService;
 import dev.weir.crds.warehouse.ManagedStorage;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.Claims;
-import dev.weir.operator.pod.PartPod;
+import dev.weir.operator.pod.ComponentPodBuilder;
 import dev.weir.operator.pod.PodDefaults;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -35,14 +35,14 @@ final class ManagedObjects {
   private ManagedObjects() {}
 
   static List<HasMetadata> storage(WarehouseModel model) {
-    if (!ManagedParts.runsStorage(model.warehouse())) {
+    if (!ManagedServices.runsStorage(model.warehouse())) {
       return List.of();
     }
     WarehouseNames names = model.names();
-    ManagedStorage storage = ManagedParts.storage(model.warehouse());
+    ManagedStorage storage = ManagedServices.storage(model.warehouse());
     Map<String, Integer> port = Map.of("s3", WarehouseNames.STORAGE_PORT);
-    PartPod pod =
-        new PartPod(WarehouseNames.STORAGE, model.config().minioImage(), storage.pod())
+    ComponentPodBuilder pod =
+        new ComponentPodBuilder(WarehouseNames.STORAGE, model.config().minioImage(), storage.pod())
             .defaults(STORAGE)
             .arguments("server", servers(names, storage.replicas()))
             .secretVariable("MINIO_ROOT_USER", names.storage(), StorageSettings.ACCESS_KEY_ID)
@@ -50,14 +50,15 @@ final class ManagedObjects {
                 "MINIO_ROOT_PASSWORD", names.storage(), StorageSettings.SECRET_ACCESS_KEY)
             // MinIO creates a certificate directory in its home directory.
             .environment("HOME", "/tmp")
-            .claimedFolder(WarehouseNames.DATA, STORAGE_FOLDER)
+            .claimedVolume(WarehouseNames.DATA, STORAGE_FOLDER)
             // MinIO treats a directory that exists on every volume as a bucket.
-            .first("bucket", "mkdir", "-p", STORAGE_FOLDER + "/" + WarehouseNames.OWN)
+            .initContainer(
+                "bucket", "mkdir", "-p", STORAGE_FOLDER + "/" + WarehouseNames.MANAGED_NAME)
             .port("s3", WarehouseNames.STORAGE_PORT)
-            .probed(
-                PartPod.http("/minio/health/live", WarehouseNames.STORAGE_PORT),
-                PartPod.http("/minio/health/ready", WarehouseNames.STORAGE_PORT))
-            .apart(model.labels().selector(WarehouseNames.STORAGE));
+            .probes(
+                ComponentPodBuilder.http("/minio/health/live", WarehouseNames.STORAGE_PORT),
+                ComponentPodBuilder.http("/minio/health/ready", WarehouseNames.STORAGE_PORT))
+            .spreadFrom(model.labels().selector(WarehouseNames.STORAGE));
     List<HasMetadata> objects = new ArrayList<>();
     objects.add(
         Services.headless(
@@ -65,12 +66,12 @@ final class ManagedObjects {
             model.labels().selector(WarehouseNames.STORAGE),
             port));
     objects.add(
-        Services.inside(
+        Services.clusterIp(
             model.metadata(WarehouseNames.STORAGE, names.storage()),
             model.labels().selector(WarehouseNames.STORAGE),
             port));
     objects.add(
-        keeping(
+        statefulSet(
             model,
             WarehouseNames.STORAGE,
             names.storage(),
@@ -80,7 +81,7 @@ final class ManagedObjects {
             Claims.ofData(WarehouseNames.DATA, storage.size(), storage.storageClassName())));
     if (storage.replicas() > 1) {
       objects.add(
-          Disruptions.oneAtATime(
+          DisruptionBudgets.oneAtATime(
               model.metadata(WarehouseNames.STORAGE, names.storage()),
               model.labels().selector(WarehouseNames.STORAGE)));
     }
@@ -102,34 +103,34 @@ final class ManagedObjects {
   }
 
   static List<HasMetadata> database(WarehouseModel model) {
-    if (!ManagedParts.runsDatabase(model.warehouse())) {
+    if (!ManagedServices.runsDatabase(model.warehouse())) {
       return List.of();
     }
     WarehouseNames names = model.names();
-    ManagedService database = ManagedParts.database(model.warehouse());
+    ManagedService database = ManagedServices.database(model.warehouse());
     PodSettings settings = database.pod();
-    PartPod pod =
-        new PartPod(WarehouseNames.DATABASE, model.config().postgresImage(), settings)
+    ComponentPodBuilder pod =
+        new ComponentPodBuilder(WarehouseNames.DATABASE, model.config().postgresImage(), settings)
             .defaults(DATABASE)
             .graceSeconds(60)
             .secretVariable("POSTGRES_USER", names.database(), DatabaseSettings.USERNAME)
             .secretVariable("POSTGRES_PASSWORD", names.database(), DatabaseSettings.PASSWORD)
-            .environment("POSTGRES_DB", WarehouseNames.OWN)
+            .environment("POSTGRES_DB", WarehouseNames.MANAGED_NAME)
             // Use a subdirectory: the volume may contain lost+found, and initdb requires an empty
             // directory.
             .environment("PGDATA", DATABASE_FOLDER + "/pgdata")
-            .claimedFolder(WarehouseNames.DATA, DATABASE_FOLDER)
-            .emptyFolder("sockets", "/var/run/postgresql", null)
+            .claimedVolume(WarehouseNames.DATA, DATABASE_FOLDER)
+            .emptyDirVolume("sockets", "/var/run/postgresql", null)
             .port("postgresql", WarehouseNames.DATABASE_PORT)
-            .probed(
-                PartPod.connect(WarehouseNames.DATABASE_PORT),
-                PartPod.connect(WarehouseNames.DATABASE_PORT));
+            .probes(
+                ComponentPodBuilder.connect(WarehouseNames.DATABASE_PORT),
+                ComponentPodBuilder.connect(WarehouseNames.DATABASE_PORT));
     return List.of(
-        Services.inside(
+        Services.clusterIp(
             model.metadata(WarehouseNames.DATABASE, names.database()),
             model.labels().selector(WarehouseNames.DATABASE),
             Map.of("postgresql", WarehouseNames.DATABASE_PORT)),
-        keeping(
+        statefulSet(
             model,
             WarehouseNames.DATABASE,
             names.database(),
@@ -141,15 +142,15 @@ final class ManagedObjects {
 
   /** Builds a Redis that syncs every write, so that acknowledged data survives a pod failure. */
   static List<HasMetadata> redis(WarehouseModel model) {
-    ManagedService redis = ManagedParts.redis(model.warehouse());
+    ManagedService redis = ManagedServices.redis(model.warehouse());
     if (redis == null) {
       return List.of();
     }
     WarehouseNames names = model.names();
-    PartPod pod =
-        new PartPod(WarehouseNames.REDIS, model.config().redisImage(), redis.pod())
+    ComponentPodBuilder pod =
+        new ComponentPodBuilder(WarehouseNames.REDIS, model.config().redisImage(), redis.pod())
             .defaults(REDIS)
-            .secretVariable("REDIS_PASSWORD", names.redis(), RedisSettings.PASSWORD)
+            .secretVariable("REDIS_PASSWORD", names.redis(), RedisPodSettings.PASSWORD)
             .arguments(
                 "redis-server",
                 "--dir",
@@ -162,17 +163,17 @@ final class ManagedObjects {
                 "noeviction",
                 "--requirepass",
                 "$(REDIS_PASSWORD)")
-            .claimedFolder(WarehouseNames.DATA, REDIS_FOLDER)
+            .claimedVolume(WarehouseNames.DATA, REDIS_FOLDER)
             .port("redis", WarehouseNames.REDIS_PORT)
-            .probed(
-                PartPod.connect(WarehouseNames.REDIS_PORT),
-                PartPod.connect(WarehouseNames.REDIS_PORT));
+            .probes(
+                ComponentPodBuilder.connect(WarehouseNames.REDIS_PORT),
+                ComponentPodBuilder.connect(WarehouseNames.REDIS_PORT));
     return List.of(
-        Services.inside(
+        Services.clusterIp(
             model.metadata(WarehouseNames.REDIS, names.redis()),
             model.labels().selector(WarehouseNames.REDIS),
             Map.of("redis", WarehouseNames.REDIS_PORT)),
-        keeping(
+        statefulSet(
             model,
             WarehouseNames.REDIS,
             names.redis(),
@@ -187,18 +188,19 @@ final class ManagedObjects {
    * to it.
    */
   static List<HasMetadata> search(WarehouseModel model) {
-    ManagedService search = ManagedParts.search(model.warehouse());
+    ManagedService search = ManagedServices.search(model.warehouse());
     if (search == null) {
       return List.of();
     }
     WarehouseNames names = model.names();
-    PartPod pod =
-        new PartPod(WarehouseNames.SEARCH, model.config().openSearchImage(), search.pod())
+    ComponentPodBuilder pod =
+        new ComponentPodBuilder(
+                WarehouseNames.SEARCH, model.config().openSearchImage(), search.pod())
             .defaults(SEARCH)
             .runsAs(SEARCH_USER)
             .environment("OPENSEARCH_JAVA_OPTS", "-Xms512m -Xmx512m")
             // OpenSearch writes to its configuration directory at startup, so use a writable copy.
-            .first("settings", "cp", "-rT", SEARCH_HOME + "/config", SEARCH_SETTINGS)
+            .initContainer("settings", "cp", "-rT", SEARCH_HOME + "/config", SEARCH_SETTINGS)
             .arguments(
                 "env",
                 "OPENSEARCH_PATH_CONF=" + SEARCH_SETTINGS,
@@ -207,18 +209,18 @@ final class ManagedObjects {
                 "-Enetwork.host=0.0.0.0",
                 "-Enode.store.allow_mmap=false",
                 "-Eplugins.security.disabled=true")
-            .emptyFolder("logs", SEARCH_HOME + "/logs", null)
-            .claimedFolder(WarehouseNames.DATA, SEARCH_HOME + "/data")
+            .emptyDirVolume("logs", SEARCH_HOME + "/logs", null)
+            .claimedVolume(WarehouseNames.DATA, SEARCH_HOME + "/data")
             .port("http", WarehouseNames.SEARCH_PORT)
-            .probed(
-                PartPod.connect(WarehouseNames.SEARCH_PORT),
-                PartPod.connect(WarehouseNames.SEARCH_PORT));
+            .probes(
+                ComponentPodBuilder.connect(WarehouseNames.SEARCH_PORT),
+                ComponentPodBuilder.connect(WarehouseNames.SEARCH_PORT));
     return List.of(
-        Services.inside(
+        Services.clusterIp(
             model.metadata(WarehouseNames.SEARCH, names.search()),
             model.labels().selector(WarehouseNames.SEARCH),
             Map.of("http", WarehouseNames.SEARCH_PORT)),
-        keeping(
+        statefulSet(
             model,
             WarehouseNames.SEARCH,
             names.search(),
@@ -228,13 +230,13 @@ final class ManagedObjects {
             Claims.ofData(WarehouseNames.DATA, search.size(), search.storageClassName())));
   }
 
-  private static HasMetadata keeping(
+  private static HasMetadata statefulSet(
       WarehouseModel model,
       String component,
       String name,
       String service,
       int replicas,
-      PartPod pod,
+      ComponentPodBuilder pod,
       PersistentVolumeClaim claim) {
     return new StatefulSetBuilder()
         .withMetadata(model.metadata(component, name))
@@ -242,7 +244,7 @@ final class ManagedObjects {
         .withReplicas(replicas)
         .withServiceName(service)
         .withPodManagementPolicy("Parallel")
-        .withPersistentVolumeClaimRetentionPolicy(Claims.kept(model.spec().deletionPolicy()))
+        .withPersistentVolumeClaimRetentionPolicy(Claims.retained(model.spec().deletionPolicy()))
         .withNewSelector()
         .withMatchLabels(model.labels().selector(component))
         .endSelector()

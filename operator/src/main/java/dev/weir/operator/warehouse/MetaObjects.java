@@ -4,7 +4,7 @@ import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.warehouse.MetaSettings;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.pod.Claims;
-import dev.weir.operator.pod.PartPod;
+import dev.weir.operator.pod.ComponentPodBuilder;
 import dev.weir.operator.pod.PodDefaults;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -37,7 +37,7 @@ final class MetaObjects {
             model.metadata(WarehouseNames.META, names.metaMembers()),
             selector,
             Map.of("grpc", PodEnvironment.META_PORT, "raft", PodEnvironment.RAFT_PORT)),
-        Services.inside(
+        Services.clusterIp(
             model.metadata(WarehouseNames.META, names.meta()),
             selector,
             Map.of(
@@ -47,7 +47,7 @@ final class MetaObjects {
                 PodEnvironment.META_PORT,
                 "https",
                 PodEnvironment.HTTPS_PORT)),
-        Disruptions.oneAtATime(model.metadata(WarehouseNames.META, names.meta()), selector),
+        DisruptionBudgets.oneAtATime(model.metadata(WarehouseNames.META, names.meta()), selector),
         members(model, selector));
   }
 
@@ -66,7 +66,7 @@ final class MetaObjects {
   private static HasMetadata members(WarehouseModel model, Map<String, String> selector) {
     WarehouseNames names = model.names();
     MetaSettings meta = model.spec().meta();
-    PartPod pod =
+    ComponentPodBuilder pod =
         WeirPods.of(WarehouseNames.META, model, meta.pod())
             .defaults(DEFAULTS)
             .graceSeconds(GRACE_SECONDS)
@@ -78,23 +78,23 @@ final class MetaObjects {
                     + names.host(names.metaMembers())
                     + ":"
                     + PodEnvironment.RAFT_PORT)
-            .configFolder("meta-group", PodEnvironment.META_GROUP_FOLDER, names.metaGroup())
-            .claimedFolder(WarehouseNames.DATA, WeirPods.DATA_FOLDER)
+            .configMapVolume("meta-group", PodEnvironment.META_GROUP_FOLDER, names.metaGroup())
+            .claimedVolume(WarehouseNames.DATA, WeirPods.DATA_FOLDER)
             .port("https", PodEnvironment.HTTPS_PORT)
             .port("grpc", PodEnvironment.META_PORT)
             .port("raft", PodEnvironment.RAFT_PORT)
-            .apart(selector);
-    WeirPods.admin(pod, model);
-    model.storage().into(pod);
+            .spreadFrom(selector);
+    WeirPods.mountAdminToken(pod, model);
+    model.storage().addTo(pod);
     // Meta needs the metadata DB for the audit entries of Iceberg REST.
-    DatabaseSettings.of(model.warehouse()).into(pod);
+    DatabaseSettings.of(model.warehouse()).addTo(pod);
     return new StatefulSetBuilder()
         .withMetadata(model.metadata(WarehouseNames.META, names.meta()))
         .withNewSpec()
         .withReplicas(model.metaReplicas())
         .withServiceName(names.metaMembers())
         .withPodManagementPolicy("Parallel")
-        .withPersistentVolumeClaimRetentionPolicy(Claims.kept(model.spec().deletionPolicy()))
+        .withPersistentVolumeClaimRetentionPolicy(Claims.retained(model.spec().deletionPolicy()))
         .withNewSelector()
         .withMatchLabels(selector)
         .endSelector()

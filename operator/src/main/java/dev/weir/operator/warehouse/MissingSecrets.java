@@ -20,7 +20,7 @@ final class MissingSecrets {
 
   List<String> of(Warehouse warehouse) {
     List<String> missing = new ArrayList<>();
-    for (SecretUse use : SecretUse.of(warehouse)) {
+    for (RequiredSecret use : RequiredSecret.of(warehouse)) {
       Secret secret =
           client.secrets().inNamespace(warehouse.namespaceOrDefault()).withName(use.name()).get();
       Map<String, String> data =

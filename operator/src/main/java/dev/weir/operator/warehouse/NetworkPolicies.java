@@ -31,40 +31,40 @@ public final class NetworkPolicies {
     Labels labels = model.labels();
     List<HasMetadata> policies = new ArrayList<>();
     policies.add(
-        only(
+        ingressPolicy(
             model.metadata(WarehouseNames.META, names.meta()),
             labels.selector(WarehouseNames.META),
             List.of(
                 from(
                     List.of(
-                        part(labels, WarehouseNames.GATEWAY),
-                        part(labels, WarehouseNames.WEB),
-                        part(labels, WarehouseNames.WORKER),
-                        part(labels, WarehouseNames.COMPUTE),
-                        part(labels, WarehouseNames.META),
+                        component(labels, WarehouseNames.GATEWAY),
+                        component(labels, WarehouseNames.WEB),
+                        component(labels, WarehouseNames.WORKER),
+                        component(labels, WarehouseNames.COMPUTE),
+                        component(labels, WarehouseNames.META),
                         operator(model.config().namespace())),
                     PodEnvironment.META_PORT),
                 from(List.of(), PodEnvironment.HTTP_PORT, PodEnvironment.HTTPS_PORT),
-                from(List.of(part(labels, WarehouseNames.META)), PodEnvironment.RAFT_PORT))));
+                from(List.of(component(labels, WarehouseNames.META)), PodEnvironment.RAFT_PORT))));
     policies.add(
-        only(
+        ingressPolicy(
             model.metadata(WarehouseNames.GATEWAY, names.gateway()),
             labels.selector(WarehouseNames.GATEWAY),
             List.of(
                 from(
                     List.of(
-                        part(labels, WarehouseNames.WEB),
-                        part(labels, WarehouseNames.WORKER),
+                        component(labels, WarehouseNames.WEB),
+                        component(labels, WarehouseNames.WORKER),
                         operator(model.config().namespace())),
-                    PodEnvironment.PARTS_PORT),
+                    PodEnvironment.INTERNAL_PORT),
                 from(
                     List.of(),
                     PodEnvironment.HTTP_PORT,
                     PodEnvironment.FLIGHT_PORT,
                     PodEnvironment.SCALER_PORT))));
-    if (ManagedParts.runsStorage(model.warehouse())) {
+    if (ManagedServices.runsStorage(model.warehouse())) {
       policies.add(
-          only(
+          ingressPolicy(
               model.metadata(WarehouseNames.STORAGE, names.storage()),
               labels.selector(WarehouseNames.STORAGE),
               List.of(
@@ -76,42 +76,45 @@ public final class NetworkPolicies {
                               WarehouseNames.WEB,
                               WarehouseNames.WORKER,
                               WarehouseNames.STORAGE)
-                          .map(component -> part(labels, component))
+                          .map(component -> component(labels, component))
                           .toList(),
                       WarehouseNames.STORAGE_PORT))));
     }
-    if (ManagedParts.runsDatabase(model.warehouse())) {
+    if (ManagedServices.runsDatabase(model.warehouse())) {
       policies.add(
-          only(
+          ingressPolicy(
               model.metadata(WarehouseNames.DATABASE, names.database()),
               labels.selector(WarehouseNames.DATABASE),
               List.of(
                   from(
                       List.of(
-                          part(labels, WarehouseNames.META),
-                          part(labels, WarehouseNames.GATEWAY),
-                          part(labels, WarehouseNames.WEB),
-                          part(labels, WarehouseNames.WORKER)),
+                          component(labels, WarehouseNames.META),
+                          component(labels, WarehouseNames.GATEWAY),
+                          component(labels, WarehouseNames.WEB),
+                          component(labels, WarehouseNames.WORKER)),
                       WarehouseNames.DATABASE_PORT))));
     }
-    if (ManagedParts.redis(model.warehouse()) != null) {
+    if (ManagedServices.redis(model.warehouse()) != null) {
       policies.add(
-          only(
+          ingressPolicy(
               model.metadata(WarehouseNames.REDIS, names.redis()),
               labels.selector(WarehouseNames.REDIS),
               List.of(
                   from(
                       List.of(
-                          part(labels, WarehouseNames.WEB), part(labels, WarehouseNames.WORKER)),
+                          component(labels, WarehouseNames.WEB),
+                          component(labels, WarehouseNames.WORKER)),
                       WarehouseNames.REDIS_PORT))));
     }
-    if (ManagedParts.search(model.warehouse()) != null) {
+    if (ManagedServices.search(model.warehouse()) != null) {
       policies.add(
-          only(
+          ingressPolicy(
               model.metadata(WarehouseNames.SEARCH, names.search()),
               labels.selector(WarehouseNames.SEARCH),
               List.of(
-                  from(List.of(part(labels, WarehouseNames.WEB)), WarehouseNames.SEARCH_PORT))));
+                  from(
+                      List.of(component(labels, WarehouseNames.WEB)),
+                      WarehouseNames.SEARCH_PORT))));
     }
     return policies;
   }
@@ -121,17 +124,19 @@ public final class NetworkPolicies {
    * compute nodes, and probes and metrics from anywhere.
    */
   public static HasMetadata compute(ObjectMeta metadata, Labels labels) {
-    return only(
+    return ingressPolicy(
         metadata,
         labels.selector(WarehouseNames.COMPUTE),
         List.of(
             from(
-                List.of(part(labels, WarehouseNames.GATEWAY), part(labels, WarehouseNames.COMPUTE)),
+                List.of(
+                    component(labels, WarehouseNames.GATEWAY),
+                    component(labels, WarehouseNames.COMPUTE)),
                 PodEnvironment.COMPUTE_PORT),
             from(List.of(), PodEnvironment.HTTP_PORT)));
   }
 
-  private static HasMetadata only(
+  private static HasMetadata ingressPolicy(
       ObjectMeta metadata, Map<String, String> pods, List<NetworkPolicyIngressRule> rules) {
     return new NetworkPolicyBuilder()
         .withMetadata(metadata)
@@ -156,7 +161,7 @@ public final class NetworkPolicies {
     return new NetworkPolicyPortBuilder().withProtocol("TCP").withNewPort(number).build();
   }
 
-  private static NetworkPolicyPeer part(Labels labels, String component) {
+  private static NetworkPolicyPeer component(Labels labels, String component) {
     return new NetworkPolicyPeerBuilder()
         .withNewPodSelector()
         .withMatchLabels(labels.ofWarehouse(component))

@@ -1,6 +1,6 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.operator.apply.Observed;
+import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -62,14 +62,14 @@ public final class SecretRestarts {
 
   /** Returns the names of the generated Secrets that a pod reads only at startup. */
   static Set<String> readAtStart(WarehouseNames names) {
-    return Set.of(names.partsSecret(), names.storage(), names.redis());
+    return Set.of(names.componentsSecret(), names.storage(), names.redis());
   }
 
   /** Annotates the workloads among {@code desired} in place, and returns the same list. */
-  public List<HasMetadata> annotate(List<HasMetadata> desired, Observed seen) {
+  public List<HasMetadata> annotate(List<HasMetadata> desired, ObservedObjects observed) {
     for (HasMetadata object : desired) {
       Optional<? extends HasMetadata> live =
-          seen.find(object.getClass(), object.getMetadata().getName());
+          observed.find(object.getClass(), object.getMetadata().getName());
       templateOf(object).ifPresent(template -> annotate(object, template, live.orElse(null)));
     }
     return desired;

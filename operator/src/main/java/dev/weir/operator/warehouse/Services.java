@@ -17,7 +17,7 @@ final class Services {
   private Services() {}
 
   /** Returns a ClusterIP Service that balances across the ready pods. */
-  static HasMetadata inside(
+  static HasMetadata clusterIp(
       ObjectMeta metadata, Map<String, String> selector, Map<String, Integer> ports) {
     return new ServiceBuilder()
         .withMetadata(metadata)
@@ -39,7 +39,7 @@ final class Services {
   }
 
   /** Returns a headless Service of the ready pods, for client-side load balancing. */
-  static HasMetadata ready(
+  static HasMetadata headlessReady(
       ObjectMeta metadata, Map<String, String> selector, Map<String, Integer> ports) {
     // Pass null rather than false: the API server omits false, so the object would always appear to
     // have drifted.

@@ -4,7 +4,7 @@ import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.warehouse.S3Storage;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.WarehouseNames;
-import dev.weir.operator.pod.PartPod;
+import dev.weir.operator.pod.ComponentPodBuilder;
 import java.util.Map;
 
 /**
@@ -41,7 +41,7 @@ public record StorageSettings(
       return new StorageSettings(
           "http://" + names.host(names.storage()) + ":" + WarehouseNames.STORAGE_PORT,
           REGION,
-          WarehouseNames.OWN,
+          WarehouseNames.MANAGED_NAME,
           "",
           true,
           names.storage(),
@@ -60,13 +60,13 @@ public record StorageSettings(
   }
 
   /** Adds the settings to a pod. */
-  public PartPod into(PartPod pod) {
+  public ComponentPodBuilder addTo(ComponentPodBuilder pod) {
     return pod.environment(PodEnvironment.STORAGE_ENDPOINT, endpoint)
         .environment(PodEnvironment.STORAGE_REGION, region)
         .environment(PodEnvironment.STORAGE_BUCKET, bucket)
         .environment(PodEnvironment.STORAGE_PREFIX, prefix)
         .environment(PodEnvironment.STORAGE_PATH_STYLE, Boolean.toString(pathStyle))
-        .secretFolder(
+        .secretVolume(
             "storage-credentials",
             PodEnvironment.STORAGE_FOLDER,
             secret,

@@ -1,6 +1,6 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.operator.apply.Observed;
+import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -22,25 +22,25 @@ final class UpgradeOrder {
   private UpgradeOrder() {}
 
   /** The upgrade state of an existing component. */
-  private record Part(String name, boolean otherImage, boolean whole) {}
+  private record ComponentState(String name, boolean imageChanged, boolean rolledOut) {}
 
   /**
    * Determines which components must wait with their upgrade.
    *
-   * @param wanted all desired objects of the Warehouse
-   * @param seen the observed objects
+   * @param desired all desired objects of the Warehouse
+   * @param observed the observed objects
    * @return a map from each waiting component to the component that it waits for
    */
   static Map<String, String> waiting(
-      WarehouseNames names, List<HasMetadata> wanted, Observed seen) {
+      WarehouseNames names, List<HasMetadata> desired, ObservedObjects observed) {
     Map<String, String> waiting = new LinkedHashMap<>();
     String first = null;
-    for (Part part : parts(names, wanted, seen)) {
-      if (part.otherImage() && first != null) {
-        waiting.put(part.name(), first);
+    for (ComponentState component : components(names, desired, observed)) {
+      if (component.imageChanged() && first != null) {
+        waiting.put(component.name(), first);
       }
-      if (first == null && (part.otherImage() || !part.whole())) {
-        first = part.name();
+      if (first == null && (component.imageChanged() || !component.rolledOut())) {
+        first = component.name();
       }
     }
     return waiting;
@@ -50,37 +50,40 @@ final class UpgradeOrder {
   static boolean waits(WarehouseNames names, Map<String, String> waiting, HasMetadata object) {
     return isWorkload(object)
         && waiting.keySet().stream()
-            .anyMatch(part -> object.getMetadata().getName().equals(nameOf(names, part)));
+            .anyMatch(component -> object.getMetadata().getName().equals(nameOf(names, component)));
   }
 
-  private static List<Part> parts(WarehouseNames names, List<HasMetadata> wanted, Observed seen) {
+  private static List<ComponentState> components(
+      WarehouseNames names, List<HasMetadata> desired, ObservedObjects observed) {
     return Stream.of(
             WarehouseNames.META, WarehouseNames.GATEWAY, WarehouseNames.WEB, WarehouseNames.WORKER)
-        .flatMap(part -> part(part, nameOf(names, part), wanted, seen).stream())
+        .flatMap(
+            component -> component(component, nameOf(names, component), desired, observed).stream())
         .toList();
   }
 
-  private static Optional<Part> part(
-      String part, String name, List<HasMetadata> wanted, Observed seen) {
+  private static Optional<ComponentState> component(
+      String component, String name, List<HasMetadata> desired, ObservedObjects observed) {
     Optional<HasMetadata> next =
-        wanted.stream()
+        desired.stream()
             .filter(object -> isWorkload(object) && object.getMetadata().getName().equals(name))
             .findFirst();
     Optional<HasMetadata> live =
-        seen.find(StatefulSet.class, name)
+        observed
+            .find(StatefulSet.class, name)
             .<HasMetadata>map(set -> set)
-            .or(() -> seen.find(Deployment.class, name));
+            .or(() -> observed.find(Deployment.class, name));
     return next.isEmpty() || live.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Part(
-                part,
+            new ComponentState(
+                component,
                 !imageOf(next.get()).equals(imageOf(live.get())),
                 rollout(live.get()).complete()));
   }
 
-  private static String nameOf(WarehouseNames names, String part) {
-    return switch (part) {
+  private static String nameOf(WarehouseNames names, String component) {
+    return switch (component) {
       case WarehouseNames.META -> names.meta();
       case WarehouseNames.GATEWAY -> names.gateway();
       case WarehouseNames.WORKER -> names.worker();

@@ -20,14 +20,14 @@ final class WarehouseDisks {
     List<ClaimedDisks> disks = new ArrayList<>();
     MetaSettings meta = warehouse.getSpec().meta();
     disks.add(disks("spec.meta", names.meta(), meta.size(), meta.storageClassName()));
-    if (ManagedParts.runsStorage(warehouse)) {
-      ManagedStorage storage = ManagedParts.storage(warehouse);
+    if (ManagedServices.runsStorage(warehouse)) {
+      ManagedStorage storage = ManagedServices.storage(warehouse);
       disks.add(
           disks(
               "spec.storage.managed", names.storage(), storage.size(), storage.storageClassName()));
     }
-    if (ManagedParts.runsDatabase(warehouse)) {
-      ManagedService database = ManagedParts.database(warehouse);
+    if (ManagedServices.runsDatabase(warehouse)) {
+      ManagedService database = ManagedServices.database(warehouse);
       disks.add(
           disks(
               "spec.database.managed",
@@ -35,11 +35,11 @@ final class WarehouseDisks {
               database.size(),
               database.storageClassName()));
     }
-    ManagedService redis = ManagedParts.redis(warehouse);
+    ManagedService redis = ManagedServices.redis(warehouse);
     if (redis != null) {
       disks.add(disks("spec.redis.managed", names.redis(), redis.size(), redis.storageClassName()));
     }
-    ManagedService search = ManagedParts.search(warehouse);
+    ManagedService search = ManagedServices.search(warehouse);
     if (search != null) {
       disks.add(
           disks("spec.search.managed", names.search(), search.size(), search.storageClassName()));

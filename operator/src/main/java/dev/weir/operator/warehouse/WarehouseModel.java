@@ -90,18 +90,18 @@ record WarehouseModel(
 
   /** Returns the metadata for an object that is deleted with the Warehouse. */
   ObjectMeta metadata(String component, String name) {
-    return new ObjectMetaBuilder(labelled(component, name)).withOwnerReferences(owner()).build();
+    return new ObjectMetaBuilder(labeled(component, name)).withOwnerReferences(owner()).build();
   }
 
   /** Returns the metadata for an object that outlives the Warehouse. */
   ObjectMeta retained(String component, String name) {
-    return new ObjectMetaBuilder(labelled(component, name))
-        .withAnnotations(Claims.OUTLIVING)
+    return new ObjectMetaBuilder(labeled(component, name))
+        .withAnnotations(Claims.RETAIN_ANNOTATIONS)
         .build();
   }
 
   /** Returns metadata with only the name and labels. The owner reference is applied later. */
-  ObjectMeta labelled(String component, String name) {
+  ObjectMeta labeled(String component, String name) {
     return new ObjectMetaBuilder()
         .withName(name)
         .withNamespace(names().namespace())

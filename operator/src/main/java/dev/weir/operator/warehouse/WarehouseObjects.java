@@ -17,9 +17,9 @@ final class WarehouseObjects {
     objects.addAll(ManagedObjects.redis(model));
     objects.addAll(ManagedObjects.search(model));
     objects.addAll(MetaObjects.of(model));
-    objects.addAll(DoorObjects.gateway(model));
-    objects.addAll(DoorObjects.web(model));
-    objects.addAll(DoorObjects.workers(model));
+    objects.addAll(StatelessComponentObjects.gateway(model));
+    objects.addAll(StatelessComponentObjects.web(model));
+    objects.addAll(StatelessComponentObjects.workers(model));
     objects.addAll(IngressObjects.of(model));
     return objects;
   }

@@ -1,7 +1,7 @@
 package dev.weir.operator.warehouse;
 
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.apply.Observed;
+import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.disk.DiskChange;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -30,21 +30,21 @@ public final class WarehouseProblems {
                         .withName(name)
                         .get())
             .filter(Objects::nonNull)
-            .filter(names.labels()::has)
+            .filter(names.labels()::owns)
             .toList();
-    Observed seen = Observed.of(live);
-    return find(warehouse, seen)
+    ObservedObjects observed = ObservedObjects.of(live);
+    return find(warehouse, observed)
         .or(
             () ->
                 WarehouseDisks.of(warehouse).stream()
-                    .flatMap(disks -> DiskChange.refusal(client, disks, seen).stream())
+                    .flatMap(disks -> DiskChange.dryRunError(client, disks, observed).stream())
                     .reduce((one, other) -> one + "\n" + other));
   }
 
   /** Validates a Warehouse against its observed objects. Performs no I/O. */
-  static Optional<String> find(Warehouse warehouse, Observed seen) {
+  static Optional<String> find(Warehouse warehouse, ObservedObjects observed) {
     List<String> problems = new ArrayList<>(WarehouseValidation.problems(warehouse));
-    WarehouseDisks.of(warehouse).forEach(disks -> disks.problem(seen).ifPresent(problems::add));
+    WarehouseDisks.of(warehouse).forEach(disks -> disks.problem(observed).ifPresent(problems::add));
     return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", problems));
   }
 }

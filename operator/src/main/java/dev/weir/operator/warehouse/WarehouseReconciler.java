@@ -3,27 +3,27 @@ package dev.weir.operator.warehouse;
 import dev.weir.client.apply.WarehouseSettingsFactory;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.crds.cluster.ComputeCluster;
-import dev.weir.crds.warehouse.PartStatus;
-import dev.weir.crds.warehouse.PartsTls;
+import dev.weir.crds.warehouse.InternalTls;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.warehouse.WarehouseComponentStatus;
 import dev.weir.crds.warehouse.WarehouseStatus;
-import dev.weir.operator.apply.Failures;
+import dev.weir.operator.apply.FailureMessages;
 import dev.weir.operator.apply.Labels;
 import dev.weir.operator.apply.ObjectApplier;
-import dev.weir.operator.apply.Observed;
-import dev.weir.operator.apply.Pause;
+import dev.weir.operator.apply.ObservedObjects;
+import dev.weir.operator.apply.PauseAnnotation;
 import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.apply.StatusPatch;
-import dev.weir.operator.apply.Transitions;
+import dev.weir.operator.apply.TransitionRecorder;
 import dev.weir.operator.apply.Watches;
-import dev.weir.operator.component.PartPass;
+import dev.weir.operator.component.ComponentCredentials;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.disk.DiskChange;
-import dev.weir.operator.membership.MemberAnswer;
 import dev.weir.operator.membership.MemberDisks;
 import dev.weir.operator.membership.MembershipPlan;
-import dev.weir.operator.membership.MetaGroup;
+import dev.weir.operator.membership.MetaGroupClient;
+import dev.weir.operator.membership.MetaMemberStatus;
 import dev.weir.operator.scaling.WorkerScaler;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 /** Reconciles Warehouses: dereference, validate, build, apply, status. */
 @ControllerConfiguration(name = "warehouse", fieldManager = Labels.OPERATOR)
 public final class WarehouseReconciler implements Reconciler<Warehouse> {
-  private static final List<Class<? extends HasMetadata>> MADE =
+  private static final List<Class<? extends HasMetadata>> OWNED_TYPES =
       List.of(
           Secret.class,
           ConfigMap.class,
@@ -69,19 +69,19 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
           Ingress.class);
 
   /** The polling interval while the meta group is changing. No watch reports its state. */
-  private static final Duration GROUP_CHANGES = Duration.ofSeconds(2);
+  private static final Duration GROUP_CHANGING_POLL = Duration.ofSeconds(2);
 
   /** The polling interval for a settled meta group. A volume can be lost without a pod restart. */
-  private static final Duration GROUP_SETTLED = Duration.ofSeconds(30);
+  private static final Duration GROUP_SETTLED_POLL = Duration.ofSeconds(30);
 
   /** The polling interval for missing user-provided Secrets, which are not watched. */
-  private static final Duration SECRETS_MISSING = Duration.ofSeconds(10);
+  private static final Duration MISSING_SECRETS_POLL = Duration.ofSeconds(10);
 
   private final OperatorConfig config;
   private final ObjectApplier applier;
-  private final MetaGroup group;
+  private final MetaGroupClient group;
   private final WorkerScaler workers;
-  private final Transitions transitions;
+  private final TransitionRecorder transitions;
   private final InstantSource clock;
 
   /**
@@ -93,9 +93,9 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
   public WarehouseReconciler(
       OperatorConfig config,
       ObjectApplier applier,
-      MetaGroup group,
+      MetaGroupClient group,
       WorkerScaler workers,
-      Transitions transitions,
+      TransitionRecorder transitions,
       InstantSource clock) {
     this.config = config;
     this.applier = applier;
@@ -108,7 +108,7 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
   @Override
   public List<EventSource<?, Warehouse>> prepareEventSources(
       EventSourceContext<Warehouse> context) {
-    List<EventSource<?, Warehouse>> sources = new ArrayList<>(Watches.of(context, MADE));
+    List<EventSource<?, Warehouse>> sources = new ArrayList<>(Watches.of(context, OWNED_TYPES));
     sources.add(
         new InformerEventSource<>(
             InformerEventSourceConfiguration.from(ComputeCluster.class, Warehouse.class)
@@ -130,31 +130,32 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
   @Override
   public UpdateControl<Warehouse> reconcile(Warehouse warehouse, Context<Warehouse> context) {
     WarehouseStatusFactory status = new WarehouseStatusFactory(warehouse, Instant.now());
-    if (Pause.of(warehouse)) {
-      return store(context, status.paused(), null);
+    if (PauseAnnotation.isSet(warehouse)) {
+      return storeStatus(context, status.paused(), null);
     }
     List<String> missing = new MissingSecrets(context.getClient()).of(warehouse);
-    Observed seen = Watches.observed(context, MADE);
-    Optional<String> problems = WarehouseProblems.find(warehouse, seen);
+    ObservedObjects observed = Watches.observed(context, OWNED_TYPES);
+    Optional<String> problems = WarehouseProblems.find(warehouse, observed);
     if (problems.isPresent()) {
-      return store(context, status.refused(problems.get()), null);
+      return storeStatus(context, status.rejected(problems.get()), null);
     }
     if (!missing.isEmpty()) {
-      return store(context, status.unresolved(missing), SECRETS_MISSING);
+      return storeStatus(context, status.unresolved(missing), MISSING_SECRETS_POLL);
     }
     WarehouseNames names = WarehouseNames.of(warehouse);
-    int present = pods(warehouse, seen);
-    int wanted = warehouse.getSpec().meta().replicas();
-    Optional<PartPass> pass = PartPasses.of(names, seen);
-    Map<Integer, MemberAnswer> answers =
-        present == 0 || pass.isEmpty()
+    int present = metaReplicas(warehouse, observed);
+    int desiredMembers = warehouse.getSpec().meta().replicas();
+    Optional<ComponentCredentials> credentials = ComponentCredentialsReader.of(names, observed);
+    Map<Integer, MetaMemberStatus> statuses =
+        present == 0 || credentials.isEmpty()
             ? Map.of()
-            : group.ask(names, pass.get(), Math.max(present, wanted));
-    MembershipPlan membership = MembershipPlan.of(wanted, present, founded(warehouse), answers);
+            : group.fetchStatuses(names, credentials.get(), Math.max(present, desiredMembers));
+    MembershipPlan membership =
+        MembershipPlan.of(desiredMembers, present, founded(warehouse), statuses);
     Set<ComputeCluster> clusters = context.getSecondaryResources(ComputeCluster.class);
     WarehouseSettings settings = WarehouseSettingsFactory.of(warehouse, clusters);
     boolean settingsStored =
-        pass.isPresent() && group.putSettings(names, pass.get(), answers, settings);
+        credentials.isPresent() && group.putSettings(names, credentials.get(), statuses, settings);
     WarehouseModel model =
         new WarehouseModel(
             warehouse,
@@ -163,55 +164,59 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
             clusters.stream().map(cluster -> cluster.getMetadata().getName()).sorted().toList(),
             membership.replicas(),
             membership.founded(),
-            workers(warehouse, seen));
-    List<Secret> secrets = WarehouseSecrets.ensure(context.getClient(), model, seen);
-    PartsTls tls = model.spec().tls();
+            workers(warehouse, observed));
+    List<Secret> secrets = WarehouseSecrets.ensure(context.getClient(), model, observed);
+    InternalTls tls = model.spec().tls();
     if (tls == null) {
-      new CertificateSecrets(context.getClient(), model, seen).keep(clock.instant());
+      new CertificateSecrets(context.getClient(), model, observed).sync(clock.instant());
     } else {
-      List<String> waited =
-          CertificateIssue.request(context.getClient(), applier, model, tls.issuerRef(), seen);
-      if (!waited.isEmpty()) {
-        return store(context, status.unissued(waited), SECRETS_MISSING);
+      List<String> pending =
+          CertManagerRequests.request(
+              context.getClient(), applier, model, tls.issuerRef(), observed);
+      if (!pending.isEmpty()) {
+        return storeStatus(context, status.unissued(pending), MISSING_SECRETS_POLL);
       }
     }
     if (membership.settled()) {
       MemberDisks.release(context.getClient(), names, membership.replicas(), present);
     }
-    if (DiskChange.make(context.getClient(), WarehouseDisks.of(warehouse), seen)) {
-      return UpdateControl.<Warehouse>noUpdate().rescheduleAfter(GROUP_CHANGES);
+    if (DiskChange.apply(context.getClient(), WarehouseDisks.of(warehouse), observed)) {
+      return UpdateControl.<Warehouse>noUpdate().rescheduleAfter(GROUP_CHANGING_POLL);
     }
     List<HasMetadata> desired =
-        new SecretRestarts(names, secrets).annotate(WarehouseObjects.of(model), seen);
-    Map<String, String> waiting = UpgradeOrder.waiting(names, desired, seen);
-    Observed objects =
+        new SecretRestarts(names, secrets).annotate(WarehouseObjects.of(model), observed);
+    Map<String, String> waiting = UpgradeOrder.waiting(names, desired, observed);
+    ObservedObjects objects =
         applier.apply(
-            model.labels(), desired, seen, object -> UpgradeOrder.waits(names, waiting, object));
+            model.labels(),
+            desired,
+            observed,
+            object -> UpgradeOrder.waits(names, waiting, object));
     // Change the membership only after the status has recorded that the group exists.
     if (!membership.settled() && !membership.members().isEmpty() && founded(warehouse)) {
-      group.change(names, pass.orElseThrow(), membership.members(), answers);
+      group.changeMembers(names, credentials.orElseThrow(), membership.members(), statuses);
     }
-    return store(
+    return storeStatus(
         context,
         status.applied(model, objects, membership, waiting),
-        membership.settled() && settingsStored ? GROUP_SETTLED : GROUP_CHANGES);
+        membership.settled() && settingsStored ? GROUP_SETTLED_POLL : GROUP_CHANGING_POLL);
   }
 
   /**
    * Returns the desired number of worker pods: the minimum until the Deployment exists, then the
    * autoscaler's decision.
    */
-  private int workers(Warehouse warehouse, Observed seen) {
-    int fewest = WarehouseModel.workersMin(warehouse);
+  private int workers(Warehouse warehouse, ObservedObjects observed) {
+    int min = WarehouseModel.workersMin(warehouse);
     WarehouseNames names = WarehouseNames.of(warehouse);
-    Optional<Deployment> present = seen.find(Deployment.class, names.worker());
-    if (fewest == 0 || present.isEmpty()) {
-      return fewest;
+    Optional<Deployment> present = observed.find(Deployment.class, names.worker());
+    if (min == 0 || present.isEmpty()) {
+      return min;
     }
     Rollout now = Rollout.of(present.get());
-    return Serving.of(warehouse)
-        ? workers.look(warehouse, now, names.labels().selector(WarehouseNames.WORKER))
-        : Math.max(now.wanted(), fewest);
+    return WarehouseAvailability.isServing(warehouse)
+        ? workers.evaluate(warehouse, now, names.labels().selector(WarehouseNames.WORKER))
+        : Math.max(now.desired(), min);
   }
 
   private static boolean founded(Warehouse warehouse) {
@@ -224,16 +229,17 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
    * count in the status, so that the set does not come back with fewer pods than the group has
    * members.
    */
-  private static int pods(Warehouse warehouse, Observed seen) {
-    return seen.find(StatefulSet.class, WarehouseNames.of(warehouse).meta())
+  private static int metaReplicas(Warehouse warehouse, ObservedObjects observed) {
+    return observed
+        .find(StatefulSet.class, WarehouseNames.of(warehouse).meta())
         .map(set -> set.getSpec().getReplicas())
-        .orElseGet(() -> founded(warehouse) ? toldPods(warehouse.getStatus()) : 0);
+        .orElseGet(() -> founded(warehouse) ? metaReplicasInStatus(warehouse.getStatus()) : 0);
   }
 
-  private static int toldPods(WarehouseStatus status) {
+  private static int metaReplicasInStatus(WarehouseStatus status) {
     return status.parts().stream()
-        .filter(part -> part.name().equals(WarehouseNames.META))
-        .mapToInt(PartStatus::replicas)
+        .filter(component -> component.name().equals(WarehouseNames.META))
+        .mapToInt(WarehouseComponentStatus::replicas)
         .sum();
   }
 
@@ -241,15 +247,15 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
   public ErrorStatusUpdateControl<Warehouse> updateErrorStatus(
       Warehouse warehouse, Context<Warehouse> context, Exception failure) {
     WarehouseStatus status =
-        new WarehouseStatusFactory(warehouse, Instant.now()).failed(Failures.text(failure));
-    transitions.tell(warehouse, status);
+        new WarehouseStatusFactory(warehouse, Instant.now()).failed(FailureMessages.text(failure));
+    transitions.record(warehouse, status);
     return StatusPatch.ofFailure(context, warehouse, status, Warehouse::new, failure);
   }
 
-  private UpdateControl<Warehouse> store(
-      Context<Warehouse> context, WarehouseStatus status, @Nullable Duration again) {
+  private UpdateControl<Warehouse> storeStatus(
+      Context<Warehouse> context, WarehouseStatus status, @Nullable Duration requeueAfter) {
     Warehouse resource = context.getPrimaryResource();
-    transitions.tell(resource, status);
-    return StatusPatch.of(context, resource, status, Warehouse::new, again);
+    transitions.record(resource, status);
+    return StatusPatch.of(context, resource, status, Warehouse::new, requeueAfter);
   }
 }

@@ -1,9 +1,9 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.crds.DeletionPolicy;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.apply.Observed;
+import dev.weir.operator.apply.ObservedObjects;
 import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -41,75 +41,79 @@ final class WarehouseSecrets {
    * @param name the Secret's name
    * @param fixed the entries with fixed, non-secret values
    * @param random the keys of the entries that get 256 random bits
-   * @param opensData whether the Secret is needed to read data that outlives the Warehouse
+   * @param protectsData whether the Secret is needed to read data that outlives the Warehouse
    */
-  record Wanted(
+  record GeneratedSecret(
       String component,
       String name,
       Map<String, String> fixed,
       Set<String> random,
-      boolean opensData) {}
+      boolean protectsData) {}
 
   private WarehouseSecrets() {}
 
-  static List<Wanted> wanted(Warehouse warehouse) {
+  static List<GeneratedSecret> specs(Warehouse warehouse) {
     WarehouseNames names = WarehouseNames.of(warehouse);
-    List<Wanted> wanted = new ArrayList<>();
+    List<GeneratedSecret> generated = new ArrayList<>();
     if (warehouse.getSpec().auth().adminTokenSecretRef() == null) {
-      wanted.add(
-          new Wanted(WarehouseNames.META, names.adminSecret(), Map.of(), Set.of(TOKEN), true));
+      generated.add(
+          new GeneratedSecret(
+              WarehouseNames.META, names.adminSecret(), Map.of(), Set.of(TOKEN), true));
     }
-    wanted.add(
-        new Wanted(WarehouseNames.META, names.partsSecret(), Map.of(), Set.of(TOKEN), false));
-    if (ManagedParts.runsStorage(warehouse)) {
-      wanted.add(
-          new Wanted(
+    generated.add(
+        new GeneratedSecret(
+            WarehouseNames.META, names.componentsSecret(), Map.of(), Set.of(TOKEN), false));
+    if (ManagedServices.runsStorage(warehouse)) {
+      generated.add(
+          new GeneratedSecret(
               WarehouseNames.STORAGE,
               names.storage(),
-              Map.of(StorageSettings.ACCESS_KEY_ID, WarehouseNames.OWN),
+              Map.of(StorageSettings.ACCESS_KEY_ID, WarehouseNames.MANAGED_NAME),
               Set.of(StorageSettings.SECRET_ACCESS_KEY),
               true));
     }
-    if (ManagedParts.runsDatabase(warehouse)) {
-      wanted.add(
-          new Wanted(
+    if (ManagedServices.runsDatabase(warehouse)) {
+      generated.add(
+          new GeneratedSecret(
               WarehouseNames.DATABASE,
               names.database(),
-              Map.of(DatabaseSettings.USERNAME, WarehouseNames.OWN),
+              Map.of(DatabaseSettings.USERNAME, WarehouseNames.MANAGED_NAME),
               Set.of(DatabaseSettings.PASSWORD),
               true));
     }
-    if (ManagedParts.redis(warehouse) != null) {
-      wanted.add(
-          new Wanted(
+    if (ManagedServices.redis(warehouse) != null) {
+      generated.add(
+          new GeneratedSecret(
               WarehouseNames.REDIS,
               names.redis(),
               Map.of(),
-              Set.of(RedisSettings.PASSWORD),
+              Set.of(RedisPodSettings.PASSWORD),
               false));
     }
-    return wanted;
+    return generated;
   }
 
   /**
    * Returns the token that components present to one another, or empty if its Secret does not exist
    * yet.
    */
-  static Optional<PartToken> parts(WarehouseNames names, Observed seen) {
-    return seen.find(Secret.class, names.partsSecret())
+  static Optional<ComponentToken> componentToken(WarehouseNames names, ObservedObjects observed) {
+    return observed
+        .find(Secret.class, names.componentsSecret())
         .map(Secret::getData)
         .map(data -> data.get(TOKEN))
         .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8))
-        .map(PartToken::of);
+        .map(ComponentToken::of);
   }
 
   /** Creates the missing Secrets, fills the empty ones, and returns all of them as stored. */
-  static List<Secret> ensure(KubernetesClient client, WarehouseModel model, Observed seen) {
+  static List<Secret> ensure(
+      KubernetesClient client, WarehouseModel model, ObservedObjects observed) {
     List<Secret> secrets = new ArrayList<>();
-    for (Wanted wanted : wanted(model.warehouse())) {
-      Secret live = seen.find(Secret.class, wanted.name()).orElse(null);
+    for (GeneratedSecret generated : specs(model.warehouse())) {
+      Secret live = observed.find(Secret.class, generated.name()).orElse(null);
       boolean filled = live != null && live.getData() != null && !live.getData().isEmpty();
-      secrets.add(filled ? live : write(client, fresh(model, wanted), live));
+      secrets.add(filled ? live : write(client, generate(model, generated), live));
     }
     return secrets;
   }
@@ -141,11 +145,11 @@ final class WarehouseSecrets {
   }
 
   /** Builds a Secret with new random values and the labels by which the operator finds it. */
-  static Secret fresh(WarehouseModel model, Wanted wanted) {
-    Map<String, String> data = new LinkedHashMap<>(wanted.fixed());
-    wanted.random().forEach(key -> data.put(key, random()));
+  static Secret generate(WarehouseModel model, GeneratedSecret generated) {
+    Map<String, String> data = new LinkedHashMap<>(generated.fixed());
+    generated.random().forEach(key -> data.put(key, random()));
     return new SecretBuilder()
-        .withMetadata(model.labelled(wanted.component(), wanted.name()))
+        .withMetadata(model.labeled(generated.component(), generated.name()))
         .withType("Opaque")
         .withStringData(data)
         .build();
@@ -153,13 +157,13 @@ final class WarehouseSecrets {
 
   /** Returns the Secrets with their desired metadata only. Their data is never applied. */
   static List<HasMetadata> metadata(WarehouseModel model) {
-    boolean dataStays = model.spec().deletionPolicy() == DeletionPolicy.RETAIN;
+    boolean retainData = model.spec().deletionPolicy() == DeletionPolicy.RETAIN;
     List<HasMetadata> metadata = new ArrayList<>();
-    for (Wanted secret : wanted(model.warehouse())) {
+    for (GeneratedSecret secret : specs(model.warehouse())) {
       metadata.add(
           new SecretBuilder()
               .withMetadata(
-                  dataStays && secret.opensData()
+                  retainData && secret.protectsData()
                       ? model.retained(secret.component(), secret.name())
                       : model.metadata(secret.component(), secret.name()))
               .build());

@@ -5,11 +5,11 @@ import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.validation.UnimplementedField;
-import dev.weir.crds.warehouse.PartStatus;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.warehouse.WarehouseComponentStatus;
 import dev.weir.crds.warehouse.WarehouseStatus;
-import dev.weir.operator.apply.Observed;
-import dev.weir.operator.apply.Pause;
+import dev.weir.operator.apply.ObservedObjects;
+import dev.weir.operator.apply.PauseAnnotation;
 import dev.weir.operator.apply.Rollout;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.membership.MembershipPlan;
@@ -39,8 +39,8 @@ final class WarehouseStatusFactory {
   }
 
   /** Returns the status for an invalid spec. Running pods are unaffected. */
-  WarehouseStatus refused(String text) {
-    conditions.fails(ConditionType.ACCEPTED, Reason.INVALID_SPEC, text);
+  WarehouseStatus rejected(String text) {
+    conditions.setFalse(ConditionType.ACCEPTED, Reason.INVALID_SPEC, text);
     return stopped(Reason.INVALID_SPEC, text);
   }
 
@@ -53,21 +53,22 @@ final class WarehouseStatusFactory {
    * Returns the status while the referenced issuer has not issued the certificates. Running pods
    * are unaffected.
    */
-  WarehouseStatus unissued(List<String> waited) {
-    return unresolved(Reason.REFERENCE_NOT_READY, waited);
+  WarehouseStatus unissued(List<String> pending) {
+    return unresolved(Reason.REFERENCE_NOT_READY, pending);
   }
 
   private WarehouseStatus unresolved(Reason reason, List<String> missing) {
     accept();
     String text = String.join("\n", missing);
-    conditions.fails(ConditionType.RESOLVED_REFS, reason, text);
+    conditions.setFalse(ConditionType.RESOLVED_REFS, reason, text);
     return stopped(reason, text);
   }
 
   /** Returns the status of a paused Warehouse, whose pods keep running. */
   WarehouseStatus paused() {
-    Pause.tell(warehouse, before == null ? List.of() : before.conditions(), conditions);
-    return kept(null);
+    PauseAnnotation.setConditions(
+        warehouse, before == null ? List.of() : before.conditions(), conditions);
+    return withPreviousState(null);
   }
 
   /** Returns the status after a failure to write the objects. */
@@ -77,13 +78,13 @@ final class WarehouseStatusFactory {
 
   private WarehouseStatus stopped(Reason reason, String text) {
     conditions
-        .fails(ConditionType.RECONCILING, reason, "no changes are in progress")
-        .fails(ConditionType.READY, reason, text);
-    return kept(text);
+        .setFalse(ConditionType.RECONCILING, reason, "no changes are in progress")
+        .setFalse(ConditionType.READY, reason, text);
+    return withPreviousState(text);
   }
 
   /** Returns the previous status with updated conditions and error. */
-  private WarehouseStatus kept(@Nullable String error) {
+  private WarehouseStatus withPreviousState(@Nullable String error) {
     return status(
         before == null ? List.of() : before.parts(),
         before == null ? null : before.version(),
@@ -98,69 +99,78 @@ final class WarehouseStatusFactory {
    */
   WarehouseStatus applied(
       WarehouseModel model,
-      Observed objects,
+      ObservedObjects objects,
       MembershipPlan membership,
       Map<String, String> waiting) {
     accept();
-    conditions.holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "all referenced Secrets exist");
+    conditions.setTrue(
+        ConditionType.RESOLVED_REFS, Reason.RESOLVED, "all referenced Secrets exist");
     Map<String, Rollout> rollouts = rollouts(model, objects);
-    List<String> behind =
+    List<String> incomplete =
         rollouts.entrySet().stream()
-            .filter(part -> !part.getValue().complete())
+            .filter(component -> !component.getValue().complete())
             .map(
-                part ->
+                component ->
                     "%s %d of %d ready"
                         .formatted(
-                            part.getKey(), part.getValue().ready(), part.getValue().wanted()))
+                            component.getKey(),
+                            component.getValue().ready(),
+                            component.getValue().desired()))
             .collect(Collectors.toList());
     if (!membership.settled()) {
-      behind.add(membership.message());
+      incomplete.add(membership.message());
     }
-    waiting.forEach((part, other) -> behind.add(part + " will be upgraded after " + other));
+    waiting.forEach(
+        (component, other) -> incomplete.add(component + " will be upgraded after " + other));
     boolean rolling =
-        !waiting.isEmpty() || rollouts.values().stream().anyMatch(part -> !part.updated());
+        !waiting.isEmpty()
+            || rollouts.values().stream().anyMatch(component -> !component.updated());
     boolean degraded =
         rollouts.values().stream()
-            .anyMatch(part -> part.ready() > 0 && part.ready() < part.wanted());
-    String text = String.join(", ", behind);
-    if (behind.isEmpty()) {
+            .anyMatch(
+                component -> component.ready() > 0 && component.ready() < component.desired());
+    String text = String.join(", ", incomplete);
+    if (incomplete.isEmpty()) {
       String url = IngressObjects.publicUrl(warehouse);
       conditions
-          .fails(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
-          .holds(ConditionType.READY, Reason.AS_SPECIFIED, "available at " + url);
+          .setFalse(ConditionType.RECONCILING, Reason.AS_SPECIFIED, "no changes are in progress")
+          .setTrue(ConditionType.READY, Reason.AS_SPECIFIED, "available at " + url);
     } else {
       Reason reason = rolling ? Reason.ROLLING_UPDATE : Reason.PROGRESSING;
       conditions
-          .holds(ConditionType.RECONCILING, reason, text)
-          .fails(
+          .setTrue(ConditionType.RECONCILING, reason, text)
+          .setFalse(
               ConditionType.READY, degraded && !rolling ? Reason.REPLICAS_MISSING : reason, text);
     }
     if (degraded) {
-      conditions.holds(ConditionType.DEGRADED, Reason.REPLICAS_MISSING, text);
+      conditions.setTrue(ConditionType.DEGRADED, Reason.REPLICAS_MISSING, text);
     } else {
-      conditions.fails(
+      conditions.setFalse(
           ConditionType.DEGRADED,
           Reason.AS_SPECIFIED,
           "no component is running below its desired pod count");
     }
-    List<PartStatus> parts =
+    List<WarehouseComponentStatus> components =
         rollouts.entrySet().stream()
             .map(
-                part ->
-                    new PartStatus(
-                        part.getKey(), part.getValue().wanted(), part.getValue().ready(), null))
+                component ->
+                    new WarehouseComponentStatus(
+                        component.getKey(),
+                        component.getValue().desired(),
+                        component.getValue().ready(),
+                        null))
             .toList();
     String version =
-        behind.isEmpty() ? tag(model.image()) : before == null ? null : before.version();
-    return status(parts, version, null, membership.founded());
+        incomplete.isEmpty() ? tag(model.image()) : before == null ? null : before.version();
+    return status(components, version, null, membership.founded());
   }
 
   private void accept() {
-    conditions.holds(
+    conditions.setTrue(
         ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(warehouse));
   }
 
-  private static Map<String, Rollout> rollouts(WarehouseModel model, Observed objects) {
+  private static Map<String, Rollout> rollouts(WarehouseModel model, ObservedObjects objects) {
     WarehouseNames names = model.names();
     Map<String, Rollout> rollouts = new LinkedHashMap<>();
     put(rollouts, WarehouseNames.STORAGE, objects.find(StatefulSet.class, names.storage()));
@@ -181,12 +191,15 @@ final class WarehouseStatusFactory {
   }
 
   private static void put(
-      Map<String, Rollout> rollouts, String part, java.util.Optional<StatefulSet> set) {
-    set.ifPresent(found -> rollouts.put(part, Rollout.of(found)));
+      Map<String, Rollout> rollouts, String component, java.util.Optional<StatefulSet> set) {
+    set.ifPresent(found -> rollouts.put(component, Rollout.of(found)));
   }
 
   private WarehouseStatus status(
-      List<PartStatus> parts, @Nullable String version, @Nullable String error, boolean founded) {
+      List<WarehouseComponentStatus> components,
+      @Nullable String version,
+      @Nullable String error,
+      boolean founded) {
     WarehouseNames names = WarehouseNames.of(warehouse);
     return new WarehouseStatus(
         conditions.toList(),
@@ -195,7 +208,7 @@ final class WarehouseStatusFactory {
         IngressObjects.publicUrl(warehouse),
         "grpc://" + names.host(names.gateway()) + ":" + PodEnvironment.FLIGHT_PORT,
         IngressObjects.catalogUrl(warehouse),
-        parts,
+        components,
         null,
         null,
         error,

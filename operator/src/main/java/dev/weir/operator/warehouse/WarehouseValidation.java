@@ -46,7 +46,7 @@ final class WarehouseValidation {
               + "jdbc:postgresql://postgres.analytics:5432/weir");
     }
     ExternalService redis = spec.redis() == null ? null : spec.redis().external();
-    if (redis != null && !isRead(() -> RedisConfig.parse(redis.url()))) {
+    if (redis != null && !isParseable(() -> RedisConfig.parse(redis.url()))) {
       problems.add(
           "spec.redis.external.url: not a Redis URL; for example: "
               + "redis://redis.analytics:6379, or rediss://redis.analytics:6379 over TLS, "
@@ -54,7 +54,7 @@ final class WarehouseValidation {
               + "redis+cluster://one:6379,two:6379");
     }
     ExternalService search = spec.search() == null ? null : spec.search().external();
-    if (search != null && !isRead(() -> SearchConfig.parse(search.url()))) {
+    if (search != null && !isParseable(() -> SearchConfig.parse(search.url()))) {
       problems.add(
           "spec.search.external.url: not an OpenSearch URL; for example: "
               + "https://opensearch.analytics:9200");
@@ -65,7 +65,7 @@ final class WarehouseValidation {
     return problems;
   }
 
-  private static boolean isRead(Supplier<?> config) {
+  private static boolean isParseable(Supplier<?> config) {
     try {
       Object unused = config.get();
       return true;

@@ -29,28 +29,31 @@ public final class WarehouseWatch {
    * Reconciles the resources that reference a Warehouse when it is created, deleted or changed in a
    * relevant way.
    *
-   * @param named returns the name of a resource's Warehouse
-   * @param matters tests the new and the old Warehouse for a relevant change
+   * @param warehouseName returns the name of a resource's Warehouse
+   * @param isRelevant tests the new and the old Warehouse for a relevant change
    */
   public static <P extends WeirResource<?, ?>> EventSource<Warehouse, P> of(
       EventSourceContext<P> context,
-      Function<P, String> named,
-      BiPredicate<Warehouse, Warehouse> matters) {
+      Function<P, String> warehouseName,
+      BiPredicate<Warehouse, Warehouse> isRelevant) {
     context
         .getPrimaryCache()
         .addIndexer(
             INDEX,
-            resource -> List.of(key(resource.getMetadata().getNamespace(), named.apply(resource))));
+            resource ->
+                List.of(key(resource.getMetadata().getNamespace(), warehouseName.apply(resource))));
     PrimaryToSecondaryMapper<P> toWarehouse =
         resource ->
-            Set.of(new ResourceID(named.apply(resource), resource.getMetadata().getNamespace()));
+            Set.of(
+                new ResourceID(
+                    warehouseName.apply(resource), resource.getMetadata().getNamespace()));
     return new InformerEventSource<>(
         InformerEventSourceConfiguration.from(Warehouse.class, context.getPrimaryResourceClass())
             .withNamespacesInheritedFromController()
             .withPrimaryToSecondaryMapper(toWarehouse)
             .withSecondaryToPrimaryMapper(
-                warehouse -> thatName(context, warehouse, warehouse.getMetadata().getName()))
-            .withOnUpdateFilter(matters::test)
+                warehouse -> referencing(context, warehouse, warehouse.getMetadata().getName()))
+            .withOnUpdateFilter(isRelevant::test)
             .build(),
         context);
   }
@@ -60,11 +63,12 @@ public final class WarehouseWatch {
    * the index that {@link #of} adds.
    */
   public static <P extends WeirResource<?, ?>> EventSource<Secret, P> ofSecrets(
-      EventSourceContext<P> context, Function<P, String> named) {
+      EventSourceContext<P> context, Function<P, String> warehouseName) {
     PrimaryToSecondaryMapper<P> toSecrets =
         resource -> {
           String namespace = resource.getMetadata().getNamespace();
-          return SecretRestarts.readAtStart(new WarehouseNames(namespace, named.apply(resource)))
+          return SecretRestarts.readAtStart(
+                  new WarehouseNames(namespace, warehouseName.apply(resource)))
               .stream()
               .map(secret -> new ResourceID(secret, namespace))
               .collect(Collectors.toSet());
@@ -75,12 +79,12 @@ public final class WarehouseWatch {
             .withLabelSelector(Labels.watch(HasMetadata.getKind(Warehouse.class)))
             .withPrimaryToSecondaryMapper(toSecrets)
             .withSecondaryToPrimaryMapper(
-                secret -> thatName(context, secret, Labels.ownerOf(secret)))
+                secret -> referencing(context, secret, Labels.ownerOf(secret)))
             .build(),
         context);
   }
 
-  private static <P extends HasMetadata> Set<ResourceID> thatName(
+  private static <P extends HasMetadata> Set<ResourceID> referencing(
       EventSourceContext<P> context, HasMetadata changed, String warehouse) {
     return context
         .getPrimaryCache()
@@ -95,12 +99,12 @@ public final class WarehouseWatch {
   }
 
   /** Returns whether the Warehouse's spec changed. */
-  public static boolean isOtherSpecification(Warehouse now, Warehouse before) {
+  public static boolean specChanged(Warehouse now, Warehouse before) {
     return !Objects.equals(now.getMetadata().getGeneration(), before.getMetadata().getGeneration());
   }
 
   /** Returns whether the Warehouse started or stopped serving requests. */
-  public static boolean isOtherwiseServing(Warehouse now, Warehouse before) {
-    return Serving.of(now) != Serving.of(before);
+  public static boolean servingChanged(Warehouse now, Warehouse before) {
+    return WarehouseAvailability.isServing(now) != WarehouseAvailability.isServing(before);
   }
 }

@@ -1,6 +1,6 @@
 package dev.weir.operator.warehouse;
 
-import dev.weir.contracts.component.TlsFolder;
+import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.pod.PodSettings;
 import dev.weir.crds.reference.SecretKeyRef;
@@ -8,7 +8,7 @@ import dev.weir.crds.warehouse.Image;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
-import dev.weir.operator.pod.PartPod;
+import dev.weir.operator.pod.ComponentPodBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -21,7 +21,7 @@ public final class WeirPods {
   public static final String DATA_FOLDER = "/var/lib/weir";
 
   private static final Map<String, String> TLS_FILES =
-      Stream.of(TlsFolder.CERTIFICATE, TlsFolder.KEY, TlsFolder.AUTHORITIES)
+      Stream.of(TlsDirectory.CERTIFICATE, TlsDirectory.KEY, TlsDirectory.CA_CERTIFICATES)
           .collect(Collectors.toUnmodifiableMap(Function.identity(), Function.identity()));
 
   private WeirPods() {}
@@ -31,28 +31,28 @@ public final class WeirPods {
    *
    * @param role the server role, which is also the component name
    */
-  public static PartPod of(
+  public static ComponentPodBuilder of(
       String role, Warehouse warehouse, OperatorConfig config, PodSettings settings) {
     Image image = warehouse.getSpec().image();
-    return new PartPod(role, WarehouseModel.imageOf(image, config), settings)
-        .pulledWith(image == null ? List.of() : image.pullSecretRefs())
+    return new ComponentPodBuilder(role, WarehouseModel.imageOf(image, config), settings)
+        .imagePullSecrets(image == null ? List.of() : image.pullSecretRefs())
         .environment(PodEnvironment.ROLE, role)
-        .fieldOfPod(PodEnvironment.POD, "metadata.name")
-        .fieldOfPod(PodEnvironment.ADDRESS, "status.podIP")
+        .fieldVariable(PodEnvironment.POD, "metadata.name")
+        .fieldVariable(PodEnvironment.ADDRESS, "status.podIP")
         .environment(PodEnvironment.DATA, DATA_FOLDER)
-        .secretFolder(
+        .secretVolume(
             "parts",
-            PodEnvironment.PARTS_FOLDER,
-            WarehouseNames.of(warehouse).partsSecret(),
+            PodEnvironment.COMPONENT_TOKEN_FOLDER,
+            WarehouseNames.of(warehouse).componentsSecret(),
             Map.of(WarehouseSecrets.TOKEN, "token"))
         .environment(PodEnvironment.TLS, PodEnvironment.TLS_REQUIRED)
-        .secretFolder(
+        .secretVolume(
             "tls",
             PodEnvironment.TLS_FOLDER,
             WarehouseNames.of(warehouse).tlsSecret(holder(role)),
             TLS_FILES)
         .port("http", PodEnvironment.HTTP_PORT)
-        .probedAsWeir(PodEnvironment.HTTP_PORT);
+        .weirProbes(PodEnvironment.HTTP_PORT);
   }
 
   /**
@@ -62,7 +62,7 @@ public final class WeirPods {
     return role.equals(WarehouseNames.WORKER) ? WarehouseNames.WEB : role;
   }
 
-  static PartPod of(String role, WarehouseModel model, PodSettings settings) {
+  static ComponentPodBuilder of(String role, WarehouseModel model, PodSettings settings) {
     return of(role, model.warehouse(), model.config(), settings);
   }
 
@@ -70,10 +70,10 @@ public final class WeirPods {
    * Mounts the credentials of external databases, which follow changes to Connections without a
    * restart.
    */
-  public static void connections(PartPod pod, Warehouse warehouse) {
-    PartPod unused =
+  public static void mountConnections(ComponentPodBuilder pod, Warehouse warehouse) {
+    ComponentPodBuilder unused =
         pod.environment(PodEnvironment.SECRETS, PodEnvironment.SECRETS_FOLDER)
-            .optionalSecretFolder(
+            .optionalSecretVolume(
                 "connections",
                 PodEnvironment.SECRETS_FOLDER,
                 WarehouseNames.of(warehouse).connectionsSecret(),
@@ -81,10 +81,10 @@ public final class WeirPods {
   }
 
   /** Mounts the initial administrator token. */
-  static void admin(PartPod pod, WarehouseModel model) {
+  static void mountAdminToken(ComponentPodBuilder pod, WarehouseModel model) {
     SecretKeyRef given = AdminToken.of(model.warehouse());
-    PartPod unused =
-        pod.secretFolder(
+    ComponentPodBuilder unused =
+        pod.secretVolume(
             "admin", PodEnvironment.ADMIN_FOLDER, given.name(), Map.of(given.key(), "token"));
   }
 }

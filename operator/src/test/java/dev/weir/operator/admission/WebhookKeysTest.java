@@ -19,12 +19,12 @@ class WebhookKeysTest {
   private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
   private static final Set<String> HOSTS = Set.of("weir-operator.weir-system.svc", "192.0.2.7");
 
-  private final WebhookKeys fresh = WebhookKeys.fresh(HOSTS, START);
+  private final WebhookKeys fresh = WebhookKeys.generate(HOSTS, START);
 
   @Test
   void shouldChangeNothingWhileNothingIsDue() {
-    assertThat(fresh.next(HOSTS, START.plus(Duration.ofDays(59)))).isSameAs(fresh);
-    assertThat(fresh.next(HOSTS, START.plus(Duration.ofDays(61)))).isNotSameAs(fresh);
+    assertThat(fresh.renewed(HOSTS, START.plus(Duration.ofDays(59)))).isSameAs(fresh);
+    assertThat(fresh.renewed(HOSTS, START.plus(Duration.ofDays(61)))).isNotSameAs(fresh);
   }
 
   /**
@@ -40,7 +40,7 @@ class WebhookKeysTest {
     for (int hour = 12; hour < 6 * 365 * 24; hour += 12) {
       // When
       Instant now = START.plus(Duration.ofHours(hour));
-      WebhookKeys next = keys.next(HOSTS, now);
+      WebhookKeys next = keys.renewed(HOSTS, now);
 
       // Then
       X509Certificate serving = next.serving().certificate();
@@ -50,7 +50,7 @@ class WebhookKeysTest {
         assertThat(next.path()).isEqualTo(keys.path());
       }
       assertThat(Renewal.isValid(serving, now.plus(Duration.ofDays(20)))).isTrue();
-      authorities += next.trust().authority() == keys.trust().authority() ? 0 : 1;
+      authorities += next.trust().ca() == keys.trust().ca() ? 0 : 1;
       shown += next.serving() == keys.serving() ? 0 : 1;
       keys = next;
     }
@@ -63,7 +63,7 @@ class WebhookKeysTest {
   void shouldRecoverImmediatelyAfterALongOutage() {
     Instant late = START.plus(Duration.ofDays(1_000));
 
-    WebhookKeys next = fresh.next(HOSTS, late);
+    WebhookKeys next = fresh.renewed(HOSTS, late);
 
     assertThat(Renewal.isValid(next.serving().certificate(), late)).isTrue();
     assertThat(next.trust().isIssuerOf(next.serving().certificate())).isTrue();
@@ -72,7 +72,7 @@ class WebhookKeysTest {
 
   @Test
   void shouldReissueWhenTheHostNamesChange() throws Exception {
-    WebhookKeys next = fresh.next(Set.of("weir-operator.other.svc"), START);
+    WebhookKeys next = fresh.renewed(Set.of("weir-operator.other.svc"), START);
 
     assertThat(next.serving().certificate().getSubjectAlternativeNames())
         .extracting(name -> (Object) name.get(1))
@@ -89,7 +89,7 @@ class WebhookKeysTest {
     assertThat(read.serving()).isEqualTo(fresh.serving());
     assertThat(read.trust().bundle()).isEqualTo(fresh.trust().bundle());
     assertThat(read.path()).isEqualTo(fresh.path()).matches("/[0-9a-f]{32}");
-    assertThat(read.next(HOSTS, START)).isSameAs(read);
+    assertThat(read.renewed(HOSTS, START)).isSameAs(read);
     assertThat(fresh.toString()).doesNotContain(fresh.path().substring(1));
     assertThat(new String(Base64.getDecoder().decode(fresh.bundle()), StandardCharsets.US_ASCII))
         .contains("BEGIN CERTIFICATE")

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.operator.metrics.OperatorMetrics;
-import dev.weir.operator.runtime.ControlPlane;
 import dev.weir.operator.runtime.Eventually;
+import dev.weir.operator.runtime.TestingControlPlane;
 import dev.weir.operator.runtime.TestingWebhook;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -37,7 +37,7 @@ class WebhookRotationIT {
   private static final Duration API_SERVER_WAITS = Duration.ofSeconds(5);
   private static final Set<String> HOSTS = Set.of("127.0.0.1");
 
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
   private final String namespace = controlPlane.namespace("rotation");
 
@@ -56,13 +56,13 @@ class WebhookRotationIT {
    * Returns whether the API server bypassed the webhook for a reason other than a timeout on a slow
    * host.
    */
-  private boolean isPassed() {
+  private boolean isBypassed() {
     long begun = System.nanoTime();
-    return !isRefused() && System.nanoTime() - begun < API_SERVER_WAITS.toNanos();
+    return !isDenied() && System.nanoTime() - begun < API_SERVER_WAITS.toNanos();
   }
 
   /** Returns whether the API server called the webhook and got its denial. */
-  private boolean isRefused() {
+  private boolean isDenied() {
     Notebook notebook =
         Serialization.unmarshal(
             """
@@ -85,28 +85,28 @@ class WebhookRotationIT {
     // Given an old CA and a certificate that is not new
     Instant now = Instant.now();
     WebhookSecret secret = new WebhookSecret(client, namespace);
-    secret.agree(HOSTS, now.minus(Duration.ofDays(500)));
+    secret.ensure(HOSTS, now.minus(Duration.ofDays(500)));
     AtomicReference<Instant> clock = new AtomicReference<>(now.minus(Duration.ofDays(70)));
     AtomicBoolean enough = new AtomicBoolean();
     AtomicInteger asked = new AtomicInteger();
     AtomicInteger passed = new AtomicInteger();
-    Admission admission =
-        new Admission(
+    AdmissionReviewer admission =
+        new AdmissionReviewer(
             request -> Verdict.refused("no"),
             new OperatorMetrics(new CollectorRegistry()),
             Duration.ofSeconds(4));
     try (TestingWebhook api = new TestingWebhook(client, namespace);
-        Webhook webhook =
-            new Webhook(api.config(), namespace, client, admission, clock::get, PERIOD)) {
+        AdmissionWebhook webhook =
+            new AdmissionWebhook(api.config(), namespace, client, admission, clock::get, PERIOD)) {
       webhook.start();
-      Eventually.holds(() -> assertThat(isRefused()).isTrue());
+      Eventually.holds(() -> assertThat(isDenied()).isTrue());
       WebhookKeys first = stored();
       Thread asking =
           Thread.ofPlatform()
               .start(
                   () -> {
                     while (!enough.get()) {
-                      passed.addAndGet(isPassed() ? 1 : 0);
+                      passed.addAndGet(isBypassed() ? 1 : 0);
                       asked.incrementAndGet();
                     }
                   });
@@ -122,7 +122,7 @@ class WebhookRotationIT {
 
         // Then the old CA is still trusted, and its certificate is still served
         assertThat(second.trust().former())
-            .containsExactly(first.trust().authority().self().certificate());
+            .containsExactly(first.trust().ca().self().certificate());
         assertThat(second.serving()).isEqualTo(first.serving());
 
         // When the new CA has propagated
@@ -134,7 +134,7 @@ class WebhookRotationIT {
         stored()
             .serving()
             .certificate()
-            .verify(second.trust().authority().self().certificate().getPublicKey());
+            .verify(second.trust().ca().self().certificate().getPublicKey());
         int before = asked.get();
         Thread.sleep(PERIOD.multipliedBy(2));
         Eventually.holds(() -> assertThat(asked.get()).isGreaterThan(before + 2));
@@ -152,7 +152,7 @@ class WebhookRotationIT {
     List<Callable<WebhookKeys>> operators = new ArrayList<>();
     Instant now = Instant.now();
     for (int i = 0; i < 6; i++) {
-      operators.add(() -> new WebhookSecret(client, namespace).agree(HOSTS, now));
+      operators.add(() -> new WebhookSecret(client, namespace).ensure(HOSTS, now));
     }
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<WebhookKeys> fresh = results(threads.invokeAll(operators));

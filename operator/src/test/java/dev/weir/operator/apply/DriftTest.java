@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class DriftTest {
 
-  private static Deployment wanted() {
+  private static Deployment desired() {
     return new DeploymentBuilder()
         .withNewMetadata()
         .withName("a")
@@ -48,7 +48,7 @@ class DriftTest {
    * without empty values.
    */
   private static Deployment live() {
-    Deployment live = wanted();
+    Deployment live = desired();
     live.getMetadata().setResourceVersion("7");
     live.getSpec().setRevisionHistoryLimit(10);
     Container container = container(live);
@@ -66,7 +66,7 @@ class DriftTest {
   private static boolean driftsAfter(Consumer<Deployment> change) {
     Deployment live = live();
     change.accept(live);
-    return Drift.between(wanted(), live);
+    return Drift.between(desired(), live);
   }
 
   @Test
@@ -89,13 +89,13 @@ class DriftTest {
 
   @Test
   void shouldHashIndependentlyOfLabelOrder() {
-    Deployment one = wanted();
+    Deployment one = desired();
     one.getMetadata().getLabels().put("y", "2");
-    Deployment other = wanted();
+    Deployment other = desired();
     other.getMetadata().getLabels().clear();
     other.getMetadata().getLabels().put("y", "2");
     other.getMetadata().getLabels().put("x", "1");
 
-    assertThat(Drift.hash(one)).isEqualTo(Drift.hash(other)).isNotEqualTo(Drift.hash(wanted()));
+    assertThat(Drift.hash(one)).isEqualTo(Drift.hash(other)).isNotEqualTo(Drift.hash(desired()));
   }
 }

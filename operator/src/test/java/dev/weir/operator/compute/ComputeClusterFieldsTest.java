@@ -41,6 +41,7 @@ class ComputeClusterFieldsTest {
 
   private Object objects(ComputeCluster cluster) {
     int replicas = ComputeClusterReconciler.replicas(cluster, null);
-    return ComputeObjects.of(new ComputeModel(cluster, warehouse, TestingConfig.alone(), replicas));
+    return ComputeObjects.of(
+        new ComputeModel(cluster, warehouse, TestingConfig.withoutLeaderElection(), replicas));
   }
 }

@@ -24,7 +24,10 @@ class ComputeObjectsTest {
         name,
         ComputeObjects.of(
             new ComputeModel(
-                cluster, warehouse, TestingConfig.alone(), replicas(cluster.getSpec()))));
+                cluster,
+                warehouse,
+                TestingConfig.withoutLeaderElection(),
+                replicas(cluster.getSpec()))));
   }
 
   /** Returns the replica count, assuming that the autoscaler chose one node. */

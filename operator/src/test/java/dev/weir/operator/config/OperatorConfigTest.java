@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OperatorConfigTest {
-  private static final Map<String, String> LEAST =
+  private static final Map<String, String> REQUIRED =
       Map.of(
           "WEIR_IMAGE_REPOSITORY", "weir",
           "WEIR_IMAGE_TAG", "1",
@@ -29,7 +29,7 @@ class OperatorConfigTest {
 
   @Test
   void shouldUseDefaultsForOptionalSettings() {
-    OperatorConfig config = OperatorConfig.of(LEAST);
+    OperatorConfig config = OperatorConfig.of(REQUIRED);
 
     assertThat(config.minioImage()).isEqualTo(OperatorConfig.MINIO_IMAGE_DEFAULT);
     assertThat(config.postgresImage()).isEqualTo(OperatorConfig.POSTGRES_IMAGE_DEFAULT);
@@ -42,7 +42,7 @@ class OperatorConfigTest {
 
   @Test
   void shouldReadEveryVariable() {
-    Map<String, String> environment = new HashMap<>(LEAST);
+    Map<String, String> environment = new HashMap<>(REQUIRED);
     environment.put("WEIR_MINIO_IMAGE", "m:1");
     environment.put("WEIR_POSTGRES_IMAGE", "p:1");
     environment.put("WEIR_REDIS_IMAGE", "r:1");
@@ -110,7 +110,7 @@ class OperatorConfigTest {
   @ParameterizedTest
   @ValueSource(strings = {"registry.example.com", "ftp://registry.example.com", "https://", "h t"})
   void shouldRejectAnInvalidRegistryUrl(String address) {
-    Map<String, String> environment = new HashMap<>(LEAST);
+    Map<String, String> environment = new HashMap<>(REQUIRED);
     environment.put("WEIR_NPM_REGISTRY", address);
 
     assertThatThrownBy(() -> OperatorConfig.of(environment))
@@ -128,7 +128,7 @@ class OperatorConfigTest {
     "WEIR_WEBHOOK_URL, 'https://a b'"
   })
   void shouldRejectAnInvalidWebhookAddress(String name, String value) {
-    Map<String, String> environment = new HashMap<>(LEAST);
+    Map<String, String> environment = new HashMap<>(REQUIRED);
     environment.put("WEIR_WEBHOOK_PORT", "7443");
     assertThat(OperatorConfig.of(environment).webhook())
         .isEqualTo(new WebhookConfig("0.0.0.0", 7443, null));

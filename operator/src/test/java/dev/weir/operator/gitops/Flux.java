@@ -3,9 +3,9 @@ package dev.weir.operator.gitops;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.weir.e2e.cluster.build.ClusterBinaries;
-import dev.weir.e2e.cluster.local.Preconditions;
-import dev.weir.e2e.cluster.process.Command;
-import dev.weir.operator.runtime.Definitions;
+import dev.weir.e2e.cluster.local.HostPrerequisites;
+import dev.weir.e2e.cluster.process.HostCommand;
+import dev.weir.operator.runtime.CrdInstaller;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -31,7 +31,7 @@ public final class Flux implements AutoCloseable {
   private static final String API_VERSION = "kustomize.toolkit.fluxcd.io/v1";
   private static final String KIND = "Kustomization";
   private static final String SOURCE = "commits";
-  private static final int PATIENCE_SECONDS = 180;
+  private static final int TIMEOUT_SECONDS = 180;
 
   private final KubernetesClient client;
   private final String namespace;
@@ -50,10 +50,11 @@ public final class Flux implements AutoCloseable {
 
   /** Skips the test if Git is missing, or if Flux is neither cached nor buildable on this host. */
   public static void assumeAvailable() {
-    List<String> missing = Preconditions.missingForPrograms("flux", "definitions");
+    List<String> missing = HostPrerequisites.missingForExecutables("flux", "definitions");
     assumeTrue(missing.isEmpty(), () -> "NOT TESTED: no Flux on this machine; it lacks " + missing);
     assumeTrue(
-        Command.exists("git"), "NOT TESTED: git is not on the PATH (Debian: apt-get install git)");
+        HostCommand.exists("git"),
+        "NOT TESTED: git is not on the PATH (Debian: apt-get install git)");
   }
 
   /**
@@ -70,7 +71,7 @@ public final class Flux implements AutoCloseable {
       String namespace,
       Path folder)
       throws IOException {
-    Definitions.install(client, definitions(binaries.foreignDefinitions()));
+    CrdInstaller.install(client, definitions(binaries.thirdPartyCrds()));
     ArtifactSource source =
         new ArtifactSource(
             client,
@@ -145,17 +146,17 @@ public final class Flux implements AutoCloseable {
   }
 
   /** Waits until the Kustomization satisfies the condition. */
-  public Kustomization await(String name, String what, Predicate<Kustomization> condition) {
+  public Kustomization await(String name, String description, Predicate<Kustomization> condition) {
     try {
       return Kustomization.of(
           kustomization(name)
               .waitUntilCondition(
                   found -> found != null && condition.test(Kustomization.of(found)),
-                  PATIENCE_SECONDS,
+                  TIMEOUT_SECONDS,
                   TimeUnit.SECONDS));
     } catch (KubernetesClientTimeoutException late) {
       throw new AssertionError(
-          "Kustomization %s is not %s but %s".formatted(name, what, status(name)), late);
+          "Kustomization %s is not %s but %s".formatted(name, description, status(name)), late);
     }
   }
 
@@ -163,7 +164,7 @@ public final class Flux implements AutoCloseable {
   public void delete(String name) {
     kustomization(name).delete();
     try {
-      kustomization(name).waitUntilCondition(Objects::isNull, PATIENCE_SECONDS, TimeUnit.SECONDS);
+      kustomization(name).waitUntilCondition(Objects::isNull, TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (KubernetesClientTimeoutException late) {
       throw new AssertionError(
           "Kustomization %s is not gone but %s".formatted(name, status(name)), late);

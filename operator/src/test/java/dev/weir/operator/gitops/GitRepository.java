@@ -1,6 +1,6 @@
 package dev.weir.operator.gitops;
 
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ public final class GitRepository {
   }
 
   private String git(String... arguments) {
-    return Command.of("git")
+    return HostCommand.of("git")
         .and(arguments)
         .in(folder)
         .with("GIT_CONFIG_GLOBAL", "/dev/null")

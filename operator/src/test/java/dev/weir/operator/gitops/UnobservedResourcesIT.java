@@ -10,7 +10,7 @@ import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
-import dev.weir.operator.runtime.ControlPlane;
+import dev.weir.operator.runtime.TestingControlPlane;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -42,7 +42,7 @@ class UnobservedResourcesIT {
   @BeforeEach
   void start() throws IOException {
     Flux.assumeAvailable();
-    ControlPlane controlPlane = ControlPlane.shared();
+    TestingControlPlane controlPlane = TestingControlPlane.shared();
     namespace = controlPlane.namespace("unobserved");
     flux =
         Flux.start(
@@ -59,7 +59,7 @@ class UnobservedResourcesIT {
     if (flux != null) {
       flux.close();
     }
-    KubernetesClient client = ControlPlane.shared().client();
+    KubernetesClient client = TestingControlPlane.shared().client();
     for (Kind kind : Kind.values()) {
       client.resources(kind.type()).inNamespace(namespace).delete();
     }

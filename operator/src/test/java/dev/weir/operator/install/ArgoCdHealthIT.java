@@ -8,8 +8,8 @@ import dev.weir.crds.kind.Kind;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
-import dev.weir.e2e.cluster.local.Preconditions;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.local.HostPrerequisites;
+import dev.weir.e2e.cluster.process.HostCommand;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class ArgoCdHealthIT {
 
   @BeforeAll
   static void build() {
-    List<String> missing = Preconditions.missingForPrograms("lua");
+    List<String> missing = HostPrerequisites.missingForExecutables("lua");
     assumeTrue(missing.isEmpty(), () -> "NOT TESTED: this machine lacks " + missing);
     lua =
         new ClusterBinaries(
@@ -72,7 +72,7 @@ class ArgoCdHealthIT {
             """
                 .formatted(literal(Serialization.unmarshal(text, JsonNode.class)), script()));
 
-    String printed = Command.of(lua.toString(), program.toString()).run("run the script");
+    String printed = HostCommand.of(lua.toString(), program.toString()).run("run the script");
 
     assertThat(printed.strip())
         .isEqualTo(text.lines().findFirst().orElseThrow().substring(EXPECT.length()));

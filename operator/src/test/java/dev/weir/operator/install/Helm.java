@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
-import dev.weir.e2e.cluster.local.Preconditions;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.local.HostPrerequisites;
+import dev.weir.e2e.cluster.process.HostCommand;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
@@ -22,19 +22,19 @@ import java.util.List;
 public final class Helm {
   private static final Path ROOT = Path.of(System.getProperty("weir.root"));
 
-  private final Path program;
+  private final Path executable;
   private final Path folder;
   private final String kubeconfig;
 
-  private Helm(Path program, Path folder, String kubeconfig) {
-    this.program = program;
+  private Helm(Path executable, Path folder, String kubeconfig) {
+    this.executable = executable;
     this.folder = folder;
     this.kubeconfig = kubeconfig;
   }
 
   /** Returns a Helm without a cluster. Skips the test, with a reason, if Helm is unavailable. */
   public static Helm in(Path folder) {
-    List<String> missing = Preconditions.missingForClients();
+    List<String> missing = HostPrerequisites.missingForClients();
     assumeTrue(missing.isEmpty(), () -> "NOT TESTED: no Helm on this machine; it lacks " + missing);
     ClusterBinaries binaries =
         new ClusterBinaries(
@@ -44,7 +44,7 @@ public final class Helm {
 
   /** Returns a Helm for the cluster of a kubeconfig. */
   public Helm with(Path otherKubeconfig) {
-    return new Helm(program, folder, otherKubeconfig.toString());
+    return new Helm(executable, folder, otherKubeconfig.toString());
   }
 
   /** Returns the path of the chart in the repository. */
@@ -67,8 +67,8 @@ public final class Helm {
         .toList();
   }
 
-  private Command command(String... arguments) {
-    return Command.of(program.toString())
+  private HostCommand command(String... arguments) {
+    return HostCommand.of(executable.toString())
         .and(arguments)
         .with("HELM_CACHE_HOME", folder.resolve("cache").toString())
         .with("HELM_CONFIG_HOME", folder.resolve("config").toString())

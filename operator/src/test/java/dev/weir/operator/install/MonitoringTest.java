@@ -34,7 +34,7 @@ class MonitoringTest {
   private static final Pattern SHOWN = Pattern.compile("\\{\\{\\s*(?:\\$labels\\.)?(\\w+)\\s*}}");
 
   /** The target labels that Prometheus and the chart's monitors add. */
-  private static final Set<String> OF_TARGETS =
+  private static final Set<String> TARGET_LABELS =
       Set.of("job", "namespace", "pod", "warehouse", "component");
 
   private static final Map<String, Set<String>> METRICS = metrics();
@@ -124,12 +124,12 @@ class MonitoringTest {
 
     assertThat(names.metrics()).isNotEmpty();
     assertThat(METRICS).containsKeys(names.metrics().keySet().toArray(String[]::new));
-    Set<String> labels = new TreeSet<>(OF_TARGETS);
+    Set<String> labels = new TreeSet<>(TARGET_LABELS);
     names
         .metrics()
         .forEach(
             (metric, selected) -> {
-              Set<String> own = new TreeSet<>(OF_TARGETS);
+              Set<String> own = new TreeSet<>(TARGET_LABELS);
               own.addAll(METRICS.get(metric));
               assertThat(own).as("labels of " + metric).containsAll(selected);
               labels.addAll(own);
@@ -159,7 +159,7 @@ class MonitoringTest {
               Matcher query = values.matcher(variable.path("query").path("query").asText());
               assertThat(query.matches()).isTrue();
               assertThat(METRICS).containsKey(query.group(1));
-              assertThat(OF_TARGETS).contains(query.group(3));
+              assertThat(TARGET_LABELS).contains(query.group(3));
             });
   }
 

@@ -8,16 +8,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class MembershipPlanTest {
-  private static final String NOBODY = "";
+  private static final String NO_LEADER = "";
 
-  private static MemberAnswer answer(String id, String leader, String... peers) {
-    return new MemberAnswer(id, leader, Set.of(peers), 1);
+  private static MetaMemberStatus status(String id, String leader, String... peers) {
+    return new MetaMemberStatus(id, leader, Set.of(peers), 1);
   }
 
-  private static Map<Integer, MemberAnswer> answers(MemberAnswer... answers) {
-    Map<Integer, MemberAnswer> byOrdinal = new HashMap<>();
-    for (int i = 0; i < answers.length; i++) {
-      byOrdinal.put(i, answers[i]);
+  private static Map<Integer, MetaMemberStatus> statuses(MetaMemberStatus... statuses) {
+    Map<Integer, MetaMemberStatus> byOrdinal = new HashMap<>();
+    for (int i = 0; i < statuses.length; i++) {
+      byOrdinal.put(i, statuses[i]);
     }
     return byOrdinal;
   }
@@ -43,12 +43,13 @@ class MembershipPlanTest {
 
   @Test
   void shouldNotTreatAPodWithoutALeaderAsAGroup() {
-    assertThat(MembershipPlan.of(1, 1, false, answers(answer("a", NOBODY))).founded()).isFalse();
+    assertThat(MembershipPlan.of(1, 1, false, statuses(status("a", NO_LEADER))).founded())
+        .isFalse();
   }
 
   @Test
   void shouldBeSettledWhenTheGroupIsExactlyThePods() {
-    MembershipPlan plan = MembershipPlan.of(1, 1, false, answers(answer("a", "a", "a")));
+    MembershipPlan plan = MembershipPlan.of(1, 1, false, statuses(status("a", "a", "a")));
 
     assertThat(plan).isEqualTo(new MembershipPlan(1, true, plan.members(), true, "1 members"));
     assertThat(plan.members()).isEmpty();
@@ -58,7 +59,10 @@ class MembershipPlanTest {
   void shouldAddPodsThatRespond() {
     MembershipPlan plan =
         MembershipPlan.of(
-            3, 3, true, answers(answer("a", "a", "a"), answer("b", NOBODY), answer("c", NOBODY)));
+            3,
+            3,
+            true,
+            statuses(status("a", "a", "a"), status("b", NO_LEADER), status("c", NO_LEADER)));
 
     assertThat(plan.members()).containsExactly(0, 1, 2);
     assertThat(plan.replicas()).isEqualTo(3);
@@ -68,7 +72,7 @@ class MembershipPlanTest {
   @Test
   void shouldWaitForPodsThatDoNotRespondYet() {
     MembershipPlan plan =
-        MembershipPlan.of(3, 3, true, answers(answer("a", "a", "a"), answer("b", NOBODY)));
+        MembershipPlan.of(3, 3, true, statuses(status("a", "a", "a"), status("b", NO_LEADER)));
 
     assertThat(plan.members()).isEmpty();
     assertThat(plan.message()).contains("[2]");
@@ -78,13 +82,13 @@ class MembershipPlanTest {
   void shouldKeepPodsUntilTheyHaveLeftTheGroup() {
     // Given
     String[] five = {"a", "b", "c", "d", "e"};
-    Map<Integer, MemberAnswer> before =
-        answers(
-            answer("a", "e", five),
-            answer("b", "e", five),
-            answer("c", "e", five),
-            answer("d", "e", five),
-            answer("e", "e", five));
+    Map<Integer, MetaMemberStatus> before =
+        statuses(
+            status("a", "e", five),
+            status("b", "e", five),
+            status("c", "e", five),
+            status("d", "e", five),
+            status("e", "e", five));
 
     // When
     MembershipPlan shrinking = MembershipPlan.of(3, 5, true, before);
@@ -100,7 +104,7 @@ class MembershipPlanTest {
             3,
             5,
             true,
-            answers(answer("a", "a", three), answer("b", "a", three), answer("c", "a", three)));
+            statuses(status("a", "a", three), status("b", "a", three), status("c", "a", three)));
 
     // Then
     assertThat(after.replicas()).isEqualTo(3);
@@ -114,10 +118,10 @@ class MembershipPlanTest {
             3,
             3,
             true,
-            answers(
-                answer("a", "a", "a", "b", "c"),
-                answer("b", "a", "a", "b", "c"),
-                answer("new", NOBODY)));
+            statuses(
+                status("a", "a", "a", "b", "c"),
+                status("b", "a", "a", "b", "c"),
+                status("new", NO_LEADER)));
 
     assertThat(plan.members()).containsExactly(0, 1, 2);
     assertThat(plan.message()).contains("is adding 1 members and removing 1");
@@ -125,10 +129,10 @@ class MembershipPlanTest {
 
   @Test
   void shouldUseTheViewWithTheLatestTerm() {
-    MemberAnswer cutOff = new MemberAnswer("c", "c", Set.of("a", "b", "c"), 1);
-    MemberAnswer current = new MemberAnswer("a", "a", Set.of("a"), 7);
+    MetaMemberStatus partitioned = new MetaMemberStatus("c", "c", Set.of("a", "b", "c"), 1);
+    MetaMemberStatus current = new MetaMemberStatus("a", "a", Set.of("a"), 7);
 
-    MembershipPlan plan = MembershipPlan.of(1, 3, true, Map.of(0, current, 2, cutOff));
+    MembershipPlan plan = MembershipPlan.of(1, 3, true, Map.of(0, current, 2, partitioned));
 
     assertThat(plan.settled()).isTrue();
     assertThat(plan.replicas()).isEqualTo(1);

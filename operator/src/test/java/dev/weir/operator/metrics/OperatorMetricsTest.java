@@ -58,14 +58,14 @@ class OperatorMetricsTest {
     metrics.reconciliationSucceeded(warehouse, Map.of());
     metrics.reconciliationFailed(warehouse, null, new IllegalStateException(), Map.of());
     metrics.timeControllerExecution(new TestingExecution());
-    metrics.wrote("Service", "apply");
-    metrics.scaled(1, 2);
+    metrics.recordWrite("Service", "apply");
+    metrics.recordScaling(1, 2);
     Condition degraded = new Condition("Degraded", "True", "RunFailed", "", "", null);
     Report report = new Report();
     report.getMetadata().setName("daily");
     report.setStatus(new ReportStatus(List.of(degraded), null, null, null, null, null, null, null));
     metrics.failedRuns().track("Report", () -> Stream.of(report));
-    metrics.admitted("Dashboard", "refused");
+    metrics.recordAdmission("Dashboard", "refused");
 
     List<String> rows =
         Collections.list(registry.metricFamilySamples()).stream()

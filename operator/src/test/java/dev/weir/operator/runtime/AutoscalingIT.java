@@ -10,7 +10,7 @@ import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.WarehouseNames;
-import dev.weir.operator.warehouse.PartPasses;
+import dev.weir.operator.warehouse.ComponentCredentialsReader;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
@@ -34,14 +34,14 @@ class AutoscalingIT {
   private static final String WAREHOUSE = "local";
   private static final String NAME = "default";
 
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
 
   @TempDir Path folder;
   private String namespace;
-  private TestingCatalog catalog;
+  private TestingMetaGroup catalog;
   private TestingKubelet kubelet;
-  private TestingGateway gateway;
+  private TestingDemandGateway gateway;
   private TestingWeb web;
   private RunningOperator operator;
   private TestingNodes nodes;
@@ -49,13 +49,13 @@ class AutoscalingIT {
   @BeforeEach
   void start() throws Exception {
     namespace = controlPlane.namespace("scaling");
-    catalog = new TestingCatalog(client, namespace, WAREHOUSE, folder);
+    catalog = new TestingMetaGroup(client, namespace, WAREHOUSE, folder);
     kubelet = new TestingKubelet(client, namespace);
     WarehouseNames names = new WarehouseNames(namespace, WAREHOUSE);
     gateway =
-        new TestingGateway(
+        new TestingDemandGateway(
             NAME,
-            () -> new PartPasses(client).apply(names).token(),
+            () -> new ComponentCredentialsReader(client).apply(names).token(),
             TestingTls.of(client, names, WarehouseNames.GATEWAY));
     web = new TestingWeb();
     TestingAddresses addresses =
@@ -123,7 +123,7 @@ class AutoscalingIT {
 
   /** Runs one query on each node. */
   private void occupyAll() {
-    nodes.pods().forEach(pod -> nodes.runs(pod.getStatus().getPodIP(), 1));
+    nodes.pods().forEach(pod -> nodes.setRunning(pod.getStatus().getPodIP(), 1));
     nodes.renew();
   }
 
@@ -161,7 +161,7 @@ class AutoscalingIT {
         });
 
     // Then the excess nodes are drained, and stay until their queries have finished
-    List<ComputeNode> going =
+    List<ComputeNode> draining =
         nodes.listed().stream().filter(node -> node.getDrainingSinceEpochMillis() > 0).toList();
     for (int i = 0; i < 8; i++) {
       nodes.renew();
@@ -176,7 +176,7 @@ class AutoscalingIT {
                   "3 of 3 nodes ready; 2 nodes are finishing their queries before they are "
                       + "removed");
         });
-    going.forEach(node -> nodes.runs(node.getHost(), 0));
+    draining.forEach(node -> nodes.setRunning(node.getHost(), 0));
     Eventually.holds(
         () -> {
           nodes.renew();
@@ -188,7 +188,7 @@ class AutoscalingIT {
                 .filteredOn(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .extracting(pod -> pod.getStatus().getPodIP())
                 .hasSize(1)
-                .doesNotContainAnyElementsOf(going.stream().map(ComputeNode::getHost).toList()));
+                .doesNotContainAnyElementsOf(draining.stream().map(ComputeNode::getHost).toList()));
     Eventually.holds(
         () ->
             assertThat(client.events().v1().events().inNamespace(namespace).list().getItems())
@@ -337,7 +337,7 @@ class AutoscalingIT {
 
   @Test
   void shouldAddWorkersWhileJobsWaitAndRemoveAnIdleOne() throws Exception {
-    web.letInAdministrator(client, namespace);
+    web.acceptAdminToken(client, namespace);
     web.setJobs(List.of(job("QUEUED", 60_000, null)));
 
     patchWorker("{\"replicasMin\":1,\"replicasMax\":3}");

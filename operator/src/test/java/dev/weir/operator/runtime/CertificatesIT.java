@@ -3,7 +3,7 @@ package dev.weir.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.component.TlsIdentity;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -29,7 +29,7 @@ class CertificatesIT {
   private static final List<String> HOLDERS =
       List.of("meta", "gateway", "compute", "web", "operator");
 
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
   private final Instant begin = Instant.now();
   private final AtomicReference<Instant> now = new AtomicReference<>(begin);
@@ -46,7 +46,7 @@ class CertificatesIT {
         new RunningOperator(
             controlPlane.newClient(),
             RunningOperator.config(namespace),
-            Addresses.inCluster(),
+            ComponentAddresses.inCluster(),
             now::get);
     TestingResources.createWarehouse(client, "development", namespace);
     Eventually.holds(
@@ -98,7 +98,7 @@ class CertificatesIT {
   }
 
   /** Advances the clock and triggers a reconcile with an unrelated change. */
-  private void later(Duration after) throws Exception {
+  private void advanceClock(Duration after) throws Exception {
     now.set(begin.plus(after));
     double before = operator.succeeded("Warehouse");
     client
@@ -116,48 +116,49 @@ class CertificatesIT {
     Map<String, String> templates = new TreeMap<>();
     List.of("meta", "gateway", "web").forEach(part -> templates.put(part, template(part)));
     TlsIdentity first = identity("meta");
-    later(Duration.ofDays(1));
+    advanceClock(Duration.ofDays(1));
     Map<String, String> versions = versions();
 
-    later(Duration.ofDays(30));
+    advanceClock(Duration.ofDays(30));
     assertThat(versions()).isEqualTo(versions);
 
     // A third of the certificates' lifetime remains.
-    later(Duration.ofDays(61));
+    advanceClock(Duration.ofDays(61));
     for (String holder : HOLDERS) {
       Eventually.holds(
           () ->
               assertThat(identity(holder).chain().getFirst().getNotBefore().toInstant())
                   .isAfter(begin.plus(Duration.ofDays(60))));
     }
-    assertThat(identity("meta").authorities()).isEqualTo(first.authorities());
+    assertThat(identity("meta").caCertificates()).isEqualTo(first.caCertificates());
 
     // A third of the CA's lifetime remains, and all certificates have long expired.
-    later(Duration.ofDays(500));
+    advanceClock(Duration.ofDays(500));
     Eventually.holds(
-        () -> assertThat(identity("meta").authorities()).hasSize(2).last().isEqualTo(only(first)));
-    later(Duration.ofDays(561));
+        () ->
+            assertThat(identity("meta").caCertificates()).hasSize(2).last().isEqualTo(only(first)));
+    advanceClock(Duration.ofDays(561));
     Eventually.holds(
         () ->
             identity("gateway")
                 .chain()
                 .getFirst()
-                .verify(identity("meta").authorities().getFirst().getPublicKey()));
+                .verify(identity("meta").caCertificates().getFirst().getPublicKey()));
 
     // The first CA has expired.
-    later(Duration.ofDays(731));
+    advanceClock(Duration.ofDays(731));
     Eventually.holds(
         () ->
             HOLDERS.forEach(
                 holder ->
-                    assertThat(identity(holder).authorities())
+                    assertThat(identity(holder).caCertificates())
                         .hasSize(1)
                         .doesNotContain(only(first))));
     templates.forEach((part, before) -> assertThat(template(part)).as(part).isEqualTo(before));
   }
 
   private static X509Certificate only(TlsIdentity identity) {
-    return identity.authorities().getFirst();
+    return identity.caCertificates().getFirst();
   }
 
   @Test
@@ -169,7 +170,7 @@ class CertificatesIT {
     Eventually.holds(
         () -> {
           assertThat(identity("meta").chain()).isNotEqualTo(before.chain());
-          assertThat(identity("meta").authorities()).isEqualTo(before.authorities());
+          assertThat(identity("meta").caCertificates()).isEqualTo(before.caCertificates());
         });
   }
 
@@ -187,16 +188,16 @@ class CertificatesIT {
     Eventually.holds(
         () -> {
           assertThat(identity(holder).chain()).isNotEmpty().isNotEqualTo(before.chain());
-          assertThat(identity(holder).authorities()).isEqualTo(before.authorities());
+          assertThat(identity(holder).caCertificates()).isEqualTo(before.caCertificates());
         });
   }
 
   @Test
   void shouldNotMountTheCaSecretInPods() {
-    String authority = secret("local-parts-authority").getMetadata().getName();
+    String caSecret = secret("local-parts-authority").getMetadata().getName();
 
     List.of("meta", "gateway", "web")
-        .forEach(part -> assertThat(template(part)).doesNotContain(authority));
+        .forEach(part -> assertThat(template(part)).doesNotContain(caSecret));
     assertThat(secret("local-parts-authority").getMetadata().getOwnerReferences())
         .singleElement()
         .satisfies(owner -> assertThat(owner.getKind()).isEqualTo("Warehouse"));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Condition;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.ScaleBuilder;
@@ -24,12 +24,12 @@ class ComputeClusterIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
   private static final String NAME = "default";
 
-  private static ControlPlane controlPlane;
+  private static TestingControlPlane controlPlane;
   private static KubernetesClient client;
 
   @BeforeAll
   static void start() {
-    controlPlane = ControlPlane.shared();
+    controlPlane = TestingControlPlane.shared();
     client = controlPlane.client();
   }
 
@@ -78,7 +78,7 @@ class ComputeClusterIT {
   void shouldWaitForItsWarehouseAndContinueOnceItExists() throws Exception {
     String namespace = controlPlane.namespace("waits");
     try (RunningOperator running =
-        new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
+        new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
       create("replicas", namespace);
       Eventually.holds(
           () -> {
@@ -102,7 +102,7 @@ class ComputeClusterIT {
     String namespace = controlPlane.namespace("scale");
     createWarehouse(namespace);
     try (RunningOperator running =
-        new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
+        new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
       create("replicas", namespace);
       awaitReplicas(namespace, 2);
       Eventually.holds(
@@ -181,7 +181,8 @@ class ComputeClusterIT {
                 builder -> builder.addOrReplaceInterceptor("meanwhile", meanwhile))
             .build();
     try (RunningOperator running =
-        new RunningOperator(own, RunningOperator.config(namespace), Addresses.inCluster())) {
+        new RunningOperator(
+            own, RunningOperator.config(namespace), ComponentAddresses.inCluster())) {
       create("replicas", namespace);
       for (int replicas = 3; replicas < 6; replicas++) {
         patch(namespace, "{\"suspend\":true}");
@@ -210,7 +211,7 @@ class ComputeClusterIT {
     String namespace = controlPlane.namespace("paused");
     createWarehouse(namespace);
     try (RunningOperator running =
-        new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
+        new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
       create("replicas", namespace);
       awaitReplicas(namespace, 2);
       pause(namespace, "\"true\"");
@@ -256,7 +257,7 @@ class ComputeClusterIT {
     String namespace = controlPlane.namespace("unscaled");
     createWarehouse(namespace);
     try (RunningOperator running =
-        new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
+        new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
       create("nobody", namespace);
       awaitReplicas(namespace, 1);
       assertThat(read(namespace).getSpec().replicas()).isEqualTo(1);
@@ -305,7 +306,7 @@ class ComputeClusterIT {
     String namespace = controlPlane.namespace("disks");
     createWarehouse(namespace);
     try (RunningOperator running =
-        new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
+        new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
       create("replicas", namespace);
       awaitReplicas(namespace, 2);
 

@@ -21,7 +21,7 @@ class ContentIT {
   private static final String PATH = "/api/v1/dashboards/";
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
-  private static ControlPlane controlPlane;
+  private static TestingControlPlane controlPlane;
   private static KubernetesClient client;
 
   private String namespace;
@@ -31,7 +31,7 @@ class ContentIT {
 
   @BeforeAll
   static void startCluster() {
-    controlPlane = ControlPlane.shared();
+    controlPlane = TestingControlPlane.shared();
     client = controlPlane.client();
   }
 
@@ -57,7 +57,7 @@ class ContentIT {
 
   /** Marks the pods as ready and makes the web server accept the administrator's token. */
   private void serve() throws Exception {
-    web.letInAdministrator(client, namespace);
+    web.acceptAdminToken(client, namespace);
     kubelet = new TestingKubelet(client, namespace);
   }
 

@@ -6,7 +6,7 @@ import java.time.Instant;
 /** Retries an assertion until it passes, and fails with the assertion's own message on timeout. */
 public final class Eventually {
   /** Generous, so that a slow host does not fail a test. */
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final long PAUSE_MILLIS = 100;
 
@@ -21,7 +21,7 @@ public final class Eventually {
 
   /** Returns once the assertion passes. */
   public static void holds(Assertion assertion) throws Exception {
-    Instant end = Instant.now().plus(PATIENCE);
+    Instant end = Instant.now().plus(TIMEOUT);
     while (true) {
       try {
         assertion.check();

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
-import dev.weir.e2e.cluster.local.Preconditions;
+import dev.weir.e2e.cluster.local.HostPrerequisites;
 import dev.weir.operator.install.Helm;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -42,16 +42,16 @@ class ExamplesIT {
 
   @BeforeAll
   static void start() throws Exception {
-    List<String> missing = Preconditions.missingForPrograms("definitions");
+    List<String> missing = HostPrerequisites.missingForExecutables("definitions");
     assumeTrue(missing.isEmpty(), () -> "NOT TESTED: this machine lacks " + missing);
-    ControlPlane controlPlane = ControlPlane.shared();
+    TestingControlPlane controlPlane = TestingControlPlane.shared();
     client = controlPlane.client();
     namespace = controlPlane.namespace("examples");
     ClusterBinaries binaries =
         new ClusterBinaries(
             BuildCache.ofUser(), ROOT.resolve("e2e/cluster"), new Progress(System.out));
     Set<String> groups = new HashSet<>();
-    try (Stream<Path> files = Files.list(binaries.foreignDefinitions())) {
+    try (Stream<Path> files = Files.list(binaries.thirdPartyCrds())) {
       for (Path file : files.toList()) {
         for (GenericKubernetesResource definition : documents(file)) {
           client.resource(definition).serverSideApply();
@@ -81,7 +81,7 @@ class ExamplesIT {
   }
 
   /** Submits an object as a dry run, which validates it without storing it. */
-  private static void offer(HasMetadata object) {
+  private static void dryRun(HasMetadata object) {
     object.getMetadata().setNamespace(namespace);
     GenericKubernetesResource offered =
         Serialization.unmarshal(Serialization.asYaml(object), GenericKubernetesResource.class);
@@ -95,7 +95,7 @@ class ExamplesIT {
 
     assertThat(documents).isNotEmpty();
     for (GenericKubernetesResource document : documents) {
-      Eventually.holds(() -> offer(document));
+      Eventually.holds(() -> dryRun(document));
     }
   }
 
@@ -114,7 +114,7 @@ class ExamplesIT {
                 "--set=monitoring.dashboards.enabled=true");
 
     for (HasMetadata object : rendered) {
-      Eventually.holds(() -> offer(object)); // some kinds are served later than others
+      Eventually.holds(() -> dryRun(object)); // some kinds are served later than others
     }
     assertThat(rendered).hasSizeGreaterThan(9);
   }
@@ -127,7 +127,7 @@ class ExamplesIT {
           documents(EXAMPLES.resolve("kubernetes").resolve(file)).getFirst();
       document.getAdditionalProperties().put("unknown", "field");
 
-      assertThatThrownBy(() -> offer(document))
+      assertThatThrownBy(() -> dryRun(document))
           .isInstanceOf(KubernetesClientException.class)
           .hasMessageContaining("unknown field \"unknown\"");
     }

@@ -46,7 +46,7 @@ class HelmReleaseIT {
   private static final int OBJECTS = 12;
 
   @TempDir static Path folder;
-  private ControlPlane controlPlane;
+  private TestingControlPlane controlPlane;
   private KubernetesClient client;
   private Helm helm;
   private String warehouse;
@@ -55,7 +55,7 @@ class HelmReleaseIT {
   @BeforeAll
   void start() {
     helm = Helm.in(folder);
-    controlPlane = ControlPlane.bare();
+    controlPlane = TestingControlPlane.bare();
     client = controlPlane.client();
     helm = helm.with(controlPlane.kubeconfig());
   }
@@ -67,7 +67,7 @@ class HelmReleaseIT {
     }
   }
 
-  private List<HasMetadata> ofOperator() {
+  private List<HasMetadata> operatorObjects() {
     return Stream.<List<? extends HasMetadata>>of(
             client.apps().deployments().inAnyNamespace().list().getItems(),
             client.services().inAnyNamespace().list().getItems(),
@@ -139,7 +139,7 @@ class HelmReleaseIT {
         helm.run("install", "weir", olderChart().toString(), IN_OWN, "--create-namespace");
 
     assertThat(printed).contains("STATUS: deployed").contains("installed in namespace weir-system");
-    assertThat(ofOperator())
+    assertThat(operatorObjects())
         .extracting(object -> object.getKind() + " " + object.getMetadata().getName())
         .containsExactlyInAnyOrder(
             "Deployment weir-operator",
@@ -168,7 +168,7 @@ class HelmReleaseIT {
   @Order(2)
   void shouldUpdateTheCrdsOnUpgrade() {
     assertThat(crd(Kind.WAREHOUSE).getSpec().getNames().getShortNames()).isNullOrEmpty();
-    announced = announce();
+    announced = publishClientConfig();
 
     helm.run("upgrade", "weir", Helm.chart(), IN_OWN);
 
@@ -179,7 +179,7 @@ class HelmReleaseIT {
   }
 
   /** Writes the CA bundle and the secret path, as the operator does. */
-  private WebhookClientConfig announce() {
+  private WebhookClientConfig publishClientConfig() {
     ValidatingWebhookConfiguration patch =
         Serialization.unmarshal(
             """
@@ -233,7 +233,7 @@ class HelmReleaseIT {
   }
 
   private List<String> versions() {
-    return ofOperator().stream()
+    return operatorObjects().stream()
         .filter(object -> !object.getKind().equals("Deployment"))
         .map(
             object ->
@@ -282,7 +282,7 @@ class HelmReleaseIT {
     String printed = helm.run("uninstall", "weir", IN_OWN);
 
     assertThat(printed).contains("These resources were kept due to the resource policy");
-    assertThat(ofOperator()).isEmpty();
+    assertThat(operatorObjects()).isEmpty();
     assertThat(client.secrets().inNamespace(OWN).list().getItems()).isEmpty();
     for (Kind kind : Kind.values()) {
       assertThat(printed).contains("[CustomResourceDefinition] " + kind.plural() + ".weir.dev");
@@ -296,7 +296,7 @@ class HelmReleaseIT {
   void shouldAdoptExistingResourcesOnReinstall() {
     helm.run("install", "weir", Helm.chart(), IN_OWN);
 
-    assertThat(ofOperator()).hasSize(OBJECTS);
+    assertThat(operatorObjects()).hasSize(OBJECTS);
     assertThat(lake()).isEqualTo(warehouse);
     helm.run("uninstall", "weir", IN_OWN);
   }
@@ -311,7 +311,7 @@ class HelmReleaseIT {
 
     helm.run(Stream.concat(Stream.of(other), Stream.of("--take-ownership")).toArray(String[]::new));
 
-    assertThat(ofOperator()).hasSize(OBJECTS);
+    assertThat(operatorObjects()).hasSize(OBJECTS);
     assertThat(lake()).isEqualTo(warehouse);
     helm.run("uninstall", "other", IN_OWN);
   }
@@ -333,10 +333,10 @@ class HelmReleaseIT {
 
     helm.run("install", "weir", Helm.chart(), IN_OWN, "--take-ownership");
 
-    assertThat(ofOperator()).hasSize(OBJECTS);
+    assertThat(operatorObjects()).hasSize(OBJECTS);
     assertThat(lake()).isEqualTo(warehouse);
     helm.run("uninstall", "weir", IN_OWN);
-    assertThat(ofOperator()).isEmpty();
+    assertThat(operatorObjects()).isEmpty();
   }
 
   private void apply(Path manifest) {

@@ -3,7 +3,7 @@ package dev.weir.operator.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.crds.cluster.ComputeCluster;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
@@ -36,7 +36,7 @@ class HorizontalPodAutoscalerIT {
   /** The observation period. The autoscaler syncs every 15 seconds. */
   private static final Duration WATCHED = Duration.ofSeconds(40);
 
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
 
   @Test
@@ -44,20 +44,20 @@ class HorizontalPodAutoscalerIT {
     String namespace = controlPlane.namespace("hpa");
     TestingResources.createWarehouse(client, "development", namespace);
     try (RunningOperator running =
-        new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
+        new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
       TestingResources.createCluster(client, "nobody", namespace);
       Eventually.holds(
           () -> assertThat(replicasOf(deployment(namespace))).as("nodes").isEqualTo(1));
-      try (Numbers<ComputeCluster> asked =
-              new Numbers<>(
+      try (ReplicaHistory<ComputeCluster> requested =
+              new ReplicaHistory<>(
                   cluster -> orZero(cluster.getSpec().replicas()),
                   watcher ->
                       client
                           .resources(ComputeCluster.class)
                           .inNamespace(namespace)
                           .watch(watcher));
-          Numbers<Deployment> made =
-              new Numbers<>(
+          ReplicaHistory<Deployment> made =
+              new ReplicaHistory<>(
                   HorizontalPodAutoscalerIT::replicasOf,
                   watcher -> client.apps().deployments().inNamespace(namespace).watch(watcher))) {
         // When
@@ -75,9 +75,9 @@ class HorizontalPodAutoscalerIT {
         Eventually.holds(() -> assertThat(replicasOf(deployment(namespace))).isEqualTo(4));
 
         // Then, once the watches have caught up, the replica count was never reverted
-        Eventually.holds(() -> assertThat(asked.distinct()).endsWith(4));
+        Eventually.holds(() -> assertThat(requested.distinct()).endsWith(4));
         Eventually.holds(() -> assertThat(made.distinct()).endsWith(4));
-        assertThat(asked.distinct()).containsExactly(1, 3, 4);
+        assertThat(requested.distinct()).containsExactly(1, 3, 4);
         assertThat(made.distinct()).containsExactly(1, 3, 4);
       }
       assertThat(running.isReady()).isTrue();
@@ -135,12 +135,13 @@ class HorizontalPodAutoscalerIT {
    * Records every value of a spec field from a watch. An interrupted watch may repeat events, so
    * values are keyed by generation.
    */
-  private static final class Numbers<T extends HasMetadata> implements Watcher<T>, AutoCloseable {
+  private static final class ReplicaHistory<T extends HasMetadata>
+      implements Watcher<T>, AutoCloseable {
     private final Map<Long, Integer> seen = new ConcurrentSkipListMap<>();
     private final ToIntFunction<T> field;
     private final Watch watch;
 
-    Numbers(ToIntFunction<T> field, Function<Watcher<T>, Watch> start) {
+    ReplicaHistory(ToIntFunction<T> field, Function<Watcher<T>, Watch> start) {
       this.field = field;
       this.watch = start.apply(this);
     }

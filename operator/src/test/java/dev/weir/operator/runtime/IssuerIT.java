@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests Warehouses whose certificates are signed by a cert-manager issuer. */
 class IssuerIT {
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
 
   static Warehouse warehouse(String namespace) {
@@ -54,7 +54,7 @@ class IssuerIT {
   void shouldLeaveCertificatesToTheIssuer() throws Exception {
     String namespace = controlPlane.namespace("issuer");
     try (RunningOperator operator =
-        new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
+        new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
       client.resource(warehouse(namespace)).create();
       Eventually.holds(
           () -> {

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
-import dev.weir.e2e.cluster.local.Preconditions;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.local.HostPrerequisites;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -24,7 +24,7 @@ public final class KubectlWeir {
 
   /** Returns the plugin for a kubeconfig. Skips the test if kubectl is unavailable. */
   public static KubectlWeir of(Path kubeconfig) {
-    List<String> missing = Preconditions.missingForClients();
+    List<String> missing = HostPrerequisites.missingForClients();
     assumeTrue(
         missing.isEmpty(), () -> "NOT TESTED: no kubectl on this machine; it lacks " + missing);
     ClusterBinaries binaries =
@@ -39,8 +39,8 @@ public final class KubectlWeir {
   }
 
   /** Returns the command without running it. */
-  public Command command(String... arguments) {
-    return Command.of(kubectl.toString(), "weir")
+  public HostCommand command(String... arguments) {
+    return HostCommand.of(kubectl.toString(), "weir")
         .and(arguments)
         .with("PATH", kubectl.getParent() + ":" + ROOT + ":" + System.getenv("PATH"))
         .with("KUBECONFIG", kubeconfig.toString())

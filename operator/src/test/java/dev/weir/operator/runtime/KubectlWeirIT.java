@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that need pods, especially {@code sql}.
  */
 class KubectlWeirIT {
-  private static ControlPlane controlPlane;
+  private static TestingControlPlane controlPlane;
   private static KubernetesClient client;
   private static KubectlWeir plugin;
 
@@ -28,7 +28,7 @@ class KubectlWeirIT {
 
   @BeforeAll
   static void start() {
-    controlPlane = ControlPlane.shared();
+    controlPlane = TestingControlPlane.shared();
     client = controlPlane.client();
     plugin = KubectlWeir.of(controlPlane.kubeconfig());
   }
@@ -70,7 +70,7 @@ class KubectlWeirIT {
             .formatted(name, warehouse));
   }
 
-  private boolean sleeps(String cluster) {
+  private boolean isSuspended(String cluster) {
     return Boolean.TRUE.equals(
         client
             .resources(ComputeCluster.class)
@@ -175,15 +175,15 @@ class KubectlWeirIT {
     createCluster("analysts", "lake");
 
     assertThat(plugin.run("suspend", "-n", namespace)).contains("kubectl weir resume analysts");
-    assertThat(sleeps("analysts")).isTrue();
+    assertThat(isSuspended("analysts")).isTrue();
     assertThat(plugin.run("resume", "analysts", "-n", namespace)).contains("analysts wakes");
-    assertThat(sleeps("analysts")).isFalse();
+    assertThat(isSuspended("analysts")).isFalse();
 
     createCluster("dashboards", "lake");
     assertThatThrownBy(() -> plugin.run("suspend", "-n", namespace))
         .hasMessageContaining("there are several ComputeClusters")
         .hasMessageContaining("Say which: kubectl weir suspend NAME");
-    assertThat(sleeps("analysts")).isFalse();
+    assertThat(isSuspended("analysts")).isFalse();
   }
 
   @Test

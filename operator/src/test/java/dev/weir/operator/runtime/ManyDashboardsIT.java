@@ -18,7 +18,7 @@ class ManyDashboardsIT {
   private static final int MANY =
       System.getProperty("weir.tests.excluded", "").equals("long") ? 100 : 1000;
 
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
 
   @Test
@@ -84,7 +84,7 @@ class ManyDashboardsIT {
   }
 
   private void serve(String namespace, TestingWeb web) throws Exception {
-    web.letInAdministrator(client, namespace);
+    web.acceptAdminToken(client, namespace);
     // The first dashboard becomes ready as soon as the Warehouse is serving.
     client.resource(dashboard(0)).inNamespace(namespace).create();
     awaitReady(namespace, 1);

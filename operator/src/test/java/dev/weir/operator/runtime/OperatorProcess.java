@@ -23,13 +23,17 @@ final class OperatorProcess implements AutoCloseable {
   private final int port;
   private final Path log;
 
-  OperatorProcess(ControlPlane controlPlane, String namespace, String pod) throws IOException {
+  OperatorProcess(TestingControlPlane controlPlane, String namespace, String pod)
+      throws IOException {
     this(controlPlane, namespace, pod, null);
   }
 
   /** Starts the operator with a webhook. */
   OperatorProcess(
-      ControlPlane controlPlane, String namespace, String pod, @Nullable WebhookConfig webhook)
+      TestingControlPlane controlPlane,
+      String namespace,
+      String pod,
+      @Nullable WebhookConfig webhook)
       throws IOException {
     port = TestingPorts.findFree();
     ProcessBuilder builder =

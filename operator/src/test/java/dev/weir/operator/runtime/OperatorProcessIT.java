@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests leader election with two operator processes. */
 class OperatorProcessIT {
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
 
   private String holder(String namespace) {
@@ -81,7 +81,7 @@ class OperatorProcessIT {
     try (TestingWebhook webhook = new TestingWebhook(client, namespace);
         OperatorProcess process =
             new OperatorProcess(controlPlane, namespace, "asked", webhook.config())) {
-      webhook.awaitAsked();
+      webhook.awaitActive();
 
       // The metrics endpoint may start after the webhook server.
       Eventually.holds(

@@ -9,7 +9,7 @@ import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.kind.Kind;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.GoldenYaml;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.config.WebhookConfig;
@@ -17,8 +17,8 @@ import dev.weir.operator.install.InstallManifest;
 import dev.weir.operator.install.InstallSettings;
 import dev.weir.operator.install.Permissions;
 import dev.weir.operator.install.WebhookObjects;
+import dev.weir.operator.warehouse.ComponentCredentialsReader;
 import dev.weir.operator.warehouse.GoldenState;
-import dev.weir.operator.warehouse.PartPasses;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
@@ -73,12 +73,12 @@ class PermissionsIT {
           .collect(Collectors.toSet());
 
   /** Self-reviews, which every authenticated user may create. */
-  private static final Set<String> OWN_RIGHTS =
+  private static final Set<String> SELF_REVIEWS =
       Set.of(
           "authorization.k8s.io/selfsubjectrulesreviews create",
           "authorization.k8s.io/selfsubjectaccessreviews create");
 
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient admin = controlPlane.client();
 
   @TempDir Path folder;
@@ -147,20 +147,20 @@ class PermissionsIT {
     // When the operator performs every kind of operation
     WarehouseNames names = new WarehouseNames(namespace, "team");
     try (TestingWeb web = new TestingWeb();
-        TestingCatalog catalog = new TestingCatalog(admin, namespace, "team", folder);
-        TestingGateway gateway =
-            new TestingGateway(
+        TestingMetaGroup catalog = new TestingMetaGroup(admin, namespace, "team", folder);
+        TestingDemandGateway gateway =
+            new TestingDemandGateway(
                 "scaled",
-                () -> new PartPasses(admin).apply(names).token(),
+                () -> new ComponentCredentialsReader(admin).apply(names).token(),
                 TestingTls.of(admin, names, WarehouseNames.GATEWAY));
         RunningOperator operator =
             new RunningOperator(
-                limited(own, requests),
+                restrictedClient(own, requests),
                 config,
                 catalog.addresses().withWeb(web.address()).withGateway(gateway.address()))) {
-      awaitAnnouncement(own);
+      awaitWebhookRegistration(own);
       issue(namespace);
-      live(namespace, web);
+      exerciseAllKinds(namespace, web);
       try (TestingKubelet unused = new TestingKubelet(admin, namespace);
           TestingNodes nodes =
               new TestingNodes(admin, names, "scaled", catalog.addresses().metaService(names, 0))) {
@@ -180,7 +180,7 @@ class PermissionsIT {
     given.addAll(flat(Permissions.ofWebhook(own)));
     given.removeAll(WITHOUT_REQUEST);
     Set<String> used = requests.all();
-    used.removeAll(OWN_RIGHTS);
+    used.removeAll(SELF_REVIEWS);
     assertThat(used).containsExactlyInAnyOrderElementsOf(given);
   }
 
@@ -232,9 +232,9 @@ class PermissionsIT {
 
   private RunningOperator operator(String own, String... watched) {
     return new RunningOperator(
-        limited(own, new RecordedRequests()),
+        restrictedClient(own, new RecordedRequests()),
         RunningOperator.config(watched),
-        Addresses.inCluster());
+        ComponentAddresses.inCluster());
   }
 
   private void dashboard(String namespace) {
@@ -265,7 +265,7 @@ class PermissionsIT {
   }
 
   /** Waits until the operator has registered its webhook with the API server. */
-  private void awaitAnnouncement(String own) throws Exception {
+  private void awaitWebhookRegistration(String own) throws Exception {
     Eventually.holds(
         () -> {
           var told = configuration(own).require().getWebhooks().getFirst().getClientConfig();
@@ -283,7 +283,7 @@ class PermissionsIT {
   }
 
   /** Returns a client with only the permissions of the operator's ServiceAccount. */
-  private KubernetesClient limited(String own, RecordedRequests requests) {
+  private KubernetesClient restrictedClient(String own, RecordedRequests requests) {
     String token =
         admin
             .serviceAccounts()
@@ -318,7 +318,7 @@ class PermissionsIT {
   }
 
   /** Creates, updates and deletes a resource of every kind. */
-  private void live(String namespace, TestingWeb web) throws Exception {
+  private void exerciseAllKinds(String namespace, TestingWeb web) throws Exception {
     admin
         .resource(
             new PriorityClassBuilder()
@@ -329,7 +329,7 @@ class PermissionsIT {
                 .build())
         .serverSideApply();
     TestingResources.createWarehouse(admin, "managed", namespace);
-    web.letIn("of-a-person");
+    web.acceptToken("of-a-person");
     try (TestingKubelet unused = new TestingKubelet(admin, namespace)) {
       for (String kind : List.of("replicas", "nobody", "lasting")) {
         create(kind, kind, namespace);
@@ -352,7 +352,7 @@ class PermissionsIT {
   }
 
   /** Adds a node, which is removed again once meta reports that it is idle. */
-  private void scale(String namespace, TestingGateway gateway, TestingNodes nodes)
+  private void scale(String namespace, TestingDemandGateway gateway, TestingNodes nodes)
       throws Exception {
     create("autoscaling", "scaled", namespace);
     for (int queries : List.of(1, 5, 0)) {

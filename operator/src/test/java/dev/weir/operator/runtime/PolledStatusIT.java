@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Statuses follow changes in the Warehouse that no watch reports: runs and row counts. */
 class PolledStatusIT {
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
 
   private String namespace;
@@ -36,7 +36,7 @@ class PolledStatusIT {
     web = new TestingWeb();
     operator = new RunningOperator(controlPlane, namespace, TestingAddresses.ofWeb(web.address()));
     TestingResources.createWarehouse(client, "development", namespace);
-    web.letInAdministrator(client, namespace);
+    web.acceptAdminToken(client, namespace);
     kubelet = new TestingKubelet(client, namespace);
   }
 

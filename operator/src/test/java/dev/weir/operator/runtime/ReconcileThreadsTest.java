@@ -33,7 +33,7 @@ class ReconcileThreadsTest {
     begun.await();
 
     // When
-    Thread ending = Thread.startVirtualThread(() -> threads.end(Duration.ofMinutes(1)));
+    Thread ending = Thread.startVirtualThread(() -> threads.shutdown(Duration.ofMinutes(1)));
     while (!threads.executor().isShutdown()) {
       Thread.onSpinWait();
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class ReplacedSecretsIT {
   private static final String COMPUTE = "default-compute";
 
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
 
   private String namespace;

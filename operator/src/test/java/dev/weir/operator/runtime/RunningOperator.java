@@ -1,7 +1,7 @@
 package dev.weir.operator.runtime;
 
 import dev.weir.operator.TestingConfig;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.config.OperatorConfig;
 import dev.weir.operator.config.WebhookConfig;
 import dev.weir.operator.metrics.OperatorMetrics;
@@ -21,18 +21,23 @@ public final class RunningOperator implements AutoCloseable {
   private final CollectorRegistry registry = new CollectorRegistry();
 
   /** Starts the operator with its own client. */
-  public RunningOperator(ControlPlane controlPlane, String namespace, Addresses addresses) {
+  public RunningOperator(
+      TestingControlPlane controlPlane, String namespace, ComponentAddresses addresses) {
     this(controlPlane.newClient(), config(namespace), addresses);
   }
 
   /** Starts the operator with the given client, which it closes. */
-  public RunningOperator(KubernetesClient client, OperatorConfig config, Addresses addresses) {
+  public RunningOperator(
+      KubernetesClient client, OperatorConfig config, ComponentAddresses addresses) {
     this(client, config, addresses, InstantSource.system());
   }
 
   /** Starts the operator with a custom clock for certificates. */
   RunningOperator(
-      KubernetesClient client, OperatorConfig config, Addresses addresses, InstantSource clock) {
+      KubernetesClient client,
+      OperatorConfig config,
+      ComponentAddresses addresses,
+      InstantSource clock) {
     this.client = client;
     operator =
         new WeirOperator(
@@ -48,7 +53,7 @@ public final class RunningOperator implements AutoCloseable {
   }
 
   static OperatorConfig config(String... namespaces) {
-    OperatorConfig plain = TestingConfig.alone();
+    OperatorConfig plain = TestingConfig.withoutLeaderElection();
     return new OperatorConfig(
         plain.imageRepository(),
         plain.imageTag(),

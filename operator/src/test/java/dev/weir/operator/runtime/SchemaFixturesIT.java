@@ -35,12 +35,12 @@ class SchemaFixturesIT {
   /** The messages of all CEL rules in the schemas. */
   private static final Set<String> RULES = rules();
 
-  private static ControlPlane controlPlane;
+  private static TestingControlPlane controlPlane;
   private static KubernetesClient client;
 
   @BeforeAll
   static void start() {
-    controlPlane = ControlPlane.shared();
+    controlPlane = TestingControlPlane.shared();
     client = controlPlane.client();
   }
 
@@ -66,7 +66,7 @@ class SchemaFixturesIT {
   @MethodSource("fixtures")
   void shouldValidateEachFixtureAsExpected(Path file) throws IOException {
     // Given
-    List<String> broken = rulesBroken(file);
+    List<String> violated = violatedRules(file);
     String name = file.getFileName().toString();
     String namespace = controlPlane.namespace("fixture");
     List<GenericKubernetesResource> documents = documents(Files.readString(file), namespace);
@@ -88,7 +88,7 @@ class SchemaFixturesIT {
             refused -> {
               assertThat(refused.getStatus().getMessage())
                   .containsPattern(" is invalid: |strict decoding error: unknown field");
-              assertThat(broken).allMatch(refused.getStatus().getMessage()::contains);
+              assertThat(violated).allMatch(refused.getStatus().getMessage()::contains);
             });
   }
 
@@ -96,7 +96,7 @@ class SchemaFixturesIT {
    * Returns the messages of the rules that the fixture expects to violate. Empty if it also has
    * schema errors, because the API server then evaluates no rules.
    */
-  private static List<String> rulesBroken(Path file) throws IOException {
+  private static List<String> violatedRules(Path file) throws IOException {
     List<String> expected =
         Files.readString(file)
             .lines()

@@ -1,6 +1,6 @@
 package dev.weir.operator.runtime;
 
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.component.WarehouseNames;
 import java.net.URI;
 import java.util.List;
@@ -8,12 +8,13 @@ import java.util.List;
 /** Resolves every component of every Warehouse to loopback. */
 record TestingAddresses(
     List<HostPort> metaServices, List<HostPort> metaLogs, URI web, List<HostPort> gateways)
-    implements Addresses {
+    implements ComponentAddresses {
 
   /** Returns addresses with a web server and no meta group. */
   static TestingAddresses ofWeb(URI web) {
-    HostPort nobody = new HostPort("127.0.0.1", 1);
-    List<HostPort> nobodies = List.of(nobody, nobody, nobody, nobody, nobody);
+    HostPort unreachable = new HostPort("127.0.0.1", 1);
+    List<HostPort> nobodies =
+        List.of(unreachable, unreachable, unreachable, unreachable, unreachable);
     return new TestingAddresses(nobodies, nobodies, web, List.of());
   }
 

@@ -2,8 +2,8 @@ package dev.weir.operator.runtime;
 
 import dev.weir.operator.tls.CertificateAuthority;
 import dev.weir.operator.tls.CertificateRequest;
-import dev.weir.operator.tls.Credential;
 import dev.weir.operator.tls.Pem;
+import dev.weir.operator.tls.TlsCredential;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -42,7 +42,7 @@ final class TestingIssuer implements AutoCloseable {
   /** Installs the CRD. */
   TestingIssuer(KubernetesClient client) {
     this.client = client;
-    Definitions.install(
+    CrdInstaller.install(
         client,
         List.of(
             new CustomResourceDefinitionBuilder()
@@ -87,7 +87,7 @@ final class TestingIssuer implements AutoCloseable {
       String name = certificate.get("spec", "secretName");
       List<String> hosts = certificate.get("spec", "dnsNames");
       Map<String, String> labels = certificate.get("spec", "secretTemplate", "labels");
-      Credential issued =
+      TlsCredential issued =
           authority.issue(
               new CertificateRequest(
                   name,

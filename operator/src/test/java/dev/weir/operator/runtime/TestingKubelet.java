@@ -34,12 +34,12 @@ public final class TestingKubelet implements AutoCloseable {
   }
 
   /** Marks pods whose name starts with the prefix as not ready from now on. */
-  public void breakDown(String prefix) {
+  public void failPods(String prefix) {
     broken.add(prefix);
   }
 
-  /** Reverts {@link #breakDown}. */
-  public void repair(String prefix) {
+  /** Reverts {@link #failPods}. */
+  public void recoverPods(String prefix) {
     broken.remove(prefix);
   }
 
@@ -52,7 +52,7 @@ public final class TestingKubelet implements AutoCloseable {
     while (!stopped) {
       try {
         Thread.sleep(PAUSE_MILLIS);
-        pods.getStore().list().forEach(this::tell);
+        pods.getStore().list().forEach(this::updateStatus);
       } catch (KubernetesClientException e) {
         // a pod was deleted or modified concurrently; retry shortly
       } catch (InterruptedException e) {
@@ -61,7 +61,7 @@ public final class TestingKubelet implements AutoCloseable {
     }
   }
 
-  private void tell(Pod pod) {
+  private void updateStatus(Pod pod) {
     boolean ready = broken.stream().noneMatch(pod.getMetadata().getName()::startsWith);
     String status = ready ? "True" : "False";
     boolean told =

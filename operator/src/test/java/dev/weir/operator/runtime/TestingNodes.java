@@ -1,12 +1,12 @@
 package dev.weir.operator.runtime;
 
-import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
-import dev.weir.operator.component.Addresses.HostPort;
+import dev.weir.operator.component.ComponentAddresses.HostPort;
 import dev.weir.operator.component.WarehouseNames;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -37,7 +37,8 @@ final class TestingNodes implements AutoCloseable {
         NettyChannelBuilder.forAddress(
                 meta.host(),
                 meta.port(),
-                PartTls.ofClient(TestingTls.of(client, warehouse, WarehouseNames.COMPUTE)))
+                ComponentTls.channelCredentials(
+                    TestingTls.of(client, warehouse, WarehouseNames.COMPUTE)))
             .overrideAuthority(warehouse.metaName())
             .build();
   }
@@ -59,7 +60,7 @@ final class TestingNodes implements AutoCloseable {
   }
 
   /** Sets the number of running queries on the node with this address. */
-  void runs(String address, int queries) {
+  void setRunning(String address, int queries) {
     running.put(address, queries);
   }
 

@@ -2,13 +2,13 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.TlsIdentity;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.tls.CertificateAuthority;
 import dev.weir.operator.tls.CertificateRequest;
-import dev.weir.operator.tls.Credential;
 import dev.weir.operator.tls.Pem;
+import dev.weir.operator.tls.TlsCredential;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
@@ -31,34 +31,34 @@ public final class TestingTls {
   private TestingTls() {}
 
   /** Returns the TLS configuration of a component's pods. */
-  public static PartTls of(KubernetesClient client, WarehouseNames names, String part) {
-    return new PartTls(() -> identity(secret(client, names, names.tlsSecret(part))));
+  public static ComponentTls of(KubernetesClient client, WarehouseNames names, String component) {
+    return new ComponentTls(() -> identity(secret(client, names, names.tlsSecret(component))));
   }
 
   /** Returns the TLS configuration of a component's pods, trusting only the given CA. */
-  public static PartTls trusting(
-      KubernetesClient client, WarehouseNames names, String part, X509Certificate authority) {
-    TlsIdentity own = identity(secret(client, names, names.tlsSecret(part)));
-    return new PartTls(() -> new TlsIdentity(own.chain(), own.key(), List.of(authority)));
+  public static ComponentTls trusting(
+      KubernetesClient client, WarehouseNames names, String component, X509Certificate ca) {
+    TlsIdentity own = identity(secret(client, names, names.tlsSecret(component)));
+    return new ComponentTls(() -> new TlsIdentity(own.chain(), own.key(), List.of(ca)));
   }
 
   /**
    * Returns a TLS configuration with a certificate from the same CA that is valid for a name and
    * for loopback.
    */
-  static PartTls onLoopback(KubernetesClient client, WarehouseNames names, String name) {
+  static ComponentTls onLoopback(KubernetesClient client, WarehouseNames names, String name) {
     Map<Map<String, String>, TlsIdentity> issued = new ConcurrentHashMap<>();
-    return new PartTls(
+    return new ComponentTls(
         () ->
             issued.computeIfAbsent(
-                secret(client, names, names.partsSecret() + "-authority"),
+                secret(client, names, names.componentsSecret() + "-authority"),
                 data -> issue(data, name)));
   }
 
-  private static TlsIdentity issue(Map<String, String> authority, String name) {
-    List<X509Certificate> bundle = certificates(authority, "ca.crt");
-    Credential credential =
-        new CertificateAuthority(new Credential(bundle.getFirst(), key(authority, "ca.key")))
+  private static TlsIdentity issue(Map<String, String> ca, String name) {
+    List<X509Certificate> bundle = certificates(ca, "ca.crt");
+    TlsCredential credential =
+        new CertificateAuthority(new TlsCredential(bundle.getFirst(), key(ca, "ca.key")))
             .issue(
                 new CertificateRequest(
                     "testing",

@@ -45,7 +45,7 @@ public final class TestingWeb implements AutoCloseable {
   }
 
   /** Sets the only token that is accepted. */
-  public void letIn(String only) {
+  public void acceptToken(String only) {
     token = only;
   }
 
@@ -53,10 +53,10 @@ public final class TestingWeb implements AutoCloseable {
    * Accepts the administrator's token of Warehouse {@code local} in the namespace, waiting until it
    * exists.
    */
-  public void letInAdministrator(KubernetesClient client, String namespace) throws Exception {
+  public void acceptAdminToken(KubernetesClient client, String namespace) throws Exception {
     var secret = client.secrets().inNamespace(namespace).withName("local-admin");
     Eventually.holds(() -> assertThat(secret.get()).isNotNull());
-    letIn(
+    acceptToken(
         new String(
             Base64.getDecoder().decode(secret.require().getData().get("token")),
             StandardCharsets.UTF_8));
@@ -73,7 +73,7 @@ public final class TestingWeb implements AutoCloseable {
   }
 
   /** Rejects every put and check with this error. A null code resets this. */
-  public void refuse(String code, String message, String hint) {
+  public void reject(String code, String message, String hint) {
     if (code == null) {
       refusal = null;
       return;
@@ -115,10 +115,10 @@ public final class TestingWeb implements AutoCloseable {
       String path = exchange.getRequestURI().getPath();
       String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
       if (down) {
-        answer(exchange, 503, error("UNAVAILABLE", "starting"));
+        respond(exchange, 503, error("UNAVAILABLE", "starting"));
       } else if (!("Bearer " + token)
           .equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-        answer(exchange, 401, error("UNAUTHENTICATED", "who are you"));
+        respond(exchange, 401, error("UNAUTHENTICATED", "who are you"));
       } else {
         serve(exchange, path, body);
       }
@@ -129,7 +129,7 @@ public final class TestingWeb implements AutoCloseable {
     String method = exchange.getRequestMethod();
     if (path.equals("/api/v1/jobs")) {
       String query = exchange.getRequestURI().getQuery();
-      answer(
+      respond(
           exchange,
           200,
           JSON.createArrayNode()
@@ -144,11 +144,11 @@ public final class TestingWeb implements AutoCloseable {
     }
     ObjectNode refused = refusal;
     if (refused != null && (method.equals("PUT") || method.equals("POST"))) {
-      answer(exchange, 422, refused);
+      respond(exchange, 422, refused);
       return;
     }
     switch (method) {
-      case "POST" -> answer(exchange, path.endsWith("/check") ? 204 : 404, null);
+      case "POST" -> respond(exchange, path.endsWith("/check") ? 204 : 404, null);
       case "PUT" -> {
         writes.add("PUT " + path);
         JsonNode tree = JSON.readTree(body);
@@ -157,15 +157,15 @@ public final class TestingWeb implements AutoCloseable {
         ObjectNode entry = JSON.createObjectNode();
         entry.set("resource", resource);
         stored.put(path, entry);
-        answer(exchange, 200, entry);
+        respond(exchange, 200, entry);
       }
       case "DELETE" -> {
         writes.add("DELETE " + path);
-        answer(exchange, stored.remove(path) == null ? 404 : 204, null);
+        respond(exchange, stored.remove(path) == null ? 404 : 204, null);
       }
       default -> {
         JsonNode entry = stored.get(path);
-        answer(
+        respond(
             exchange,
             entry == null ? 404 : 200,
             entry == null ? error("RESOURCE_NOT_FOUND", path) : entry);
@@ -179,7 +179,7 @@ public final class TestingWeb implements AutoCloseable {
     return body;
   }
 
-  private static void answer(HttpExchange exchange, int status, JsonNode body) throws IOException {
+  private static void respond(HttpExchange exchange, int status, JsonNode body) throws IOException {
     byte[] bytes = body == null ? new byte[0] : JSON.writeValueAsBytes(body);
     exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
     exchange.getResponseBody().write(bytes);

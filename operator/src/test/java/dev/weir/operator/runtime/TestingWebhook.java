@@ -75,7 +75,7 @@ public final class TestingWebhook implements AutoCloseable {
   }
 
   /** Waits until the API server successfully calls the webhook. */
-  public void awaitAsked() throws Exception {
+  public void awaitActive() throws Exception {
     Warehouse lacking =
         Serialization.unmarshal(
             """

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -50,12 +50,12 @@ class WarehouseDisksIT {
           spec: { meta: { storageClassName: NAME } }
           """);
 
-  private static ControlPlane controlPlane;
+  private static TestingControlPlane controlPlane;
   private static KubernetesClient client;
 
   @BeforeAll
   static void start() {
-    controlPlane = ControlPlane.shared();
+    controlPlane = TestingControlPlane.shared();
     client = controlPlane.client();
   }
 
@@ -83,7 +83,7 @@ class WarehouseDisksIT {
     String namespace = controlPlane.namespace("replaced");
     Resource<PersistentVolumeClaim> disk = claim(namespace, "data-local-database-0");
     try (RunningOperator running =
-        new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
+        new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
       TestingResources.createWarehouse(client, "development", namespace);
       patch(namespace, "{\"spec\":{\"deletionPolicy\":\"Delete\"}}");
       // The claim is owned by its StatefulSet and would be deleted with it.
@@ -109,12 +109,12 @@ class WarehouseDisksIT {
     GROWING.forEach(text -> client.resource(text.replace("NAME", namespace)).create());
     Resource<PersistentVolumeClaim> disk = claim(namespace, "data-local-meta-0");
     try (RunningOperator running =
-        new RunningOperator(controlPlane, namespace, Addresses.inCluster())) {
+        new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
       Eventually.holds(() -> assertThat(disk.require().getStatus().getPhase()).isEqualTo("Bound"));
       String pod = pod(namespace);
       patch(namespace, "{\"metadata\":{\"annotations\":{\"weir.dev/paused\":\"true\"}}}");
       Eventually.holds(() -> assertThat(reasons(namespace)).contains("Paused"));
-      claimAsBefore(namespace);
+      createLegacyStatefulSet(namespace);
 
       // When
       patch(
@@ -127,10 +127,10 @@ class WarehouseDisksIT {
           () -> {
             StatefulSet set = set(namespace, "local-meta").require();
             assertThat(set.getSpec().getVolumeClaimTemplates())
-                .allSatisfy(WarehouseDisksIT::assertLargeAndKept);
+                .allSatisfy(WarehouseDisksIT::assertExpandedAndRetained);
             assertThat(set.getStatus().getReplicas()).isEqualTo(1);
           });
-      assertLargeAndKept(disk.require());
+      assertExpandedAndRetained(disk.require());
       assertThat(pod(namespace)).isEqualTo(pod);
       assertThat(running.isReady()).isTrue();
     }
@@ -155,7 +155,7 @@ class WarehouseDisksIT {
   }
 
   /** Creates a StatefulSet with the claim template of an earlier version. */
-  private static void claimAsBefore(String namespace) throws Exception {
+  private static void createLegacyStatefulSet(String namespace) throws Exception {
     Resource<StatefulSet> resource = set(namespace, "local-meta");
     StatefulSet set = resource.require();
     resource.withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
@@ -168,7 +168,7 @@ class WarehouseDisksIT {
         .patch(MERGE, "{\"metadata\":{\"annotations\":{\"" + SYNC_OPTIONS + "\":null}}}");
   }
 
-  private static void assertLargeAndKept(PersistentVolumeClaim claim) {
+  private static void assertExpandedAndRetained(PersistentVolumeClaim claim) {
     assertThat(claim.getSpec().getResources().getRequests().get("storage")).hasToString("12Gi");
     assertNotPruned(claim);
   }

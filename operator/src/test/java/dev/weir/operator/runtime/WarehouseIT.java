@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.component.Addresses;
+import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.warehouse.GoldenState;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -47,17 +47,17 @@ class WarehouseIT {
 
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
-  private static ControlPlane controlPlane;
+  private static TestingControlPlane controlPlane;
   private static KubernetesClient client;
 
   @BeforeAll
   static void start() {
-    controlPlane = ControlPlane.shared();
+    controlPlane = TestingControlPlane.shared();
     client = controlPlane.client();
   }
 
   private static RunningOperator operator(String namespace) {
-    return new RunningOperator(controlPlane, namespace, Addresses.inCluster());
+    return new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster());
   }
 
   private static Warehouse create(String golden, String namespace) {
@@ -133,14 +133,14 @@ class WarehouseIT {
       awaitReconciled(namespace, warehouse.getMetadata().getName());
 
       // Then
-      List<HasMetadata> wanted = GoldenState.atFirst(golden, warehouse);
+      List<HasMetadata> wanted = GoldenState.initialObjects(golden, warehouse);
       assertThat(versions(namespace).keySet())
           .containsExactlyInAnyOrderElementsOf(
               wanted.stream()
                   .map(object -> object.getKind() + "/" + object.getMetadata().getName())
                   .toList());
       for (HasMetadata object : wanted) {
-        GoldenState.assertCarries(client.resource(object).get(), object);
+        GoldenState.assertContains(client.resource(object).get(), object);
       }
       assertThat(running.isReady()).isTrue();
     }
@@ -289,7 +289,7 @@ class WarehouseIT {
       String old = image(namespace, "local-web");
 
       // When the first component does not become ready with its new image
-      kubelet.breakDown("local-meta");
+      kubelet.failPods("local-meta");
       client
           .resources(Warehouse.class)
           .inNamespace(namespace)
@@ -322,11 +322,11 @@ class WarehouseIT {
       assertThat(image(namespace, "local-web")).isEqualTo(old);
 
       // When it becomes ready, but the next component does not
-      kubelet.breakDown("local-gateway");
-      kubelet.repair("local-meta");
+      kubelet.failPods("local-gateway");
+      kubelet.recoverPods("local-meta");
       Eventually.holds(() -> assertThat(image(namespace, "local-gateway")).endsWith(":9.9.9"));
       assertThat(image(namespace, "local-web")).isEqualTo(old);
-      kubelet.repair("local-gateway");
+      kubelet.recoverPods("local-gateway");
       Eventually.holds(() -> assertThat(image(namespace, "local-web")).endsWith(":9.9.9"));
       assertThat(running.isReady()).isTrue();
       assertThat(events(namespace)).contains("Normal RollingUpdate");

@@ -9,7 +9,7 @@ import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.config.WebhookConfig;
-import dev.weir.operator.warehouse.Serving;
+import dev.weir.operator.warehouse.WarehouseAvailability;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Status;
@@ -29,13 +29,13 @@ import org.junit.jupiter.api.Test;
 class WebhookIT {
   private static final String DENIED =
       "admission webhook \"resources.weir.dev\" denied the request: ";
-  private static final String WORDS =
+  private static final String EXPECTED_MESSAGE =
       "spec.charts[0].encoding.value: chart \"one\": the query result has no column "
           + "\"m\"; did you mean \"n\"?";
   private static final String HINT = "fix the listed problems and apply the resource again";
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
-  private final ControlPlane controlPlane = ControlPlane.shared();
+  private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final RecordedWarnings warnings = new RecordedWarnings();
   private KubernetesClient client;
   private String namespace;
@@ -70,7 +70,7 @@ class WebhookIT {
     client.close();
   }
 
-  private void operate(WebhookConfig config) {
+  private void startOperator(WebhookConfig config) {
     operator =
         new RunningOperator(
             controlPlane.newClient(),
@@ -78,20 +78,20 @@ class WebhookIT {
             TestingAddresses.ofWeb(web.address()));
   }
 
-  private void operateAndServe() throws Exception {
-    operate(webhook.config());
-    webhook.awaitAsked();
+  private void startOperatorAndServe() throws Exception {
+    startOperator(webhook.config());
+    webhook.awaitActive();
     serve();
   }
 
   private void serve() throws Exception {
     TestingResources.createWarehouse(client, "development", namespace);
-    web.letInAdministrator(client, namespace);
+    web.acceptAdminToken(client, namespace);
     kubelet = new TestingKubelet(client, namespace);
     Eventually.holds(
         () ->
             assertThat(
-                    Serving.of(
+                    WarehouseAvailability.isServing(
                         client
                             .resources(Warehouse.class)
                             .inNamespace(namespace)
@@ -116,8 +116,8 @@ class WebhookIT {
         Dashboard.class);
   }
 
-  private String refusal(HasMetadata resource) throws Exception {
-    return refusal(
+  private String denial(HasMetadata resource) throws Exception {
+    return denial(
         () -> client.resource(resource).inNamespace(namespace).dryRun().serverSideApply());
   }
 
@@ -125,14 +125,14 @@ class WebhookIT {
    * Returns the denial message. Repeats the dry run if the API server timed out on a slow host and
    * admitted the resource.
    */
-  private static String refusal(ThrowingCallable dryRun) throws Exception {
+  private static String denial(ThrowingCallable dryRun) throws Exception {
     AtomicReference<Status> status = new AtomicReference<>();
     Eventually.holds(
         () -> {
-          KubernetesClientException refused =
+          KubernetesClientException denied =
               catchThrowableOfType(KubernetesClientException.class, dryRun);
-          assertThat(refused).as("passed").isNotNull();
-          status.set(refused.getStatus());
+          assertThat(denied).as("passed").isNotNull();
+          status.set(denied.getStatus());
         });
     assertThat(status.get().getCode()).isEqualTo(422);
     assertThat(status.get().getMessage()).startsWith(DENIED);
@@ -153,21 +153,21 @@ class WebhookIT {
   @Test
   void shouldReportReconcileErrorsOnADryRun() throws Exception {
     // Given
-    operateAndServe();
-    web.refuse("INVALID_RESOURCE", WORDS, HINT);
+    startOperatorAndServe();
+    web.reject("INVALID_RESOURCE", EXPECTED_MESSAGE, HINT);
 
     // When
-    String refused = refusal(dashboard("sales"));
+    String denied = denial(dashboard("sales"));
 
     // Then the error names the chart, the column and a suggestion, and nothing was applied
-    assertThat(refused).startsWith(WORDS);
+    assertThat(denied).startsWith(EXPECTED_MESSAGE);
     assertThat(client.resources(Dashboard.class).inNamespace(namespace).list().getItems())
         .isEmpty();
     assertThat(web.writes()).isEmpty();
     assertThat(operator.admissions("Dashboard", "refused")).isPositive();
 
     // When the resource is valid
-    web.refuse(null, "", "");
+    web.reject(null, "", "");
     client.resource(dashboard("sales")).inNamespace(namespace).dryRun().serverSideApply();
 
     // Then it is admitted, and still nothing was applied
@@ -178,8 +178,8 @@ class WebhookIT {
 
     // When the webhook is down
     operator.close();
-    operate(null);
-    web.refuse("INVALID_RESOURCE", WORDS, HINT);
+    startOperator(null);
+    web.reject("INVALID_RESOURCE", EXPECTED_MESSAGE, HINT);
     client.resource(dashboard("sales")).inNamespace(namespace).create();
 
     // Then the resource is stored, and the reconcile reports the same error
@@ -187,22 +187,21 @@ class WebhookIT {
         () -> {
           Condition accepted = condition(Dashboard.class, "sales", "Accepted");
           assertThat(accepted.status()).isEqualTo("False");
-          assertThat(accepted.message()).isEqualTo(refused);
+          assertThat(accepted.message()).isEqualTo(denied);
         });
     assertThat(web.stored()).isEmpty();
 
     // When the webhook is back
     operator.close();
-    operate(webhook.config());
-    webhook.awaitAsked();
+    startOperator(webhook.config());
+    webhook.awaitActive();
 
     // Then the invalid resource can be labeled and deleted, but not changed to another invalid spec
     var stored = client.resources(Dashboard.class).inNamespace(namespace).withName("sales");
     stored.patch(MERGE, "{\"metadata\":{\"labels\":{\"team\":\"ops\"}}}");
     assertThat(
-            refusal(
-                () -> stored.dryRun().patch(MERGE, "{\"spec\":{\"title\":\"Sales of today\"}}")))
-        .isEqualTo(refused);
+            denial(() -> stored.dryRun().patch(MERGE, "{\"spec\":{\"title\":\"Sales of today\"}}")))
+        .isEqualTo(denied);
     stored.delete();
     Eventually.holds(() -> assertThat(stored.get()).isNull());
   }
@@ -210,8 +209,8 @@ class WebhookIT {
   @Test
   void shouldListEveryProblemOfAWarehouse() throws Exception {
     // Given
-    operate(webhook.config());
-    webhook.awaitAsked();
+    startOperator(webhook.config());
+    webhook.awaitActive();
     Warehouse lacking =
         Serialization.unmarshal(
             """
@@ -228,13 +227,13 @@ class WebhookIT {
             Warehouse.class);
 
     // When
-    String refused = refusal(lacking);
+    String denied = denial(lacking);
     operator.close();
-    operate(null);
+    startOperator(null);
     client.resource(lacking).inNamespace(namespace).create();
 
     // Then
-    assertThat(refused.lines())
+    assertThat(denied.lines())
         .hasSize(3)
         .anyMatch(line -> line.startsWith("metadata.name: "))
         .anyMatch(line -> line.startsWith("spec.database.managed: "))
@@ -242,20 +241,20 @@ class WebhookIT {
     Eventually.holds(
         () ->
             assertThat(condition(Warehouse.class, "lake.one", "Accepted").message())
-                .isEqualTo(refused));
+                .isEqualTo(denied));
   }
 
   @Test
   void shouldRejectIncompatibleVolumeChanges() throws Exception {
     // Given
-    operateAndServe();
+    startOperatorAndServe();
 
     Warehouse stored =
         client.resources(Warehouse.class).inNamespace(namespace).withName("local").get();
 
     // Then
     assertThat(
-            refusal(
+            denial(
                 () ->
                     client
                         .resources(Warehouse.class)
@@ -277,8 +276,8 @@ class WebhookIT {
 
   @Test
   void shouldWarnOfEachUnimplementedField() throws Exception {
-    operate(webhook.config());
-    webhook.awaitAsked();
+    startOperator(webhook.config());
+    webhook.awaitActive();
 
     assertWarnings(
         "kind: ComputeCluster\nspec: {warehouseRef: {name: local}, engine: Trino}", "spec.engine");
@@ -323,12 +322,12 @@ class WebhookIT {
 
   @Test
   void shouldRejectErrorsThatTheSchemaCannotDetect() throws Exception {
-    operate(webhook.config());
-    webhook.awaitAsked();
+    startOperator(webhook.config());
+    webhook.awaitActive();
 
     // A Table error that the schema cannot express, detected without a Warehouse.
     assertThat(
-            refusal(
+            denial(
                 Serialization.unmarshal(
                     """
                     apiVersion: weir.dev/v1alpha1
@@ -348,8 +347,8 @@ class WebhookIT {
   @Test
   void shouldWarnWhenItCannotValidate() throws Exception {
     // Given no Warehouse
-    operate(webhook.config());
-    webhook.awaitAsked();
+    startOperator(webhook.config());
+    webhook.awaitActive();
     warnings.take();
 
     // When
@@ -376,7 +375,7 @@ class WebhookIT {
 
     // When a referenced table does not exist yet
     web.setDown(false);
-    web.refuse("TABLE_NOT_FOUND", "spec.charts[0].sql: table sales does not exist", "");
+    web.reject("TABLE_NOT_FOUND", "spec.charts[0].sql: table sales does not exist", "");
     client.resource(dashboard("third")).inNamespace(namespace).dryRun().serverSideApply();
 
     // Then

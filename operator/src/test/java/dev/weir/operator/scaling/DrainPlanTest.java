@@ -50,18 +50,19 @@ class DrainPlanTest {
     long since = 1_000;
     long settled = since + DrainPlan.SETTLED_MILLIS;
 
-    assertThat(DrainPlan.of(List.of(node("a", 0, since, settled)), 0, false).free()).isTrue();
-    assertThat(DrainPlan.of(List.of(node("a", 0, since, settled - 1)), 0, false).free()).isFalse();
-    assertThat(DrainPlan.of(List.of(node("a", 1, since, settled)), 0, false).free()).isFalse();
-    assertThat(DrainPlan.of(List.of(node("a", 0, 0, settled)), 0, false).free()).isFalse();
+    assertThat(DrainPlan.of(List.of(node("a", 0, since, settled)), 0, false).drained()).isTrue();
+    assertThat(DrainPlan.of(List.of(node("a", 0, since, settled - 1)), 0, false).drained())
+        .isFalse();
+    assertThat(DrainPlan.of(List.of(node("a", 1, since, settled)), 0, false).drained()).isFalse();
+    assertThat(DrainPlan.of(List.of(node("a", 0, 0, settled)), 0, false).drained()).isFalse();
   }
 
   @Test
   void shouldDetectWhetherMetaReflectsThePlan() {
     List<ComputeNode> nodes = List.of(node("a", 0, 7, 1), node("b", 0, 0, 1));
 
-    assertThat(DrainPlan.of(nodes, 1, false).isKnown(nodes)).isTrue();
-    assertThat(DrainPlan.of(nodes, 2, false).isKnown(nodes)).isFalse();
-    assertThat(DrainPlan.of(nodes, 0, false).isKnown(nodes)).isFalse();
+    assertThat(DrainPlan.of(nodes, 1, false).isApplied(nodes)).isTrue();
+    assertThat(DrainPlan.of(nodes, 2, false).isApplied(nodes)).isFalse();
+    assertThat(DrainPlan.of(nodes, 0, false).isApplied(nodes)).isFalse();
   }
 }

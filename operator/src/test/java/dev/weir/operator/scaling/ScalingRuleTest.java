@@ -15,15 +15,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScalingRuleTest {
   private static final Autoscaling SETTINGS = new Autoscaling(0, 4, 4, "10m");
 
-  private static Demand demand(int queued, int running) {
-    return new Demand(queued, running, Duration.ZERO, true, true);
+  private static AggregateDemand demand(int queued, int running) {
+    return new AggregateDemand(queued, running, Duration.ZERO, true, true);
   }
 
-  private static Demand idle(Duration idle) {
-    return new Demand(0, 0, idle, true, true);
+  private static AggregateDemand idle(Duration idle) {
+    return new AggregateDemand(0, 0, idle, true, true);
   }
 
-  private static int nodes(int now, Demand demand, @Nullable Integer peak) {
+  private static int nodes(int now, AggregateDemand demand, @Nullable Integer peak) {
     return ScalingRule.decide(SETTINGS, now, demand, peak).nodes();
   }
 
@@ -36,8 +36,8 @@ class ScalingRuleTest {
     "1, 500, 8, 4",
     "3, 0, 9, 3",
   })
-  void shouldScaleUpImmediatelyToMatchDemand(int now, int queued, int running, int wanted) {
-    assertThat(nodes(now, demand(queued, running), null)).isEqualTo(wanted);
+  void shouldScaleUpImmediatelyToMatchDemand(int now, int queued, int running, int expected) {
+    assertThat(nodes(now, demand(queued, running), null)).isEqualTo(expected);
   }
 
   @Test
@@ -73,11 +73,11 @@ class ScalingRuleTest {
 
   @Test
   void shouldNotScaleDownWhileAGatewayIsNotReporting() {
-    Demand partly = new Demand(0, 0, Duration.ofHours(1), true, false);
+    AggregateDemand partly = new AggregateDemand(0, 0, Duration.ofHours(1), true, false);
     assertThat(nodes(3, partly, 0)).isEqualTo(3);
-    assertThat(nodes(3, Demand.UNKNOWN, 0)).isEqualTo(3);
+    assertThat(nodes(3, AggregateDemand.UNKNOWN, 0)).isEqualTo(3);
     // Scale up regardless of what the silent gateway would report.
-    assertThat(nodes(1, new Demand(9, 0, Duration.ZERO, true, false), 0)).isEqualTo(3);
+    assertThat(nodes(1, new AggregateDemand(9, 0, Duration.ZERO, true, false), 0)).isEqualTo(3);
   }
 
   @Test

@@ -24,7 +24,7 @@ class CertificateAuthorityTest {
   private static final String SERVER_PURPOSE = "1.3.6.1.5.5.7.3.1";
   private static final String CLIENT_PURPOSE = "1.3.6.1.5.5.7.3.2";
 
-  private final CertificateAuthority authority =
+  private final CertificateAuthority ca =
       CertificateAuthority.create("weir, O=\"other\"", NOW, YEAR);
 
   private static CertificateRequest request(CertificateRequest.Usage usage, Duration lifetime) {
@@ -47,11 +47,9 @@ class CertificateAuthorityTest {
   @Test
   void shouldIssueCertificatesThatTheJdkAccepts() throws Exception {
     // When
-    X509Certificate root = authority.self().certificate();
+    X509Certificate root = ca.self().certificate();
     X509Certificate server =
-        authority
-            .issue(request(CertificateRequest.Usage.SERVER, Duration.ofDays(90)), NOW)
-            .certificate();
+        ca.issue(request(CertificateRequest.Usage.SERVER, Duration.ofDays(90)), NOW).certificate();
 
     // Then
     validate(server, root, NOW);
@@ -67,13 +65,13 @@ class CertificateAuthorityTest {
     assertThat(server.getBasicConstraints()).isEqualTo(-1);
     assertThat(root.getBasicConstraints()).isZero();
     assertThat(root.getSubjectX500Principal().getName()).isEqualTo("CN=weir\\, O\\=\\\"other\\\"");
-    assertThat(authority.createdAt()).isEqualTo(NOW);
+    assertThat(ca.createdAt()).isEqualTo(NOW);
   }
 
   @Test
   void shouldSetTheExtendedKeyUsage() throws Exception {
     for (CertificateRequest.Usage usage : CertificateRequest.Usage.values()) {
-      X509Certificate issued = authority.issue(request(usage, YEAR), NOW).certificate();
+      X509Certificate issued = ca.issue(request(usage, YEAR), NOW).certificate();
 
       assertThat(issued.getExtendedKeyUsage())
           .containsExactlyElementsOf(
@@ -88,18 +86,17 @@ class CertificateAuthorityTest {
   @Test
   void shouldNotIssueBeyondItsOwnExpiry() {
     X509Certificate issued =
-        authority
-            .issue(request(CertificateRequest.Usage.PEER, YEAR.multipliedBy(3)), NOW.plusSeconds(9))
+        ca.issue(request(CertificateRequest.Usage.PEER, YEAR.multipliedBy(3)), NOW.plusSeconds(9))
             .certificate();
 
-    assertThat(issued.getNotAfter()).isEqualTo(authority.self().certificate().getNotAfter());
+    assertThat(issued.getNotAfter()).isEqualTo(ca.self().certificate().getNotAfter());
   }
 
   @Test
   void shouldRoundTripThroughPem() throws Exception {
     // Given
-    Credential issued = authority.issue(request(CertificateRequest.Usage.SERVER, YEAR), NOW);
-    List<X509Certificate> both = List.of(issued.certificate(), authority.self().certificate());
+    TlsCredential issued = ca.issue(request(CertificateRequest.Usage.SERVER, YEAR), NOW);
+    List<X509Certificate> both = List.of(issued.certificate(), ca.self().certificate());
 
     // Then
     assertThat(Pem.certificates(Pem.write(both))).isEqualTo(both);

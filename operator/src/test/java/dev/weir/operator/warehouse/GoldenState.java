@@ -26,7 +26,7 @@ public final class GoldenState {
 
   /** Returns the user-provided Secrets that the Warehouse references. */
   public static List<Secret> secretsOf(String golden, String namespace) {
-    return SecretUse.of(GoldenYaml.in("warehouse", golden, Warehouse.class)).stream()
+    return RequiredSecret.of(GoldenYaml.in("warehouse", golden, Warehouse.class)).stream()
         .map(
             use ->
                 new SecretBuilder()
@@ -45,7 +45,7 @@ public final class GoldenState {
    * Returns the expected objects before the meta group exists, when nothing else depends on cluster
    * state.
    */
-  public static List<HasMetadata> atFirst(String golden, Warehouse stored) {
+  public static List<HasMetadata> initialObjects(String golden, Warehouse stored) {
     Warehouse inFile = GoldenYaml.in("warehouse", golden, Warehouse.class);
     String defaultCluster =
         inFile.getSpec().defaultComputeClusterRef() == null
@@ -57,37 +57,42 @@ public final class GoldenState {
     assertThat(inFile.getSpec()).isEqualTo(stored.getSpec());
     return WarehouseObjects.of(
         new WarehouseModel(
-            stored, TestingConfig.alone(), defaultCluster, List.of(), members, false));
+            stored,
+            TestingConfig.withoutLeaderElection(),
+            defaultCluster,
+            List.of(),
+            members,
+            false));
   }
 
   /**
-   * Asserts that every field of {@code wanted} is in {@code live}, to which the API server may have
-   * added others.
+   * Asserts that every field of {@code expected} is in {@code live}, to which the API server may
+   * have added others.
    */
-  public static void assertCarries(HasMetadata live, HasMetadata wanted) {
-    assertThat(live).as(wanted.getKind() + " " + wanted.getMetadata().getName()).isNotNull();
-    assertCarries(
-        wanted.getKind() + "/" + wanted.getMetadata().getName(),
+  public static void assertContains(HasMetadata live, HasMetadata expected) {
+    assertThat(live).as(expected.getKind() + " " + expected.getMetadata().getName()).isNotNull();
+    assertContains(
+        expected.getKind() + "/" + expected.getMetadata().getName(),
         JSON.valueToTree(live),
-        JSON.valueToTree(wanted));
+        JSON.valueToTree(expected));
   }
 
-  private static void assertCarries(String path, JsonNode live, JsonNode wanted) {
-    if (wanted.isObject()) {
-      for (Map.Entry<String, JsonNode> field : wanted.properties()) {
-        assertCarries(path + "." + field.getKey(), live.path(field.getKey()), field.getValue());
+  private static void assertContains(String path, JsonNode live, JsonNode expected) {
+    if (expected.isObject()) {
+      for (Map.Entry<String, JsonNode> field : expected.properties()) {
+        assertContains(path + "." + field.getKey(), live.path(field.getKey()), field.getValue());
       }
-    } else if (wanted.isArray()) {
-      assertThat(live.size()).as(path).isEqualTo(wanted.size());
-      for (int i = 0; i < wanted.size(); i++) {
-        assertCarries(path + "[" + i + "]", live.path(i), wanted.path(i));
+    } else if (expected.isArray()) {
+      assertThat(live.size()).as(path).isEqualTo(expected.size());
+      for (int i = 0; i < expected.size(); i++) {
+        assertContains(path + "[" + i + "]", live.path(i), expected.path(i));
       }
     } else if (path.contains(".requests.") || path.contains(".limits.")) {
       assertThat(new Quantity(live.asText()).getNumericalAmount())
           .as(path)
-          .isEqualByComparingTo(new Quantity(wanted.asText()).getNumericalAmount());
+          .isEqualByComparingTo(new Quantity(expected.asText()).getNumericalAmount());
     } else {
-      assertThat(live.asText("")).as(path).isEqualTo(wanted.asText(""));
+      assertThat(live.asText("")).as(path).isEqualTo(expected.asText(""));
     }
   }
 }

@@ -56,7 +56,8 @@ class IngressObjectsTest {
             Warehouse.class);
     List<HasMetadata> objects =
         IngressObjects.of(
-            new WarehouseModel(warehouse, TestingConfig.alone(), "default", List.of(), 1, false));
+            new WarehouseModel(
+                warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false));
     return objects.getFirst().getMetadata().getAnnotations();
   }
 }

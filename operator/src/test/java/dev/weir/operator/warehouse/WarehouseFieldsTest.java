@@ -27,14 +27,14 @@ class WarehouseFieldsTest {
     WarehouseModel model =
         new WarehouseModel(
             warehouse,
-            TestingConfig.alone(),
+            TestingConfig.withoutLeaderElection(),
             settings.getDefaultCluster(),
             List.of(),
             members,
             false);
     return List.of(
         WarehouseObjects.of(model),
-        spec.tls() == null ? List.of() : IssuedCertificates.of(model, spec.tls().issuerRef()),
+        spec.tls() == null ? List.of() : CertManagerCertificates.of(model, spec.tls().issuerRef()),
         settings,
         TestingDecisions.workers(warehouse));
   }

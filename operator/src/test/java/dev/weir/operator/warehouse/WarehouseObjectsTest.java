@@ -30,7 +30,7 @@ class WarehouseObjectsTest {
         WarehouseObjects.of(
             new WarehouseModel(
                 warehouse,
-                TestingConfig.alone(),
+                TestingConfig.withoutLeaderElection(),
                 defaultCluster,
                 List.of(),
                 metaReplicas,
@@ -43,11 +43,12 @@ class WarehouseObjectsTest {
   void shouldGenerateDistinctSecretsOf256RandomBits() {
     Warehouse warehouse = GoldenYaml.in(FOLDER, "development", Warehouse.class);
     WarehouseModel model =
-        new WarehouseModel(warehouse, TestingConfig.alone(), "default", List.of(), 1, false);
+        new WarehouseModel(
+            warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false);
 
-    for (WarehouseSecrets.Wanted wanted : WarehouseSecrets.wanted(warehouse)) {
-      Secret one = WarehouseSecrets.fresh(model, wanted);
-      Secret other = WarehouseSecrets.fresh(model, wanted);
+    for (WarehouseSecrets.GeneratedSecret wanted : WarehouseSecrets.specs(warehouse)) {
+      Secret one = WarehouseSecrets.generate(model, wanted);
+      Secret other = WarehouseSecrets.generate(model, wanted);
 
       assertThat(wanted.random()).isNotEmpty();
       for (String key : wanted.random()) {
@@ -63,7 +64,8 @@ class WarehouseObjectsTest {
   void shouldNotApplySecretData() {
     Warehouse warehouse = GoldenYaml.in(FOLDER, "development", Warehouse.class);
     WarehouseModel model =
-        new WarehouseModel(warehouse, TestingConfig.alone(), "default", List.of(), 1, false);
+        new WarehouseModel(
+            warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false);
 
     assertThat(WarehouseSecrets.metadata(model))
         .hasSize(4)

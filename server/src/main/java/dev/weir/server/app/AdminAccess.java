@@ -9,7 +9,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.query.Caller;
-import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.DataDirectory;
 import io.grpc.StatusRuntimeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +29,7 @@ final class AdminAccess {
    * that replaces it.
    */
   static String ensure(
-      DataFolder folder, MetaServiceBlockingStub meta, Caller admin, String token) {
+      DataDirectory folder, MetaServiceBlockingStub meta, Caller admin, String token) {
     if (isAdmin(meta, token)) {
       return token;
     }
@@ -43,7 +43,7 @@ final class AdminAccess {
                       .setDisplayName(admin.principal())
                       .setAdmin(true))
               .build());
-      String made =
+      String created =
           meta.createToken(
                   CreateTokenRequest.newBuilder()
                       .setTenant(admin.tenant())
@@ -51,11 +51,11 @@ final class AdminAccess {
                       .setLabel("data folder")
                       .build())
               .getToken();
-      folder.replaceAdminToken(made);
+      folder.replaceAdminToken(created);
       LOG.info(
           "created a new administrator's token because the token in the data directory was "
               + "no longer valid");
-      return made;
+      return created;
     } catch (StatusRuntimeException e) {
       throw MetaErrors.fromStatus(e);
     }

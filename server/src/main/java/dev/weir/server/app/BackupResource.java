@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
 public final class BackupResource {
   private static final String ZIP = "application/zip";
 
-  private final Instance<LocalNode> node;
+  private final Instance<StandaloneNode> node;
 
-  BackupResource(Instance<LocalNode> node) {
+  BackupResource(Instance<StandaloneNode> node) {
     this.node = node;
   }
 
@@ -56,7 +56,7 @@ public final class BackupResource {
           @Content(mediaType = ZIP, schema = @Schema(type = SchemaType.STRING, format = "binary")))
   public Response point(@Context ContainerRequestContext request) {
     requireAdmin(request);
-    StreamingOutput zip = out -> BackupPoint.write(node.get(), out);
+    StreamingOutput zip = out -> BackupSnapshotWriter.write(node.get(), out);
     return Response.ok(zip, ZIP).build();
   }
 

@@ -2,7 +2,7 @@ package dev.weir.server.app;
 
 import dev.weir.config.Role;
 import dev.weir.config.ServerSettings;
-import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.meta.rest.CatalogChange;
@@ -48,9 +48,9 @@ public class CatalogAuditFilter implements ContainerResponseFilter {
   }
 
   private boolean isFromComponent(ContainerRequestContext request) {
-    String shown = request.getHeaderString(PartToken.HTTP_HEADER);
-    return shown != null
+    String presented = request.getHeaderString(ComponentToken.HTTP_HEADER);
+    return presented != null
         && settings.get().role() == Role.META
-        && PartToken.of(settings.get().componentSecret()).isProvedBy(shown);
+        && ComponentToken.of(settings.get().componentSecret()).matches(presented);
   }
 }

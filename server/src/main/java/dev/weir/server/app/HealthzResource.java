@@ -2,7 +2,7 @@ package dev.weir.server.app;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.server.component.PartStatus;
+import dev.weir.server.component.ComponentStatus;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -20,10 +20,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Path("/healthz")
 @RunOnVirtualThread
 public final class HealthzResource {
-  private final Parts parts;
+  private final ComponentHealth health;
 
-  HealthzResource(Parts parts) {
-    this.parts = parts;
+  HealthzResource(ComponentHealth health) {
+    this.health = health;
   }
 
   /** Returns {@code ok}, or fails with UNAVAILABLE naming the components that are not ready. */
@@ -31,12 +31,12 @@ public final class HealthzResource {
   @Produces(MediaType.TEXT_PLAIN)
   @Operation(hidden = true)
   public Response read() {
-    List<String> broken =
-        parts.check().stream().filter(parts::isMissed).map(PartStatus::name).toList();
-    if (!broken.isEmpty()) {
+    List<String> failing =
+        health.check().stream().filter(health::blocksReadiness).map(ComponentStatus::name).toList();
+    if (!failing.isEmpty()) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
-          "Weir is not ready: " + String.join(", ", broken) + ".",
+          "Weir is not ready: " + String.join(", ", failing) + ".",
           "Try again shortly. For details, see GET /api/v1/status and the server log.");
     }
     return Response.ok("ok").header(HttpHeaders.CACHE_CONTROL, "no-store").build();

@@ -9,14 +9,14 @@ import dev.weir.crds.validation.UnimplementedField;
 import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.crds.yaml.ResourceWriter;
-import dev.weir.server.app.ResourceAnswers.AppliedResource;
-import dev.weir.server.app.ResourceAnswers.AppliedResources;
-import dev.weir.server.app.ResourceAnswers.DeletedResource;
-import dev.weir.server.app.ResourceAnswers.ResourceList;
-import dev.weir.server.app.ResourceAnswers.ResourceSummary;
-import dev.weir.server.app.ResourceAnswers.WholeResource;
-import dev.weir.server.resources.LaptopResources;
+import dev.weir.server.app.ResourceResponses.AppliedResource;
+import dev.weir.server.app.ResourceResponses.AppliedResources;
+import dev.weir.server.app.ResourceResponses.DeletedResource;
+import dev.weir.server.app.ResourceResponses.ResourceList;
+import dev.weir.server.app.ResourceResponses.ResourceSummary;
+import dev.weir.server.app.ResourceResponses.WholeResource;
 import dev.weir.server.resources.ResourceKey;
+import dev.weir.server.resources.StandaloneResources;
 import dev.weir.server.resources.StoredResource;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -53,10 +53,10 @@ import org.jspecify.annotations.Nullable;
 public final class ResourcesResource {
   private static final String YAML = "application/yaml";
 
-  private final LaptopResources resources;
+  private final StandaloneResources resources;
   private final RunTimes times;
 
-  ResourcesResource(LaptopResources resources, RunTimes times) {
+  ResourcesResource(StandaloneResources resources, RunTimes times) {
     this.resources = resources;
     this.times = times;
   }
@@ -89,8 +89,8 @@ public final class ResourcesResource {
     List<ParsedResource> parsed =
         ResourceParser.parse(source == null ? "request" : fileName(source), text);
     List<AppliedResource> items = new ArrayList<>();
-    for (ParsedResource one : parsed) {
-      LaptopResources.Applied applied = resources.apply(one.resource(), source);
+    for (ParsedResource document : parsed) {
+      StandaloneResources.Applied applied = resources.apply(document.resource(), source);
       ResourceKey key = applied.key();
       items.add(
           new AppliedResource(
@@ -98,7 +98,7 @@ public final class ResourcesResource {
               key.namespace(),
               key.name(),
               applied.outcome(),
-              UnimplementedField.warnings(one.resource())));
+              UnimplementedField.warnings(document.resource())));
     }
     return new AppliedResources(items);
   }
@@ -118,7 +118,7 @@ public final class ResourcesResource {
       })
   public Response list(@Context ContainerRequestContext request) {
     Caller caller = requireAdmin(request);
-    return answer(request, resources.list().stream().map(r -> times.in(r, caller)).toList());
+    return respond(request, resources.list().stream().map(r -> times.addTo(r, caller)).toList());
   }
 
   /** Lists the resources of a kind. */
@@ -138,12 +138,12 @@ public final class ResourcesResource {
   public Response listKind(
       @Context ContainerRequestContext request, @PathParam("kind") String kind) {
     Caller caller = requireAdmin(request);
-    Kind wanted = kind(kind);
-    return answer(
+    Kind requested = kind(kind);
+    return respond(
         request,
         resources.list().stream()
-            .filter(r -> r.key().kind().equals(wanted.text()))
-            .map(r -> times.in(r, caller))
+            .filter(r -> r.key().kind().equals(requested.text()))
+            .map(r -> times.addTo(r, caller))
             .toList());
   }
 
@@ -168,12 +168,12 @@ public final class ResourcesResource {
       @QueryParam("namespace") @DefaultValue("default") String namespace) {
     Caller caller = requireAdmin(request);
     StoredResource resource =
-        times.in(resources.require(new ResourceKey(kind(kind).text(), namespace, name)), caller);
-    ObjectNode whole = resource.document().deepCopy();
-    whole.put("phase", resources.phase(resource).name());
+        times.addTo(resources.require(new ResourceKey(kind(kind).text(), namespace, name)), caller);
+    ObjectNode body = resource.document().deepCopy();
+    body.put("phase", resources.phase(resource).name());
     return wantsYaml(request)
         ? Response.ok(yaml(List.of(resource)), YAML).build()
-        : Response.ok(whole, MediaType.APPLICATION_JSON).build();
+        : Response.ok(body, MediaType.APPLICATION_JSON).build();
   }
 
   /** Deletes a resource and, subject to its deletion policy, the objects that it created. */
@@ -194,7 +194,7 @@ public final class ResourcesResource {
         resources.delete(new ResourceKey(kind(kind).text(), namespace, name)));
   }
 
-  private Response answer(ContainerRequestContext request, List<StoredResource> list) {
+  private Response respond(ContainerRequestContext request, List<StoredResource> list) {
     return wantsYaml(request)
         ? Response.ok(yaml(list), YAML).build()
         : Response.ok(summaries(list), MediaType.APPLICATION_JSON).build();

@@ -21,11 +21,11 @@ public class RoleRoutes {
   private static final int ORDER = -40_000;
 
   private final Role role;
-  private final String refusal;
+  private final String notFoundBody;
 
   RoleRoutes(ServerSettings settings, ObjectMapper json) throws JsonProcessingException {
     this.role = settings.role();
-    this.refusal =
+    this.notFoundBody =
         json.writeValueAsString(
             ErrorBody.of(
                 new WeirException(
@@ -53,6 +53,6 @@ public class RoleRoutes {
         .setStatusCode(ErrorCode.RESOURCE_NOT_FOUND.httpStatus())
         .putHeader(HttpHeaders.CONTENT_TYPE, "application/json;charset=UTF-8")
         .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-        .end(refusal);
+        .end(notFoundBody);
   }
 }

@@ -26,7 +26,7 @@ public class RunTimes {
    * Returns a ready Notebook or Report with its current run times, and any other resource
    * unchanged.
    */
-  StoredResource in(StoredResource resource, Caller caller) {
+  StoredResource addTo(StoredResource resource, Caller caller) {
     boolean report = resource.key().kind().equals("Report");
     if ((!report && !resource.key().kind().equals("Notebook"))
         || resource.phase() != StoredResource.Phase.Ready) {
@@ -34,7 +34,7 @@ public class RunTimes {
     }
     Slug slug = new Slug(resource.key().namespace(), resource.key().name());
     return report
-        ? CurrentRun.in(resource, document -> reports.addRuns(caller, slug, document))
-        : CurrentRun.in(resource, document -> notebooks.addRuns(caller, slug, document));
+        ? CurrentRun.applyTo(resource, document -> reports.addRuns(caller, slug, document))
+        : CurrentRun.applyTo(resource, document -> notebooks.addRuns(caller, slug, document));
   }
 }

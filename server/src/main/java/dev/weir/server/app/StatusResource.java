@@ -1,6 +1,6 @@
 package dev.weir.server.app;
 
-import dev.weir.server.component.PartStatus;
+import dev.weir.server.component.ComponentStatus;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -16,9 +16,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Status")
 @RunOnVirtualThread
 public final class StatusResource {
-  private final Parts parts;
+  private final ComponentHealth parts;
 
-  StatusResource(Parts parts) {
+  StatusResource(ComponentHealth parts) {
     this.parts = parts;
   }
 
@@ -26,13 +26,13 @@ public final class StatusResource {
    * @param ready whether all components are ready
    * @param parts the status of each component
    */
-  public record StatusAnswer(boolean ready, List<PartStatus> parts) {}
+  public record StatusResponse(boolean ready, List<ComponentStatus> parts) {}
 
   /** Checks every component. */
   @GET
   @Operation(operationId = "getStatus", summary = "Returns the health of each Weir component")
-  public StatusAnswer status() {
-    List<PartStatus> found = parts.check();
-    return new StatusAnswer(found.stream().allMatch(PartStatus::ready), found);
+  public StatusResponse status() {
+    List<ComponentStatus> found = parts.check();
+    return new StatusResponse(found.stream().allMatch(ComponentStatus::ready), found);
   }
 }

@@ -114,8 +114,9 @@ final class TrainingRun {
   private void execute(HttpClient client, List<String> statements)
       throws IOException, InterruptedException {
     for (String sql : statements) {
-      String answer = send(client, json("/api/v1/queries").POST(text("{\"sql\":\"" + sql + "\"}")));
-      String id = answer.replaceAll("(?s).*?\"id\"\\s*:\\s*\"([^\"]+)\".*", "$1");
+      String response =
+          send(client, json("/api/v1/queries").POST(text("{\"sql\":\"" + sql + "\"}")));
+      String id = response.replaceAll("(?s).*?\"id\"\\s*:\\s*\"([^\"]+)\".*", "$1");
       send(client, request("/api/v1/queries/" + id + "/events").GET());
       send(client, request("/api/v1/queries/" + id + "/rows?offset=0&limit=10").GET());
     }
@@ -136,11 +137,11 @@ final class TrainingRun {
 
   private static String send(HttpClient client, HttpRequest.Builder request)
       throws IOException, InterruptedException {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    if (answer.statusCode() >= HTTP_ERROR) {
-      throw new IOException(answer.uri().getPath() + " failed: " + answer.body());
+    if (response.statusCode() >= HTTP_ERROR) {
+      throw new IOException(response.uri().getPath() + " failed: " + response.body());
     }
-    return answer.body();
+    return response.body();
   }
 }

@@ -21,7 +21,7 @@ public final class WeirServer {
     // loaded.
     String role =
         System.getProperty("weir.role", System.getenv().getOrDefault(PodEnvironment.ROLE, "all"));
-    PartHttps.configure(role, System.getenv());
+    ComponentHttps.configure(role, System.getenv());
     Thread.ofPlatform().daemon().name("early").start(() -> startEarly(role));
     Quarkus.run(args);
   }
@@ -30,7 +30,7 @@ public final class WeirServer {
     try {
       Role role = Role.of(roleName);
       if (role == Role.COMPUTE) {
-        EarlyCompute.begin();
+        EarlyComputeStarter.begin();
         return;
       }
       if (role.hasMeta()) {

@@ -9,20 +9,20 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.database.activity.QueryHistory;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
-import dev.weir.engine.analyzer.resolve.MetadataCache;
 import dev.weir.engine.command.ClusterDirectory;
-import dev.weir.engine.command.DataStatements;
-import dev.weir.engine.command.Statements;
-import dev.weir.engine.federation.Connections;
-import dev.weir.engine.federation.OutsideDatabases;
+import dev.weir.engine.command.CommandDispatcher;
+import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.load.upload.LocalUploads;
-import dev.weir.engine.load.upload.UploadFolder;
-import dev.weir.engine.protocol.flight.FlightSqlDoor;
+import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
 import dev.weir.engine.session.SessionOpener;
-import dev.weir.engine.write.Catalogs;
-import dev.weir.engine.write.MetaCalls;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
@@ -43,10 +43,10 @@ public final class GatewayComponent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayComponent.class);
 
   private final Lifecycle lifecycle = new Lifecycle();
-  private final UploadFolder uploadFolder;
+  private final UploadDirectory uploadFolder;
   private final EngineNode engine;
-  private final FlightSqlDoor flight;
-  private @Nullable DataStatements writes;
+  private final FlightSqlServer flight;
+  private @Nullable DataStatementExecutor writes;
 
   /**
    * The transports and adapters of a gateway. The caller closes them.
@@ -59,9 +59,9 @@ public final class GatewayComponent implements AutoCloseable {
   public record Adapters(
       ObjectStore store,
       MetaServiceBlockingStub meta,
-      Catalogs catalogs,
+      CatalogProvider catalogs,
       QueryHistory history,
-      BiFunction<EngineConfig, EngineNode.Surroundings, EngineNode> engine,
+      BiFunction<EngineConfig, EngineNode.Dependencies, EngineNode> engine,
       String flightHost,
       boolean onlyWriter) {}
 
@@ -75,15 +75,17 @@ public final class GatewayComponent implements AutoCloseable {
     try {
       adapters.history().importFiles(settings.data().resolve("history"), config.cluster());
       this.uploadFolder =
-          UploadFolder.open(
-              scratch.resolve("uploads"), UploadFolder.BYTES_MAX, UploadFolder.DISK_RESERVE_BYTES);
+          UploadDirectory.open(
+              scratch.resolve("uploads"),
+              UploadDirectory.BYTES_MAX,
+              UploadDirectory.DISK_RESERVE_BYTES);
       this.engine =
           lifecycle.add(
               adapters
                   .engine()
                   .apply(
                       config,
-                      new EngineNode.Surroundings(
+                      new EngineNode.Dependencies(
                           adapters.store(),
                           io,
                           adapters.meta(),
@@ -92,13 +94,13 @@ public final class GatewayComponent implements AutoCloseable {
                           metrics)));
       this.flight =
           lifecycle.add(
-              FlightSqlDoor.start(
+              FlightSqlServer.start(
                   FlightConfig.defaults(settings.config().flight().port())
                       .withHost(adapters.flightHost()),
                   engine.gateway(),
                   new MetaRelationCatalog(
                       new MetaClient(adapters.meta()),
-                      new MetadataCache(io, config.caches().metadataBytesMax())),
+                      new IcebergMetadataCache(io, config.caches().metadataBytesMax())),
                   uploadFolder,
                   new MetaAuthenticator(adapters.meta()),
                   engine.allocator(),
@@ -111,22 +113,22 @@ public final class GatewayComponent implements AutoCloseable {
 
   private CommandRunner commands(
       EngineConfig config, Path scratch, Adapters adapters, SessionOpener sessions) {
-    MetaCalls calls = new MetaCalls(adapters.meta());
+    MetaServiceCalls calls = new MetaServiceCalls(adapters.meta());
     WriteConfig defaults =
         WriteConfig.defaults(
             scratch, config.sqlEngine().threads(), config.sqlEngine().memoryBytesMax());
-    DataStatements data;
+    DataStatementExecutor data;
     try {
       data =
           lifecycle.add(
-              DataStatements.open(
+              DataStatementExecutor.open(
                   adapters.onlyWriter() ? defaults.withOrphanAgeMillis(0) : defaults,
                   adapters.store(),
                   adapters.catalogs(),
                   new TableAccess(calls),
                   sessions,
                   uploadFolder));
-      int swept = data.sweepOrphans(ProcessParts.SERVICE);
+      int swept = data.sweepOrphans(ProcessComponents.SERVICE);
       if (swept > 0) {
         LOG.info("removed {} data files of interrupted writes", swept);
       }
@@ -134,15 +136,15 @@ public final class GatewayComponent implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     this.writes = data;
-    return new Statements(
+    return new CommandDispatcher(
         data,
         adapters.catalogs(),
         calls,
         sessions,
         this::clusters,
         adapters.history()::listUsage,
-        new Connections(adapters.store()),
-        new OutsideDatabases(config.secretsFolder()));
+        new ConnectionStore(adapters.store()),
+        new ExternalDatabases(config.secretsFolder()));
   }
 
   private List<ClusterDirectory.Cluster> clusters() {
@@ -153,11 +155,11 @@ public final class GatewayComponent implements AutoCloseable {
     return engine;
   }
 
-  public FlightSqlDoor flight() {
+  public FlightSqlServer flight() {
     return flight;
   }
 
-  public UploadFolder uploadFolder() {
+  public UploadDirectory uploadFolder() {
     return uploadFolder;
   }
 
@@ -167,9 +169,9 @@ public final class GatewayComponent implements AutoCloseable {
   }
 
   /** Reports whether the Flight SQL server is listening. */
-  public PartStatus check() {
+  public ComponentStatus check() {
     int port = flight.port();
-    return new PartStatus("Flight SQL", port > 0, port > 0 ? "port " + port : "not listening");
+    return new ComponentStatus("Flight SQL", port > 0, port > 0 ? "port " + port : "not listening");
   }
 
   @Override

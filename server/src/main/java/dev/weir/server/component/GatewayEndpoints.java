@@ -5,9 +5,9 @@ import dev.weir.config.ServerSettings;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.engine.GatewayNode;
-import dev.weir.engine.protocol.grpc.QueryDoor;
+import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.engine.protocol.scaling.DemandService;
-import dev.weir.engine.protocol.scaling.ScalerDoor;
+import dev.weir.engine.protocol.scaling.ScalerServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ final class GatewayEndpoints implements AutoCloseable {
   private final Lifecycle lifecycle = new Lifecycle();
   private final GatewayComponent gateway;
   private final GatewayNode node;
-  private final QueryDoor queries;
+  private final GatewayRpcServer queries;
 
   GatewayEndpoints(
       ServerSettings settings, PodTransports transports, GatewayComponent gateway, GatewayNode node)
@@ -50,14 +50,14 @@ final class GatewayEndpoints implements AutoCloseable {
     this.node = node;
     this.queries =
         lifecycle.add(
-            QueryDoor.open(
-                transports.listen(PodEnvironment.PARTS_PORT),
+            GatewayRpcServer.open(
+                transports.listen(PodEnvironment.INTERNAL_PORT),
                 transports.token(),
                 node.gateway(),
                 gateway.uploads(),
                 new DemandService(node.watch())));
     lifecycle.add(
-        ScalerDoor.open(
+        ScalerServer.open(
             new MetaConfig.Listen(PodTransports.ALL_INTERFACES, PodEnvironment.SCALER_PORT),
             node.watch(),
             otherScalers(settings.config())));
@@ -73,15 +73,16 @@ final class GatewayEndpoints implements AutoCloseable {
       return List::of;
     }
     String port = ":" + PodEnvironment.SCALER_PORT;
-    Addresses gateways = Addresses.of(Addresses.hostOf(all.get()) + port);
-    String own = Addresses.literal(config.address().orElse("")) + port;
+    DnsAddressResolver gateways =
+        DnsAddressResolver.of(DnsAddressResolver.hostOf(all.get()) + port);
+    String own = DnsAddressResolver.literal(config.address().orElse("")) + port;
     return () -> gateways.get().stream().filter(address -> !address.equals(own)).toList();
   }
 
   /** Waits until running queries have finished and their results have been fetched. */
   @Override
   public void close() {
-    gateway.flight().leave();
+    gateway.flight().startDraining();
     if (!queries.drain(node::running, QUIET, DRAIN)) {
       LOG.atWarn()
           .addKeyValue("queries", node.running())

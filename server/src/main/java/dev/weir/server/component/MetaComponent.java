@@ -1,7 +1,7 @@
 package dev.weir.server.component;
 
 import dev.weir.contracts.config.MetaConfig;
-import dev.weir.contracts.meta.MetaPatience;
+import dev.weir.contracts.meta.MetaRetryPolicy;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.meta.MetaNode;
@@ -22,7 +22,7 @@ public final class MetaComponent implements AutoCloseable {
     this.node = MetaNode.start(config, store);
     this.service =
         MetaServiceGrpc.newBlockingStub(node.inProcessChannel())
-            .withInterceptors(new MetaPatience());
+            .withInterceptors(new MetaRetryPolicy());
   }
 
   public MetaNode node() {
@@ -34,12 +34,12 @@ public final class MetaComponent implements AutoCloseable {
   }
 
   /** Reports readiness. A member that the group has not admitted yet is alive but not ready. */
-  public PartStatus check() {
+  public ComponentStatus check() {
     RaftStatus status = node.status();
     if (!status.peerIds().contains(status.nodeId())) {
-      return new PartStatus(PartStatus.META, false, "waiting to join the group");
+      return new ComponentStatus(ComponentStatus.META, false, "waiting to join the group");
     }
-    return MetaLink.state(status.leaderId(), status.appliedIndex());
+    return MetaConnection.state(status.leaderId(), status.appliedIndex());
   }
 
   @Override

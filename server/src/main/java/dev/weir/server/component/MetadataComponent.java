@@ -13,7 +13,7 @@ import dev.weir.database.activity.QueryHistory;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
-import dev.weir.queue.database.LeftJobs;
+import dev.weir.queue.database.LeftoverJobs;
 import dev.weir.queue.redis.RedisCoordination;
 import io.prometheus.client.CollectorRegistry;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public final class MetadataComponent implements AutoCloseable {
     QueueLimits limits = QueueLimits.standard();
     return redis == null
         ? new DatabaseCoordination(database, limits)
-        : new RedisCoordination(redis, limits, new LeftJobs(database));
+        : new RedisCoordination(redis, limits, new LeftoverJobs(database));
   }
 
   /**
@@ -102,11 +102,11 @@ public final class MetadataComponent implements AutoCloseable {
   }
 
   /** Reports whether the database currently responds. */
-  public PartStatus checkDatabase() {
+  public ComponentStatus checkDatabase() {
     try {
-      return new PartStatus("metadata DB", true, database().checkReady());
+      return new ComponentStatus("metadata DB", true, database().checkReady());
     } catch (WeirException e) {
-      return new PartStatus("metadata DB", false, e.getMessage());
+      return new ComponentStatus("metadata DB", false, e.getMessage());
     }
   }
 

@@ -3,9 +3,9 @@ package dev.weir.server.component;
 import dev.weir.config.Role;
 import dev.weir.config.ServerConfig;
 import dev.weir.config.ServerSettings;
-import dev.weir.contracts.config.CacheStrategy;
 import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -39,14 +39,14 @@ import org.jspecify.annotations.Nullable;
  * The server process in a pod. It runs the component of its role and reaches the others over the
  * network.
  */
-public final class PodProcess implements ProcessParts {
+public final class PodProcess implements ProcessComponents {
   /** How long a query waits for a gateway; long enough for a lost gateway to be replaced. */
   private static final Duration GATEWAY_TIMEOUT = Duration.ofSeconds(30);
 
   private final Lifecycle lifecycle = new Lifecycle();
   private final ServerSettings settings;
   private final PodTransports transports;
-  private final List<Supplier<PartStatus>> checks = new ArrayList<>();
+  private final List<Supplier<ComponentStatus>> checks = new ArrayList<>();
   private @Nullable MetaComponent member;
   private @Nullable GatewayComponent gateway;
   private @Nullable GatewayNode gatewayNode;
@@ -67,7 +67,8 @@ public final class PodProcess implements ProcessParts {
         case META -> pod.startMeta();
         case GATEWAY -> pod.startGateway(metrics, version);
         case COMPUTE -> pod.startCompute(metrics);
-        case WEB, WORKER -> Patience.untilThere("the metadata DB", pod.metadata()::database);
+        case WEB, WORKER ->
+            StartupRetry.untilAvailable("the metadata DB", pod.metadata()::database);
       }
       return pod;
     } catch (IOException e) {
@@ -110,7 +111,7 @@ public final class PodProcess implements ProcessParts {
 
   private void startGateway(CollectorRegistry metrics, String version) throws IOException {
     ObjectStore store = transports.awaitStore();
-    RESTCatalog catalog = Patience.untilThere("the catalog", transports::catalog);
+    RESTCatalog catalog = StartupRetry.untilAvailable("the catalog", transports::catalog);
     GatewayComponent started =
         lifecycle.add(
             new GatewayComponent(
@@ -131,7 +132,7 @@ public final class PodProcess implements ProcessParts {
     checks.add(started::check);
   }
 
-  private EngineNode startRemoteEngine(EngineConfig config, EngineNode.Surroundings surroundings) {
+  private EngineNode startRemoteEngine(EngineConfig config, EngineNode.Dependencies surroundings) {
 
     GatewayNode node =
         GatewayNode.start(
@@ -165,15 +166,15 @@ public final class PodProcess implements ProcessParts {
                 ComputeConfig.defaults(
                     id,
                     config.address().orElseThrow(),
-                    config.cache().strategy().orElse(CacheStrategy.LOAD_ON_DEMAND),
+                    config.cache().strategy().orElse(FileCacheStrategy.LOAD_ON_DEMAND),
                     transports.tls()),
-                new ComputeNode.Surroundings(
+                new ComputeNode.Dependencies(
                     store, new ObjectStoreFileIO(store), meta(), transports.token(), metrics)));
     checks.add(
-        () -> new PartStatus("compute", node.port() > 0, node.running() + " queries running"));
+        () -> new ComponentStatus("compute", node.port() > 0, node.running() + " queries running"));
   }
 
-  private PartStatus checkMeta() {
+  private ComponentStatus checkMeta() {
     return member == null ? transports.meta().state() : member.check();
   }
 
@@ -222,7 +223,7 @@ public final class PodProcess implements ProcessParts {
   }
 
   @Override
-  public List<PartStatus> check() {
+  public List<ComponentStatus> check() {
     return checks.stream().map(Supplier::get).toList();
   }
 

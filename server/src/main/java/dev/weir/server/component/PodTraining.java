@@ -1,7 +1,7 @@
 package dev.weir.server.component;
 
 import dev.weir.config.ServerSettings;
-import dev.weir.contracts.component.TlsFolder;
+import dev.weir.contracts.component.TlsDirectory;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.config.StorageConfig;
@@ -40,7 +40,7 @@ public final class PodTraining {
   private static final String POD = "training";
   private static final String LOOPBACK = "127.0.0.1";
   private static final List<String> TLS_FILES =
-      List.of(TlsFolder.CERTIFICATE, TlsFolder.KEY, TlsFolder.AUTHORITIES);
+      List.of(TlsDirectory.CERTIFICATE, TlsDirectory.KEY, TlsDirectory.CA_CERTIFICATES);
   private static final List<String> QUERIES =
       List.of(
           "SELECT range % 7 AS name, count(*), sum(range) FROM range(10000) GROUP BY 1 ORDER BY 2",
@@ -76,13 +76,13 @@ public final class PodTraining {
         PodProcess compute = start("compute", version);
         PodProcess gateway = start("gateway", version);
         PodProcess web = start("web", version)) {
-      List<ProcessParts> parts = List.of(meta, compute, gateway, web);
+      List<ProcessComponents> components = List.of(meta, compute, gateway, web);
       Catalog unused = web.catalog().open();
       for (int round = 0; round < ROUNDS; round++) {
-        parts.forEach(ProcessParts::check);
+        components.forEach(ProcessComponents::check);
         for (String sql : QUERIES) {
-          ask(gateway.gateway(), sql);
-          ask(web.gateway(), sql);
+          runQuery(gateway.gateway(), sql);
+          runQuery(web.gateway(), sql);
         }
       }
     }
@@ -92,8 +92,9 @@ public final class PodTraining {
     return PodProcess.start(settings(role), new CollectorRegistry(), version);
   }
 
-  private static void ask(QueryGateway gateway, String sql) throws IOException {
-    QueryRequest plain = QueryRequest.of(ProcessParts.SERVICE, sql, Origin.of(Origin.Kind.CONSOLE));
+  private static void runQuery(QueryGateway gateway, String sql) throws IOException {
+    QueryRequest plain =
+        QueryRequest.of(ProcessComponents.SERVICE, sql, Origin.of(Origin.Kind.CONSOLE));
     // Bypass the result cache; otherwise only the first query would reach the compute node.
     QueryRequest request =
         new QueryRequest(
@@ -138,7 +139,7 @@ public final class PodTraining {
     variables.put(PodEnvironment.META_URL, catalogUrl);
     for (String gateways :
         List.of(PodEnvironment.GATEWAY_TARGET, PodEnvironment.GATEWAY_ALL_TARGET)) {
-      variables.put(gateways, LOOPBACK + ":" + PodEnvironment.PARTS_PORT);
+      variables.put(gateways, LOOPBACK + ":" + PodEnvironment.INTERNAL_PORT);
     }
     variables.put(
         PodEnvironment.STORAGE_ENDPOINT,
@@ -160,7 +161,7 @@ public final class PodTraining {
   private void writeSecrets() throws IOException {
     String[] keys = bucket.getUserInfo().split(":", 2);
     write(PodEnvironment.ADMIN_FOLDER, "token", adminToken);
-    write(PodEnvironment.PARTS_FOLDER, "token", UUID.randomUUID().toString());
+    write(PodEnvironment.COMPONENT_TOKEN_FOLDER, "token", UUID.randomUUID().toString());
     write(PodEnvironment.META_GROUP_FOLDER, PodEnvironment.META_FOUNDER_FILE, POD);
     write(PodEnvironment.STORAGE_FOLDER, "access-key-id", keys[0]);
     write(PodEnvironment.STORAGE_FOLDER, "secret-access-key", keys[1]);

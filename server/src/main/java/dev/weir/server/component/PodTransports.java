@@ -1,9 +1,9 @@
 package dev.weir.server.component;
 
 import dev.weir.config.ServerSettings;
+import dev.weir.contracts.component.ComponentTls;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.component.KeepAlive;
-import dev.weir.contracts.component.PartTls;
-import dev.weir.contracts.component.PartToken;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.PodEnvironment;
@@ -30,23 +30,23 @@ final class PodTransports implements AutoCloseable {
 
   private final Lifecycle lifecycle = new Lifecycle();
   private final ServerSettings settings;
-  private final PartToken token;
-  private final @Nullable PartTls tls;
+  private final ComponentToken token;
+  private final @Nullable ComponentTls tls;
   private final Supplier<ObjectStore> store;
-  private final Supplier<MetaLink> meta;
+  private final Supplier<MetaConnection> meta;
   private final Supplier<RESTCatalog> catalog;
   private final Supplier<GatewayPods> gateways;
   private final Supplier<MetadataComponent> metadata;
 
   PodTransports(ServerSettings settings, CollectorRegistry metrics) {
     this.settings = settings;
-    this.token = PartToken.of(settings.componentSecret());
+    this.token = ComponentToken.of(settings.componentSecret());
     this.tls = settings.tls();
     StorageConfig storage = StorageConfig.s3(settings.bucket().orElseThrow());
     this.store = lifecycle.addLazily(() -> ObjectStores.open(storage));
     this.meta =
         lifecycle.addLazily(
-            () -> MetaLink.to(settings.config().meta().target().orElseThrow(), token, tls));
+            () -> MetaConnection.to(settings.config().meta().target().orElseThrow(), token, tls));
     this.catalog = lifecycle.addLazily(() -> RemoteCatalog.open(settings, storage));
     this.gateways = lifecycle.addLazily(this::openGateways);
     this.metadata =
@@ -72,9 +72,9 @@ final class PodTransports implements AutoCloseable {
     String ready = settings.config().gateway().target().orElseThrow();
     String all = settings.config().gateway().allTarget().orElseThrow();
     return new GatewayPods(
-        Addresses.of(ready),
-        Addresses.of(all),
-        address -> channel(address, Addresses.hostOf(ready)),
+        DnsAddressResolver.of(ready),
+        DnsAddressResolver.of(all),
+        address -> channel(address, DnsAddressResolver.hostOf(ready)),
         token);
   }
 
@@ -83,12 +83,12 @@ final class PodTransports implements AutoCloseable {
    * name.
    */
   private ManagedChannel channel(String address, String name) {
-    return NettyChannelBuilder.forTarget(address, PartTls.ofClient(tls))
+    return NettyChannelBuilder.forTarget(address, ComponentTls.channelCredentials(tls))
         .withOption(
-            ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) KeepAlive.CONNECTED_WITHIN.toMillis())
+            ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) KeepAlive.CONNECT_TIMEOUT.toMillis())
         .overrideAuthority(name)
-        .keepAliveTime(KeepAlive.ASKED_EVERY.toSeconds(), TimeUnit.SECONDS)
-        .keepAliveTimeout(KeepAlive.ANSWERED_WITHIN.toSeconds(), TimeUnit.SECONDS)
+        .keepAliveTime(KeepAlive.PING_INTERVAL.toSeconds(), TimeUnit.SECONDS)
+        .keepAliveTimeout(KeepAlive.PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
         .build();
   }
 
@@ -100,11 +100,11 @@ final class PodTransports implements AutoCloseable {
     return new MetaConfig.Listen(ALL_INTERFACES, port, token, tls);
   }
 
-  PartToken token() {
+  ComponentToken token() {
     return token;
   }
 
-  @Nullable PartTls tls() {
+  @Nullable ComponentTls tls() {
     return tls;
   }
 
@@ -117,10 +117,10 @@ final class PodTransports implements AutoCloseable {
    * warehouse start in any order.
    */
   ObjectStore awaitStore() {
-    return Patience.untilThere("the object store", store);
+    return StartupRetry.untilAvailable("the object store", store);
   }
 
-  MetaLink meta() {
+  MetaConnection meta() {
     return meta.get();
   }
 

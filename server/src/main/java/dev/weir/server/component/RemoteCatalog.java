@@ -1,7 +1,7 @@
 package dev.weir.server.component;
 
 import dev.weir.config.ServerSettings;
-import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.storage.config.StorageProperties;
@@ -15,13 +15,13 @@ import org.apache.iceberg.rest.auth.AuthProperties;
 
 /** Opens the catalog through Iceberg REST, with the privileges of the service identity. */
 final class RemoteCatalog {
-  private static final String CONNECT_MILLIS = "3000";
+  private static final String CONNECT_TIMEOUT_MILLIS = "3000";
 
   /**
    * The response timeout, longer than meta's own timeout for its Raft group. Without it, a call to
    * a host that has lost power would block for 15 minutes.
    */
-  private static final String ANSWER_MILLIS =
+  private static final String RESPONSE_TIMEOUT_MILLIS =
       Long.toString(MetaConfig.TIMEOUT_MILLIS_DEFAULT + 5_000);
 
   private RemoteCatalog() {}
@@ -40,14 +40,14 @@ final class RemoteCatalog {
     properties.put(AuthProperties.AUTH_TYPE, AuthProperties.AUTH_TYPE_NONE);
     properties.put("header.Authorization", "Bearer " + settings.adminToken());
     properties.put(
-        "header." + PartToken.HTTP_HEADER,
-        PartToken.of(settings.componentSecret()).authorization());
-    properties.put("rest.client.connection-timeout-ms", CONNECT_MILLIS);
-    properties.put("rest.client.socket-timeout-ms", ANSWER_MILLIS);
+        "header." + ComponentToken.HTTP_HEADER,
+        ComponentToken.of(settings.componentSecret()).authorization());
+    properties.put("rest.client.connection-timeout-ms", CONNECT_TIMEOUT_MILLIS);
+    properties.put("rest.client.socket-timeout-ms", RESPONSE_TIMEOUT_MILLIS);
     properties.put(CatalogProperties.FILE_IO_IMPL, ObjectStoreFileIO.class.getName());
     if (tlsFolder != null) {
-      properties.put(PartTlsConfigurer.PROPERTY, PartTlsConfigurer.class.getName());
-      properties.put(PartTlsConfigurer.FOLDER, tlsFolder.toString());
+      properties.put(ComponentTlsConfigurer.PROPERTY, ComponentTlsConfigurer.class.getName());
+      properties.put(ComponentTlsConfigurer.FOLDER, tlsFolder.toString());
     }
     properties.putAll(StorageProperties.format(storage));
     RESTCatalog catalog = new RESTCatalog();

@@ -7,8 +7,8 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.worker.WorkerNode;
+import dev.weir.worker.report.ReportDeliveryConfig;
 import dev.weir.worker.report.ReportRunner;
-import dev.weir.worker.report.ReportSettings;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
 
@@ -25,12 +25,15 @@ public final class WorkerComponent {
    * @param httpPort the port of this process, for links in reports in standalone mode
    */
   public static WorkerNode start(
-      ServerSettings settings, ProcessParts adapters, int httpPort, CollectorRegistry metrics) {
+      ServerSettings settings,
+      ProcessComponents adapters,
+      int httpPort,
+      CollectorRegistry metrics) {
     ServerConfig config = settings.config();
     MetadataDatabase database = adapters.metadata().database();
     QueryGateway gateway = adapters.gateway();
-    ReportSettings delivery =
-        new ReportSettings(
+    ReportDeliveryConfig delivery =
+        new ReportDeliveryConfig(
             config.mail().server().orElse(null),
             config.mail().from().orElse(null),
             settings.secrets(),
@@ -46,7 +49,7 @@ public final class WorkerComponent {
             adapters.meta(),
             adapters::store,
             () -> adapters.catalog().open(),
-            new ReportRunner.Parts(
+            new ReportRunner.Dependencies(
                 ReportReaders.create(gateway, database), new DocumentWriter(), delivery)),
         metrics);
   }

@@ -29,12 +29,12 @@ public final class CurrentRun {
    *
    * @param addRuns writes the run fields into the status of a document
    */
-  public static StoredResource in(StoredResource resource, Consumer<ObjectNode> addRuns) {
+  public static StoredResource applyTo(StoredResource resource, Consumer<ObjectNode> addRuns) {
     ObjectNode document = resource.document().deepCopy();
     ObjectNode status = document.withObject("/status");
     status.remove(RUN_FIELDS);
     addRuns.accept(document);
-    WeirResource<?, ?> typed = LaptopReconciler.typed(resource);
+    WeirResource<?, ?> typed = StandaloneReconciler.typed(resource);
     LastRun run = LastRun.of(status, isActive(typed));
     if (run.error() == null) {
       status.remove("lastError");

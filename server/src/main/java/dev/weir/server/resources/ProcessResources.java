@@ -77,10 +77,10 @@ public final class ProcessResources {
 
   /** Applies the settings of a {@linkplain #covers covered} resource and returns its status. */
   WeirStatus apply(WeirResource<?, ?> resource, Instant now) {
-    boolean counts = settings.publish().contains(resource.getMetadata().getUid());
+    boolean effective = settings.publish().contains(resource.getMetadata().getUid());
     return resource instanceof Warehouse warehouse
-        ? warehouse(warehouse, counts, now)
-        : cluster((ComputeCluster) resource, counts, now);
+        ? warehouse(warehouse, effective, now)
+        : cluster((ComputeCluster) resource, effective, now);
   }
 
   /** Withdraws the settings of a {@linkplain #covers covered} resource. */
@@ -88,23 +88,23 @@ public final class ProcessResources {
     settings.remove(resource);
   }
 
-  private WarehouseStatus warehouse(Warehouse warehouse, boolean counts, Instant now) {
+  private WarehouseStatus warehouse(Warehouse warehouse, boolean effective, Instant now) {
     Conditions conditions = conditions(warehouse, now);
     if (warehouse.getSpec().profile() == Profile.PRODUCTION) {
-      conditions.fails(
+      conditions.setFalse(
           ConditionType.READY,
           Reason.INVALID_SPEC,
           "profile Production requires a Kubernetes cluster: standalone mode stores its"
               + " metadata DB on the local disk; apply the Warehouse with kubectl, or use "
               + "profile: Development");
     } else {
-      conditions.holds(
+      conditions.setTrue(
           ConditionType.READY,
           Reason.AS_SPECIFIED,
           "served by this process, at "
               + url
               + disabledSuffix()
-              + (counts
+              + (effective
                   ? WAREHOUSE_FIELDS
                   : "; its specification has no effect, because another Warehouse configures this"
                       + " process"));
@@ -132,17 +132,17 @@ public final class ProcessResources {
             .collect(Collectors.joining(", ", "; off: ", ""));
   }
 
-  private ComputeClusterStatus cluster(ComputeCluster cluster, boolean counts, Instant now) {
+  private ComputeClusterStatus cluster(ComputeCluster cluster, boolean effective, Instant now) {
     Conditions conditions = conditions(cluster, now);
     UnimplementedField.blocking(cluster)
         .ifPresentOrElse(
-            message -> conditions.fails(ConditionType.READY, Reason.NOT_YET_SUPPORTED, message),
+            message -> conditions.setFalse(ConditionType.READY, Reason.NOT_YET_SUPPORTED, message),
             () ->
-                conditions.holds(
+                conditions.setTrue(
                     ConditionType.READY,
                     Reason.AS_SPECIFIED,
                     "one node, in this process; it is never suspended"
-                        + (counts
+                        + (effective
                             ? "; of the specification, only limits apply in standalone mode"
                             : "; its limits have no effect, because a cluster of this name in another namespace takes precedence")));
     return new ComputeClusterStatus(
@@ -164,6 +164,7 @@ public final class ProcessResources {
     WeirStatus before = resource.getStatus();
     List<Condition> last = before == null ? List.of() : before.conditions();
     return new Conditions(last, resource.getMetadata().getGeneration(), now)
-        .holds(ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(resource));
+        .setTrue(
+            ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(resource));
   }
 }

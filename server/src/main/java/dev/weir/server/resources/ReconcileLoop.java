@@ -20,14 +20,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReconcileLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);
-  private static final long FIRST_PAUSE_MILLIS = 500;
-  private static final long LAST_PAUSE_MILLIS = 60_000;
+  private static final long INITIAL_BACKOFF_MILLIS = 500;
+  private static final long MAX_BACKOFF_MILLIS = 60_000;
 
   /**
    * The delay before ready resources are reconciled again after a restart, so that the first
    * queries take priority.
    */
-  private static final long LOOK_AGAIN_MILLIS = 5_000;
+  private static final long RESYNC_DELAY_MILLIS = 5_000;
 
   /** How often the statuses of ready resources, such as row counts, are refreshed. */
   private static final long REFRESH_MILLIS = 30_000;
@@ -54,7 +54,7 @@ public final class ReconcileLoop implements AutoCloseable {
   public void start() {
     for (StoredResource resource : store.list()) {
       if (resource.phase() == StoredResource.Phase.Ready) {
-        enqueueIn(resource.key(), LOOK_AGAIN_MILLIS);
+        enqueueIn(resource.key(), RESYNC_DELAY_MILLIS);
       } else {
         enqueue(resource.key());
       }
@@ -135,7 +135,7 @@ public final class ReconcileLoop implements AutoCloseable {
         failures.remove(key);
       }
       if (after == StoredResource.Phase.Ready && resource.phase() != after) {
-        wakeFailed();
+        retryFailed();
       }
     } catch (RuntimeException e) {
       LOG.error("cannot reconcile {}", key, e);
@@ -143,7 +143,7 @@ public final class ReconcileLoop implements AutoCloseable {
     }
   }
 
-  private void wakeFailed() {
+  private void retryFailed() {
     store.list().stream()
         .filter(resource -> resource.phase() == StoredResource.Phase.Failed)
         .forEach(resource -> enqueue(resource.key()));
@@ -151,8 +151,8 @@ public final class ReconcileLoop implements AutoCloseable {
 
   private void retryLater(ResourceKey key) {
     int count = failures.merge(key, 1, Integer::sum);
-    long pause = Math.min(LAST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(count - 1, 16));
-    enqueueIn(key, ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
+    long backoff = Math.min(MAX_BACKOFF_MILLIS, INITIAL_BACKOFF_MILLIS << Math.min(count - 1, 16));
+    enqueueIn(key, ThreadLocalRandom.current().nextLong(backoff / 2, backoff + 1));
   }
 
   private void enqueueIn(ResourceKey key, long millis) {

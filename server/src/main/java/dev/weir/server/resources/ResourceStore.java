@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.DataDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -73,9 +73,9 @@ public final class ResourceStore {
    * @param source the file that the document was read from, or null
    */
   public synchronized Outcome put(JsonNode given, @Nullable String source) {
-    JsonNode document = asReadBack(given);
-    StoredResource wanted = new StoredResource(document, source);
-    StoredResource old = resources.get(wanted.key());
+    JsonNode document = normalize(given);
+    StoredResource desired = new StoredResource(document, source);
+    StoredResource old = resources.get(desired.key());
     if (old == null && resources.size() >= RESOURCES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -111,7 +111,7 @@ public final class ResourceStore {
 
   /** Replaces the status, unless the resource was deleted or its generation has changed. */
   public synchronized void putStatus(ResourceKey key, long generation, JsonNode given) {
-    JsonNode status = asReadBack(given);
+    JsonNode status = normalize(given);
     StoredResource current = resources.get(key);
     if (current != null
         && current.generation() == generation
@@ -145,7 +145,7 @@ public final class ResourceStore {
   private void save(StoredResource resource) {
     try {
       String text = json.writeValueAsString(resource);
-      DataFolder.writeAtomically(file(resource.key()), text, "rw-r--r--");
+      DataDirectory.writeAtomically(file(resource.key()), text, "rw-r--r--");
       resources.put(resource.key(), json.readValue(text, StoredResource.class));
     } catch (IOException e) {
       throw new WeirException(
@@ -160,7 +160,7 @@ public final class ResourceStore {
    * Normalizes a tree by reparsing it. Small numbers are parsed as ints, and an int node never
    * equals a long node.
    */
-  private JsonNode asReadBack(JsonNode given) {
+  private JsonNode normalize(JsonNode given) {
     try {
       return json.readTree(json.writeValueAsString(given));
     } catch (JsonProcessingException e) {

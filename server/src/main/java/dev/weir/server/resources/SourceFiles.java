@@ -1,8 +1,8 @@
 package dev.weir.server.resources;
 
-import dev.weir.client.apply.LoadFiles;
+import dev.weir.client.apply.LoadFileFetcher;
 import dev.weir.client.npm.FetchedFile;
-import dev.weir.client.npm.NpmFiles;
+import dev.weir.client.npm.NpmFileCache;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.table.LoadLocation;
@@ -10,25 +10,25 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the source in a Table's {@code load} to a local file, downloading it if necessary. */
-public final class SourceFiles implements LoadFiles {
-  private final NpmFiles npm;
+public final class SourceFiles implements LoadFileFetcher {
+  private final NpmFileCache npm;
 
-  public SourceFiles(NpmFiles npm) {
+  public SourceFiles(NpmFileCache npm) {
     this.npm = npm;
   }
 
   @Override
   public FetchedFile fetch(
-      LoadLocation.Outside location, String source, @Nullable String resourceFile) {
+      LoadLocation.External location, String source, @Nullable String resourceFile) {
     Path file =
         switch (location) {
-          case LoadLocation.NpmFile wanted -> npm.fetch(source);
-          case LoadLocation.LocalFile wanted -> beside(wanted.path(), resourceFile);
+          case LoadLocation.NpmFile target -> npm.fetch(source);
+          case LoadLocation.LocalFile target -> resolveRelative(target.path(), resourceFile);
         };
     return new FetchedFile(file, false);
   }
 
-  private static Path beside(String path, @Nullable String resourceFile) {
+  private static Path resolveRelative(String path, @Nullable String resourceFile) {
     if (resourceFile == null) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,

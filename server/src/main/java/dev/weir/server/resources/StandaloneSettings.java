@@ -51,7 +51,7 @@ final class StandaloneSettings {
     List<? extends WeirResource<?, ?>> resources =
         store.list().stream()
             .filter(stored -> KINDS.contains(stored.key().kind()))
-            .map(LaptopReconciler::typed)
+            .map(StandaloneReconciler::typed)
             .toList();
     deleted.retainAll(resources.stream().map(StandaloneSettings::uid).toList());
     Warehouse warehouse = null;
@@ -69,12 +69,12 @@ final class StandaloneSettings {
       }
     }
     put(settings(warehouse, clusters));
-    Set<String> counted =
+    Set<String> effective =
         new HashSet<>(clusters.values().stream().map(StandaloneSettings::uid).toList());
     if (warehouse != null) {
-      counted.add(uid(warehouse));
+      effective.add(uid(warehouse));
     }
-    return counted;
+    return effective;
   }
 
   /** Stores the settings without a resource that is about to be deleted. */

@@ -47,7 +47,7 @@ class AuditIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   private TestingApi admin;
 
@@ -59,19 +59,19 @@ class AuditIT {
   @Test
   void shouldRecordSuccessfulAndFailedSignIns() {
     // Given
-    TestingApi nobody = new TestingApi(base, null);
+    TestingApi anonymous = new TestingApi(base, null);
     TestingApi user = admin.asNewUser("signer", meta);
 
     // When
     HttpResponse<String> good =
-        nobody.post("/api/v1/session", "{\"token\": \"" + user.token() + "\"}");
+        anonymous.post("/api/v1/session", "{\"token\": \"" + user.token() + "\"}");
     assertThat(good.statusCode()).isEqualTo(200);
-    assertThat(nobody.post("/api/v1/session", "{\"token\": \"weir_wrong\"}").statusCode())
+    assertThat(anonymous.post("/api/v1/session", "{\"token\": \"weir_wrong\"}").statusCode())
         .isEqualTo(401);
     String cookie = good.headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
     assertThat(
             TestingApi.send(
-                    nobody
+                    anonymous
                         .request("/api/v1/session")
                         .header("Cookie", cookie)
                         .header("X-Weir-Request", "1")
@@ -305,9 +305,9 @@ class AuditIT {
   @ParameterizedTest
   @ValueSource(strings = {"limit=0", "limit=1001", "limit=-1", "limit=x", "before=x", "before=1-"})
   void shouldRejectInvalidQueryParameters(String query) {
-    HttpResponse<String> answer = admin.get(AUDIT + "?" + query);
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
-    assertThat(TestingApi.error(answer).path("code").asText()).isEqualTo("BAD_REQUEST");
+    HttpResponse<String> response = admin.get(AUDIT + "?" + query);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
+    assertThat(TestingApi.error(response).path("code").asText()).isEqualTo("BAD_REQUEST");
   }
 
   /** Returns a user's audit entries as lines, newest first. */

@@ -24,7 +24,7 @@ class BackgroundQueryIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   private TestingApi admin;
 
@@ -42,9 +42,9 @@ class BackgroundQueryIT {
   @Test
   void shouldStoreTheResultOfAQuery() {
     // Given more rows than fit in one result part
-    HttpResponse<String> answer = submit("SELECT number AS n, 'é' AS t FROM numbers(25000)");
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
-    String id = TestingApi.json(answer).path("id").asText();
+    HttpResponse<String> response = submit("SELECT number AS n, 'é' AS t FROM numbers(25000)");
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
+    String id = TestingApi.json(response).path("id").asText();
     assertThat(id).startsWith("job-");
 
     // When

@@ -101,7 +101,8 @@ class BadInputIT {
     WeirException failure;
     try (UncalledHost host = new UncalledHost()) {
       failure =
-          failureOf(host.in(template.replace("@FILE@", folder.resolve("secret.csv").toString())));
+          failureOf(
+              host.substitute(template.replace("@FILE@", folder.resolve("secret.csv").toString())));
     }
 
     assertThat(failure.code()).as(failure.toString()).isIn(REFUSALS);

@@ -40,7 +40,7 @@ class BadRequestsIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   private TestingApi admin;
 
@@ -72,13 +72,13 @@ class BadRequestsIT {
         "{\"sql\": \"SELECT ?\", \"parameters\": [[1]]} | list",
         "{\"sql\": \"SELECT ?\", \"parameters\": 1} | line 1",
       })
-  void shouldExplainAnInvalidBody(String body, String said) {
-    HttpResponse<String> answer = admin.post(QUERIES, body);
+  void shouldExplainAnInvalidBody(String body, String expected) {
+    HttpResponse<String> response = admin.post(QUERIES, body);
 
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
-    JsonNode error = TestingApi.error(answer);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
+    JsonNode error = TestingApi.error(response);
     assertThat(error.path("code").asText()).isEqualTo("BAD_REQUEST");
-    assertThat(error.path("message").asText()).contains(said);
+    assertThat(error.path("message").asText()).contains(expected);
     assertThat(error.path("hint").asText()).isNotBlank();
   }
 
@@ -122,15 +122,15 @@ class BadRequestsIT {
   @Test
   void shouldRejectAnOversizedBodyWithoutContentLength() {
     byte[] huge = " ".repeat(33 * MB).getBytes(StandardCharsets.US_ASCII);
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         TestingApi.send(
             admin
                 .request(QUERIES)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofInputStream(() -> new java.io.ByteArrayInputStream(huge))));
 
-    assertThat(answer.statusCode()).isEqualTo(413);
-    assertThat(TestingApi.error(answer).path("code").asText()).isEqualTo("BODY_TOO_LARGE");
+    assertThat(response.statusCode()).isEqualTo(413);
+    assertThat(TestingApi.error(response).path("code").asText()).isEqualTo("BODY_TOO_LARGE");
     assertAlive();
   }
 
@@ -152,10 +152,10 @@ class BadRequestsIT {
     }
     try (Socket socket = new Socket(base.getHost(), base.getPort())) {
       socket.getOutputStream().write("NONSENSE\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-      BufferedReader answer =
+      BufferedReader response =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
-      assertThat(answer.readLine())
+      assertThat(response.readLine())
           .isIn(null, "HTTP/1.0 400 Bad Request", "HTTP/1.1 400 Bad Request");
     }
     assertAlive();
@@ -173,14 +173,14 @@ class BadRequestsIT {
           "Basic " + node.adminToken(),
           node.adminToken()
         }) {
-      HttpResponse<String> answer =
+      HttpResponse<String> response =
           TestingApi.send(
               new TestingApi(base, null).request(QUERIES).header("Authorization", header).GET());
-      assertThat(answer.statusCode()).as(header).isEqualTo(401);
-      JsonNode error = TestingApi.error(answer);
+      assertThat(response.statusCode()).as(header).isEqualTo(401);
+      JsonNode error = TestingApi.error(response);
       assertThat(error.path("code").asText()).isEqualTo("UNAUTHENTICATED");
       assertThat(error.path("hint").asText()).contains("token");
-      assertThat(answer.body()).doesNotContain(node.adminToken());
+      assertThat(response.body()).doesNotContain(node.adminToken());
     }
   }
 

@@ -30,7 +30,7 @@ class DelegatedAccessIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   @Inject Coordination coordination;
 

@@ -27,7 +27,7 @@ class EditedNotebookIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
 
   private static ObjectNode notebook() {

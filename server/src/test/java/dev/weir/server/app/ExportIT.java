@@ -41,7 +41,7 @@ class ExportIT {
   URI base;
 
   @TempDir Path folder;
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   private TestingApi admin;
 

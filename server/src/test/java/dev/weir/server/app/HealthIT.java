@@ -24,12 +24,13 @@ class HealthIT {
   @Test
   void shouldReturnOkWithoutAToken() {
     // Given an anonymous browser, which would be served the web app for an unknown path
-    TestingApi nobody = new TestingApi(base, null);
+    TestingApi anonymous = new TestingApi(base, null);
 
     // When
-    HttpResponse<String> answer = nobody.get("/healthz");
+    HttpResponse<String> answer = anonymous.get("/healthz");
     HttpResponse<String> browser =
-        TestingApi.send(nobody.request("/healthz").header("Accept", "text/html,*/*;q=0.8").GET());
+        TestingApi.send(
+            anonymous.request("/healthz").header("Accept", "text/html,*/*;q=0.8").GET());
 
     // Then
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
@@ -37,16 +38,17 @@ class HealthIT {
     assertThat(answer.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/plain");
     assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
     assertThat(browser.body()).isEqualTo("ok");
-    assertThat(nobody.get("/health/ready").body())
+    assertThat(anonymous.get("/health/ready").body())
         .contains("\"UP\"", "\"metadata DB\": true", "\"meta\": true", "\"Flight SQL\": true");
   }
 
   @Test
   void shouldAllowOnlyReadingTheProbesWithoutAToken() {
-    TestingApi nobody = new TestingApi(base, null);
+    TestingApi anonymous = new TestingApi(base, null);
     assertThat(
-            TestingApi.send(nobody.request("/healthz").POST(BodyPublishers.noBody())).statusCode())
+            TestingApi.send(anonymous.request("/healthz").POST(BodyPublishers.noBody()))
+                .statusCode())
         .isIn(401, 405);
-    assertThat(nobody.get("/healthz/x").statusCode()).isIn(401, 404);
+    assertThat(anonymous.get("/healthz/x").statusCode()).isIn(401, 404);
   }
 }

@@ -37,13 +37,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class InvisibleObjectsIT {
-  private static final String THERE = "plans";
-  private static final String NOT_THERE = "clans";
+  private static final String EXISTING = "plans";
+  private static final String MISSING = "clans";
 
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   private TestingApi admin;
   private TestingApi user;
@@ -103,13 +103,13 @@ class InvisibleObjectsIT {
         "CREATE SCHEMA IF NOT EXISTS vault",
       })
   void shouldFailAsIfTheObjectDidNotExist(String sql) {
-    JsonNode there = user.fail(sql);
+    JsonNode existing = user.fail(sql);
     JsonNode notThere = user.fail(other(sql));
 
-    assertThat(there.path("code").asText())
-        .as(there.toString())
+    assertThat(existing.path("code").asText())
+        .as(existing.toString())
         .isIn("TABLE_NOT_FOUND", "PERMISSION_DENIED");
-    assertThat(withoutId(there)).isEqualTo(withoutId(notThere));
+    assertThat(withoutId(existing)).isEqualTo(withoutId(notThere));
   }
 
   @ParameterizedTest
@@ -123,7 +123,7 @@ class InvisibleObjectsIT {
         "SHOW GRANTS",
       })
   void shouldOmitTheObjectFromListings(String sql) {
-    assertThat(user.rows(sql).toString().replace(THERE, NOT_THERE))
+    assertThat(user.rows(sql).toString().replace(EXISTING, MISSING))
         .isEqualTo(user.rows(other(sql)).toString());
     assertThat(admin.rows("SELECT count(*) FROM vault.plans")).hasSize(1);
     assertThat(admin.rows("SELECT count(*) FROM vault.plans_view")).hasSize(1);
@@ -140,11 +140,11 @@ class InvisibleObjectsIT {
             "/iceberg/v1/namespaces")) {
       HttpResponse<String> answer = user.get(path);
       assertThat(answer.statusCode()).as(path).isEqualTo(200);
-      assertThat(answer.body()).as(path).doesNotContain(THERE).doesNotContain("vault");
+      assertThat(answer.body()).as(path).doesNotContain(EXISTING).doesNotContain("vault");
     }
     assertThat(user.get("/api/v1/catalog").body()).contains("own");
-    assertThat(admin.get("/api/v1/catalog").body()).contains(THERE);
-    assertThat(admin.get("/api/v1/search?q=plan").body()).contains(THERE);
+    assertThat(admin.get("/api/v1/catalog").body()).contains(EXISTING);
+    assertThat(admin.get("/api/v1/search?q=plan").body()).contains(EXISTING);
   }
 
   @ParameterizedTest
@@ -166,12 +166,12 @@ class InvisibleObjectsIT {
             + " \"plans\"}, \"destination\": {\"namespace\": [\"open\"], \"name\": \"x\"}}",
       })
   void shouldRespondAsIfTheObjectDidNotExist(String call) {
-    HttpResponse<String> there = answer(call);
-    HttpResponse<String> notThere = answer(other(call));
+    HttpResponse<String> existing = send(call);
+    HttpResponse<String> notThere = send(other(call));
 
-    assertThat(there.statusCode()).as(there.body()).isGreaterThanOrEqualTo(400);
-    assertThat(there.statusCode()).isEqualTo(notThere.statusCode());
-    assertThat(there.body().replace(THERE, NOT_THERE)).isEqualTo(notThere.body());
+    assertThat(existing.statusCode()).as(existing.body()).isGreaterThanOrEqualTo(400);
+    assertThat(existing.statusCode()).isEqualTo(notThere.statusCode());
+    assertThat(existing.body().replace(EXISTING, MISSING)).isEqualTo(notThere.body());
   }
 
   @ParameterizedTest
@@ -188,15 +188,15 @@ class InvisibleObjectsIT {
         "GET /api/v1/catalog/vault/x",
       })
   void shouldRespondAsIfTheNamespaceDidNotExist(String call) {
-    HttpResponse<String> there = answer(call);
-    HttpResponse<String> notThere = answer(call.replace("vault", "fault"));
+    HttpResponse<String> existing = send(call);
+    HttpResponse<String> notThere = send(call.replace("vault", "fault"));
 
-    assertThat(there.statusCode()).as(there.body()).isGreaterThanOrEqualTo(400);
-    assertThat(there.statusCode()).isEqualTo(notThere.statusCode());
-    assertThat(there.body().replace("vault", "fault")).isEqualTo(notThere.body());
+    assertThat(existing.statusCode()).as(existing.body()).isGreaterThanOrEqualTo(400);
+    assertThat(existing.statusCode()).isEqualTo(notThere.statusCode());
+    assertThat(existing.body().replace("vault", "fault")).isEqualTo(notThere.body());
   }
 
-  private HttpResponse<String> answer(String call) {
+  private HttpResponse<String> send(String call) {
     String[] parts = call.split(" ", 3);
     HttpRequest.Builder request = user.request(parts[1]);
     if (parts.length > 2) {
@@ -219,12 +219,12 @@ class InvisibleObjectsIT {
       DatabaseMetaData metadata = connection.getMetaData();
       assertThat(texts(metadata.getTables(null, null, "%", null), "TABLE_NAME"))
           .contains("own")
-          .doesNotContain(THERE, "plans_view");
+          .doesNotContain(EXISTING, "plans_view");
       assertThat(texts(metadata.getSchemas(), "TABLE_SCHEM"))
           .contains("open")
           .doesNotContain("vault");
       assertThat(texts(metadata.getColumns(null, "vault", "%", "%"), "TABLE_NAME")).isEmpty();
-      assertThat(texts(metadata.getPrimaryKeys(null, "vault", THERE), "COLUMN_NAME")).isEmpty();
+      assertThat(texts(metadata.getPrimaryKeys(null, "vault", EXISTING), "COLUMN_NAME")).isEmpty();
     }
   }
 
@@ -239,7 +239,7 @@ class InvisibleObjectsIT {
   }
 
   private static String other(String text) {
-    return text.replace(THERE, NOT_THERE).replace("Plans", "Clans");
+    return text.replace(EXISTING, MISSING).replace("Plans", "Clans");
   }
 
   /** Normalizes an error so that it can be compared with the error for the other name. */

@@ -79,13 +79,13 @@ class KillIT {
     // When
     try (TestingLocal node = new TestingLocal(folder.resolve("data"))) {
       // Then
-      boolean happened = point == HaltPoint.AFTER_COMMIT;
-      assertThat(state(node, "t")).isEqualTo(happened ? write.after() : KilledWrite.BEFORE);
+      boolean committed = point == HaltPoint.AFTER_COMMIT;
+      assertThat(state(node, "t")).isEqualTo(committed ? write.after() : KilledWrite.BEFORE);
       assertThat(node.run("SHOW TABLES")).doesNotContain("\"u\"");
-      assertNothingIsLeft(node);
+      assertNoLeftoverFiles(node);
 
       // And resubmitting the statement produces the intended result
-      sendAgain(node, write, input, happened);
+      resubmit(node, write, input, committed);
       assertThat(state(node, write.table())).isEqualTo(write.after());
       assertThat(
               table(node, write.table())
@@ -93,16 +93,16 @@ class KillIT {
                   .addedDataFiles(table(node, write.table()).io()))
           .as("files of the statement")
           .hasSizeGreaterThan(write == KilledWrite.DELETE ? 0 : 1);
-      assertNothingIsLeft(node);
+      assertNoLeftoverFiles(node);
       assertThat(node.run("SELECT count(*) FROM t AT (VERSION => " + firstSnapshot(node) + ")"))
           .isEqualTo("[[100000]]");
     }
   }
 
-  private static void sendAgain(TestingLocal node, KilledWrite write, Path input, boolean happened)
+  private static void resubmit(TestingLocal node, KilledWrite write, Path input, boolean committed)
       throws IOException {
     String sql = write.sql(node.upload(input));
-    if (happened && write == KilledWrite.COPY) {
+    if (committed && write == KilledWrite.COPY) {
       assertThatThrownBy(() -> node.run(sql))
           .isInstanceOfSatisfying(
               WeirException.class,
@@ -131,7 +131,7 @@ class KillIT {
       assertThat(rows % KilledProcess.BATCH_ROWS).isZero();
       assertThat(state[1]).isEqualTo(state[0]);
       assertThat(rows / KilledProcess.BATCH_ROWS).isBetween(acknowledged, acknowledged + 1);
-      assertNothingIsLeft(node);
+      assertNoLeftoverFiles(node);
       node.run("INSERT INTO t SELECT max(id) + 1, 0, 'on' FROM t");
     }
   }
@@ -164,7 +164,7 @@ class KillIT {
     return table(node, "t").history().getFirst().snapshotId();
   }
 
-  private static void assertNothingIsLeft(TestingLocal node) throws IOException {
+  private static void assertNoLeftoverFiles(TestingLocal node) throws IOException {
     assertThat(node.orphans()).isEmpty();
     assertThat(node.staged()).isEmpty();
     assertThat(node.spilled()).isEmpty();

@@ -30,7 +30,7 @@ public final class KilledProcess {
         new TestingLocal(root, inner -> new ObservedStore(inner, here -> reach(here, halt.get())));
     node.run(KilledWrite.TABLE);
     if (point == HaltPoint.NEVER) {
-      insertForEver(node);
+      insertForever(node);
     }
     node.run(KilledWrite.ROWS);
     KilledWrite write = KilledWrite.valueOf(arguments[2]);
@@ -54,7 +54,7 @@ public final class KilledProcess {
     }
   }
 
-  private static void insertForEver(TestingLocal node) {
+  private static void insertForever(TestingLocal node) {
     for (int batch = 0; ; batch++) {
       node.run(
           "INSERT INTO t SELECT range, 0, md5(range::VARCHAR) FROM range(%d, %d)"

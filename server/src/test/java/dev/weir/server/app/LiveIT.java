@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.web.WeirVersion;
-import dev.weir.web.live.LiveSeats;
+import dev.weir.web.live.LiveConnectionLimiter;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -43,9 +43,9 @@ class LiveIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
-  @Inject LiveSeats seats;
+  @Inject LiveConnectionLimiter seats;
   private TestingApi admin;
 
   @BeforeEach
@@ -56,10 +56,10 @@ class LiveIT {
   /** Checks that each test closed all of its sockets and that the server released them. */
   @AfterEach
   void awaitNoSocket() throws InterruptedException {
-    for (int i = 0; i < 600 && seats.taken() > 0; i++) {
+    for (int i = 0; i < 600 && seats.openCount() > 0; i++) {
       Thread.sleep(100);
     }
-    assertThat(seats.taken()).isZero();
+    assertThat(seats.openCount()).isZero();
   }
 
   @Test
@@ -103,21 +103,21 @@ class LiveIT {
             "http://" + base.getHost() + ":1",
             "http://evil.example/" + base.getAuthority(),
             "null")) {
-      assertRefused(
+      assertRejected(
           403, "PERMISSION_DENIED", "must originate from", "Cookie", cookie, "Origin", origin);
     }
-    assertRefused(403, "PERMISSION_DENIED", "must originate from", "Cookie", cookie);
+    assertRejected(403, "PERMISSION_DENIED", "must originate from", "Cookie", cookie);
   }
 
   @Test
   void shouldRejectUnauthenticatedClient() {
     String own = "http://" + base.getAuthority();
-    assertRefused(401, "UNAUTHENTICATED", "no authentication token");
-    assertRefused(401, "UNAUTHENTICATED", "token", "Authorization", "Bearer weir_wrong");
-    assertRefused(401, "UNAUTHENTICATED", "Bearer", "Authorization", node.adminToken());
-    assertRefused(401, "UNAUTHENTICATED", "scheme", "Authorization", "Bearer ");
-    assertRefused(401, "UNAUTHENTICATED", "ended", "Cookie", "weir_session=x", "Origin", own);
-    assertRefused(
+    assertRejected(401, "UNAUTHENTICATED", "no authentication token");
+    assertRejected(401, "UNAUTHENTICATED", "token", "Authorization", "Bearer weir_wrong");
+    assertRejected(401, "UNAUTHENTICATED", "Bearer", "Authorization", node.adminToken());
+    assertRejected(401, "UNAUTHENTICATED", "scheme", "Authorization", "Bearer ");
+    assertRejected(401, "UNAUTHENTICATED", "ended", "Cookie", "weir_session=x", "Origin", own);
+    assertRejected(
         401,
         "UNAUTHENTICATED",
         "no authentication token",
@@ -129,9 +129,9 @@ class LiveIT {
 
   @Test
   void shouldRejectPlainHttpRequest() {
-    HttpResponse<String> answer = admin.get("/api/v1/live");
-    assertThat(answer.statusCode()).isEqualTo(400);
-    assertThat(TestingApi.error(answer).path("message").asText()).contains("WebSocket");
+    HttpResponse<String> response = admin.get("/api/v1/live");
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(TestingApi.error(response).path("message").asText()).contains("WebSocket");
   }
 
   @ParameterizedTest
@@ -208,27 +208,27 @@ class LiveIT {
       }
 
       // Then that user cannot open more sockets, but other users can
-      assertRefused(503, "QUEUE_FULL", "4", "Authorization", "Bearer " + ivo.token());
+      assertRejected(503, "QUEUE_FULL", "4", "Authorization", "Bearer " + ivo.token());
       for (int i = SOCKETS_OF_USER_MAX; i < SOCKETS_MAX; i++) {
         open.add(TestingSocket.as(admin));
         open.getLast().next();
       }
 
       // And the total is limited too
-      assertRefused(503, "QUEUE_FULL", "6", "Authorization", "Bearer " + admin.token());
+      assertRejected(503, "QUEUE_FULL", "6", "Authorization", "Bearer " + admin.token());
 
       // When
       open.removeLast().close();
 
       // Then a slot is free again once the server has noticed the close
-      open.add(openWhenThereIsRoom(admin));
+      open.add(openWhenSlotIsFree(admin));
       assertThat(open.getLast().next().path("type").asText()).isEqualTo("hello");
     } finally {
       open.forEach(TestingSocket::close);
     }
   }
 
-  private TestingSocket openWhenThereIsRoom(TestingApi user) {
+  private TestingSocket openWhenSlotIsFree(TestingApi user) {
     while (true) {
       try {
         return TestingSocket.as(user);
@@ -278,10 +278,10 @@ class LiveIT {
                   .getBytes(StandardCharsets.US_ASCII));
 
       // When the server closes the unresponsive connection
-      byte[] came = readAll(dead.getInputStream());
+      byte[] received = readAll(dead.getInputStream());
 
       // Then it had sent a ping first
-      String text = new String(came, StandardCharsets.ISO_8859_1);
+      String text = new String(received, StandardCharsets.ISO_8859_1);
       assertThat(text).startsWith("HTTP/1.1 101").contains("\"hello\"");
       assertThat(text).contains("\u0089\u0000").contains("ping timeout");
       assertThat(alive.isOpen()).isTrue();
@@ -290,14 +290,14 @@ class LiveIT {
   }
 
   private static byte[] readAll(InputStream from) {
-    ByteArrayOutputStream came = new ByteArrayOutputStream();
+    ByteArrayOutputStream received = new ByteArrayOutputStream();
     try {
-      from.transferTo(came);
+      from.transferTo(received);
     } catch (IOException reset) {
       // The server closed the connection abruptly; only the bytes received so far matter.
-      return came.toByteArray();
+      return received.toByteArray();
     }
-    return came.toByteArray();
+    return received.toByteArray();
   }
 
   @Test
@@ -314,9 +314,9 @@ class LiveIT {
               });
 
       // Then responses arrive in order until the client exceeds the limit
-      int answered = 0;
+      int responses = 0;
       while (socket.hasNext()) {
-        assertThat(socket.next().path("id").asInt()).isEqualTo(answered++);
+        assertThat(socket.next().path("id").asInt()).isEqualTo(responses++);
       }
       if (cut != null || !socket.isOpen()) {
         assertThat(socket.closeCode()).isEqualTo(1008);
@@ -339,7 +339,7 @@ class LiveIT {
    * Asserts that the upgrade is rejected. A WebSocket client sees only the status, so the body is
    * fetched with plain HTTP.
    */
-  private void assertRefused(int status, String code, String said, String... headers) {
+  private void assertRejected(int status, String code, String expectedText, String... headers) {
     Throwable refused = catchThrowable(() -> TestingSocket.open(base, headers).close());
     assertThat(refused)
         .hasCauseInstanceOf(WebSocketHandshakeException.class)
@@ -358,12 +358,12 @@ class LiveIT {
     for (int i = 0; i < headers.length; i += 2) {
       plain.header(headers[i], headers[i + 1]);
     }
-    HttpResponse<String> answer = TestingApi.send(plain.GET());
-    JsonNode error = TestingApi.error(answer);
-    assertThat(answer.statusCode()).isEqualTo(status);
-    assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
+    HttpResponse<String> response = TestingApi.send(plain.GET());
+    JsonNode error = TestingApi.error(response);
+    assertThat(response.statusCode()).isEqualTo(status);
+    assertThat(response.headers().firstValue("Cache-Control")).contains("no-store");
     assertThat(error.path("code").asText()).isEqualTo(code);
-    assertThat(error.path("message").asText()).contains(said);
+    assertThat(error.path("message").asText()).contains(expectedText);
     assertThat(error.path("hint").asText()).isNotBlank();
   }
 

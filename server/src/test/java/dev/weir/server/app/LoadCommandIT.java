@@ -84,7 +84,7 @@ class LoadCommandIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   private TestingApi admin;
 
   @BeforeEach

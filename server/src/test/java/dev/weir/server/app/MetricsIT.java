@@ -24,7 +24,7 @@ class MetricsIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
 
   @Test
   void shouldServeMetricsWithoutTokenAndExposeNoData() {
@@ -33,15 +33,16 @@ class MetricsIT {
     admin.succeed("CREATE TABLE secretive (id BIGINT, PRIMARY KEY (id))");
 
     // When
-    HttpResponse<String> answer = new TestingApi(base, null).get("/metrics");
+    HttpResponse<String> response = new TestingApi(base, null).get("/metrics");
 
     // Then
-    assertThat(answer.statusCode()).isEqualTo(200);
-    assertThat(answer.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/plain");
-    assertThat(answer.body())
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.headers().firstValue("Content-Type").orElseThrow())
+        .startsWith("text/plain");
+    assertThat(response.body())
         .contains("weir_queries_total{state=\"succeeded\",}", "weir_query_seconds_count")
         .doesNotContain("secretive", "admin", "weir_wrong");
-    assertThat(labels(answer.body()))
+    assertThat(labels(response.body()))
         .contains("state", "le")
         .isSubsetOf("state", "le", "kind", "end", "log");
   }
@@ -56,11 +57,12 @@ class MetricsIT {
 
   @Test
   void shouldAllowOnlyReadingMetricsWithoutToken() {
-    TestingApi nobody = new TestingApi(base, null);
+    TestingApi anonymous = new TestingApi(base, null);
     assertThat(
-            TestingApi.send(nobody.request("/metrics").POST(BodyPublishers.noBody())).statusCode())
+            TestingApi.send(anonymous.request("/metrics").POST(BodyPublishers.noBody()))
+                .statusCode())
         .isIn(401, 405);
-    assertThat(nobody.get("/metrics/x").statusCode()).isIn(401, 404);
-    assertThat(nobody.get("/api/v1/status").statusCode()).isEqualTo(401);
+    assertThat(anonymous.get("/metrics/x").statusCode()).isIn(401, 404);
+    assertThat(anonymous.get("/api/v1/status").statusCode()).isEqualTo(401);
   }
 }

@@ -39,18 +39,18 @@ class OpenApiDocumentIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
 
   @Test
   void shouldMatchCommittedDocument() throws Exception {
     // Given the document, which requires no token
-    HttpResponse<String> answer = new TestingApi(base, null).get("/api/v1/openapi?format=json");
+    HttpResponse<String> response = new TestingApi(base, null).get("/api/v1/openapi?format=json");
     String served =
         TestingApi.JSON
                 .writer()
                 .with(SerializationFeature.INDENT_OUTPUT)
-                .writeValueAsString(TestingApi.json(answer))
+                .writeValueAsString(TestingApi.json(response))
             + "\n";
     Files.writeString(Path.of("target/openapi.json"), served);
 
@@ -126,13 +126,13 @@ class OpenApiDocumentIT {
       if (call.operation().path("operationId").asText().equals("signIn")) {
         continue;
       }
-      assertRefused(call, call.request(base), "");
-      assertRefused(
+      assertRejected(call, call.request(base), "");
+      assertRejected(
           call,
           call.request(base).header("Cookie", "weir_session=x").header("X-Weir-Request", "1"),
           "");
       for (String header : headers) {
-        assertRefused(call, call.request(base).header("Authorization", header), header);
+        assertRejected(call, call.request(base).header("Authorization", header), header);
       }
     }
     assertThat(calls).hasSizeGreaterThan(30);
@@ -162,24 +162,24 @@ class OpenApiDocumentIT {
     return token;
   }
 
-  private static void assertRefused(Call call, HttpRequest.Builder request, String secret) {
-    HttpResponse<String> answer = TestingApi.send(request);
-    assertThat(answer.statusCode()).as(call + " " + secret).isEqualTo(401);
-    assertThat(TestingApi.error(answer).path("code").asText()).isEqualTo("UNAUTHENTICATED");
+  private static void assertRejected(Call call, HttpRequest.Builder request, String secret) {
+    HttpResponse<String> response = TestingApi.send(request);
+    assertThat(response.statusCode()).as(call + " " + secret).isEqualTo(401);
+    assertThat(TestingApi.error(response).path("code").asText()).isEqualTo("UNAUTHENTICATED");
     if (secret.length() > "Bearer ".length()) {
-      assertThat(answer.body()).doesNotContain(secret.substring(secret.indexOf(' ') + 1));
+      assertThat(response.body()).doesNotContain(secret.substring(secret.indexOf(' ') + 1));
     }
   }
 
   @Test
   void shouldBeServedAtPathGivenInHints() {
     TestingApi admin = new TestingApi(base, node.adminToken());
-    for (HttpResponse<String> answer :
+    for (HttpResponse<String> response :
         List.of(
             admin.get("/api/v1/nothing"),
             admin.post("/api/v1/queries", "{"),
             admin.post("/api/v1/session", "{\"token\": 1"))) {
-      String hint = TestingApi.error(answer).path("hint").asText();
+      String hint = TestingApi.error(response).path("hint").asText();
       assertThat(hint).startsWith("GET /api/v1/openapi ");
     }
     assertThat(new TestingApi(base, null).get("/api/v1/openapi").statusCode()).isEqualTo(200);

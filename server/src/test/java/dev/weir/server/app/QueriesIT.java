@@ -32,7 +32,7 @@ class QueriesIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   private TestingApi admin;
 
@@ -145,7 +145,7 @@ class QueriesIT {
 
   @Test
   void shouldStopAtTheDeadlineOfTheRequest() {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         admin.post(
             "/api/v1/queries",
             TestingApi.JSON
@@ -154,7 +154,7 @@ class QueriesIT {
                 .put("timeoutMillis", 300)
                 .toString());
 
-    JsonNode status = admin.await(TestingApi.json(answer).path("id").asText());
+    JsonNode status = admin.await(TestingApi.json(response).path("id").asText());
 
     assertThat(status.at("/error/code").asText()).isEqualTo("DEADLINE_EXCEEDED");
   }
@@ -170,12 +170,12 @@ class QueriesIT {
 
   @Test
   void shouldBindParameters() {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         admin.post(
             "/api/v1/queries",
             "{\"sql\": \"SELECT ? + 1, ?, ?, ?\", \"parameters\": [41, \"a'b\", null, true],"
                 + " \"origin\": \"CLI\", \"cache\": false}");
-    String id = TestingApi.json(answer).path("id").asText();
+    String id = TestingApi.json(response).path("id").asText();
 
     assertThat(admin.await(id).at("/origin/kind").asText()).isEqualTo("CLI");
     assertThat(TestingApi.json(admin.get("/api/v1/queries/" + id + "/rows")).path("rows"))
@@ -195,11 +195,11 @@ class QueriesIT {
 
   @Test
   void shouldWarmQueriesByExplainingThem() throws Exception {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         admin.post("/api/v1/queries/warm", "{\"queries\": [\"SELECT 1\", \"SELECT 2;\"]}");
 
-    assertThat(answer.statusCode()).isEqualTo(202);
-    JsonNode explained = TestingApi.json(answer);
+    assertThat(response.statusCode()).isEqualTo(202);
+    JsonNode explained = TestingApi.json(response);
     assertThat(explained).hasSize(2);
     for (JsonNode query : explained) {
       assertThat(admin.await(query.path("id").asText()).path("state").asText())
@@ -222,9 +222,9 @@ class QueriesIT {
   @Test
   void shouldReturnNotFoundForUnknownQuery() {
     for (String path : List.of("", "/rows", "/events")) {
-      HttpResponse<String> answer = admin.get("/api/v1/queries/q-never" + path);
-      assertThat(answer.statusCode()).as(path).isEqualTo(404);
-      JsonNode error = TestingApi.error(answer);
+      HttpResponse<String> response = admin.get("/api/v1/queries/q-never" + path);
+      assertThat(response.statusCode()).as(path).isEqualTo(404);
+      JsonNode error = TestingApi.error(response);
       assertThat(error.path("code").asText()).isEqualTo("QUERY_NOT_FOUND");
       assertThat(error.path("hint").asText()).isNotBlank();
     }
@@ -271,9 +271,9 @@ class QueriesIT {
     assertThat(list.findValuesAsText("id")).containsExactly(second, first);
     assertThat(list.at("/0/stats/totalMicros").asLong()).isPositive();
     for (String limit : List.of("0", "-1", "1001")) {
-      HttpResponse<String> answer = admin.get("/api/v1/queries?limit=" + limit);
-      assertThat(answer.statusCode()).isEqualTo(400);
-      assertThat(TestingApi.error(answer).path("hint").asText()).contains("1 to 1000");
+      HttpResponse<String> response = admin.get("/api/v1/queries?limit=" + limit);
+      assertThat(response.statusCode()).isEqualTo(400);
+      assertThat(TestingApi.error(response).path("hint").asText()).contains("1 to 1000");
     }
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -17,7 +17,7 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.TableFilter;
-import dev.weir.engine.protocol.grpc.QueryDoor;
+import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.web.remote.GatewayPods;
 import dev.weir.web.remote.RemoteGateway;
 import dev.weir.web.remote.RemoteUploads;
@@ -61,22 +61,22 @@ class RemoteGatewayIT {
   private static final String LONG = "SELECT count(*) FROM range(100000000000) a";
 
   /** Long enough for a reachable gateway to respond even on a busy machine. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor();
   private TestingLocal local;
-  private QueryDoor door;
+  private GatewayRpcServer server;
   private GatewayPods pods;
   private QueryGateway near;
-  private QueryGateway far;
+  private QueryGateway remote;
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
     local = new TestingLocal(temp.resolve("data"));
     near = local.node().gateway();
-    door = door(local);
+    server = startServer(local);
     pods = pods(SECRET);
-    far = new RemoteGateway(pods, PATIENCE);
+    remote = new RemoteGateway(pods, TIMEOUT);
     local.run("CREATE TABLE people (id BIGINT, name VARCHAR, PRIMARY KEY (id))");
     local.run("INSERT INTO people VALUES (1, 'Ada'), (2, 'Grace'), (3, NULL)");
   }
@@ -85,24 +85,24 @@ class RemoteGatewayIT {
   void stop() {
     thread.close();
     pods.close();
-    door.close();
+    server.close();
     local.close();
   }
 
-  private static QueryDoor door(TestingLocal of) {
-    return QueryDoor.open(
+  private static GatewayRpcServer startServer(TestingLocal of) {
+    return GatewayRpcServer.open(
         new MetaConfig.Listen("127.0.0.1", 0),
-        PartToken.of(SECRET),
+        ComponentToken.of(SECRET),
         of.node().gateway(),
         of.node().uploads());
   }
 
   private GatewayPods pods(String token) {
     return new GatewayPods(
-        () -> addresses(List.of(door.port())),
+        () -> addresses(List.of(server.port())),
         List::of,
         RemoteGatewayIT::channel,
-        PartToken.of(token));
+        ComponentToken.of(token));
   }
 
   private static List<String> addresses(List<Integer> ports) {
@@ -123,7 +123,7 @@ class RemoteGatewayIT {
             "EXPLAIN SELECT name FROM people",
             "SHOW TABLES")) {
       QueryHandle here = near.run(TestingLocal.request(sql));
-      QueryHandle there = far.run(TestingLocal.request(sql));
+      QueryHandle there = remote.run(TestingLocal.request(sql));
 
       assertThat(there.status().columns()).isEqualTo(here.status().columns());
       assertThat(rows(there)).as(sql).isEqualTo(rows(here));
@@ -175,7 +175,7 @@ class RemoteGatewayIT {
             10,
             false);
 
-    QueryHandle there = far.run(request);
+    QueryHandle there = remote.run(request);
 
     assertThat(rows(there))
         .isEqualTo(rows(near.run(request)))
@@ -184,8 +184,9 @@ class RemoteGatewayIT {
     QueryStatus status = there.status();
     assertThat(status.origin()).isEqualTo(request.origin());
     assertThat(status.principal()).isEqualTo("admin");
-    assertThat(far.find(there.id(), TestingLocal.ADMIN).orElseThrow().status()).isEqualTo(status);
-    assertThat(far.history(TestingLocal.ADMIN, 1_000)).contains(status);
+    assertThat(remote.find(there.id(), TestingLocal.ADMIN).orElseThrow().status())
+        .isEqualTo(status);
+    assertThat(remote.history(TestingLocal.ADMIN, 1_000)).contains(status);
   }
 
   @Test
@@ -195,14 +196,15 @@ class RemoteGatewayIT {
     WeirException here =
         catchThrowableOfType(WeirException.class, () -> near.run(TestingLocal.request(sql)));
     WeirException there =
-        catchThrowableOfType(WeirException.class, () -> far.run(TestingLocal.request(sql)));
+        catchThrowableOfType(WeirException.class, () -> remote.run(TestingLocal.request(sql)));
 
     assertThat(there.code()).isEqualTo(here.code()).isEqualTo(ErrorCode.TABLE_NOT_FOUND);
     assertThat(there).hasMessage(here.getMessage());
     assertThat(there.hint()).isEqualTo(here.hint());
     assertThat(there.position()).isEqualTo(here.position()).isNotNull();
     assertThat(
-            catchThrowableOfType(WeirException.class, () -> far.describe(TestingLocal.request(sql)))
+            catchThrowableOfType(
+                    WeirException.class, () -> remote.describe(TestingLocal.request(sql)))
                 .position())
         .isEqualTo(here.position());
   }
@@ -210,12 +212,12 @@ class RemoteGatewayIT {
   @Test
   void shouldDescribeStatement() {
     QueryRequest request = TestingLocal.request("SELECT name FROM people WHERE id = ?");
-    assertThat(far.describe(request)).isEqualTo(near.describe(request));
+    assertThat(remote.describe(request)).isEqualTo(near.describe(request));
   }
 
   @Test
   void shouldReportProgressAndCancel() throws Exception {
-    QueryHandle query = far.submit(TestingLocal.request(LONG));
+    QueryHandle query = remote.submit(TestingLocal.request(LONG));
     List<QueryStatus> seen = Collections.synchronizedList(new ArrayList<>());
     CountDownLatch runs = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
@@ -244,11 +246,11 @@ class RemoteGatewayIT {
 
   @Test
   void shouldHideQueriesFromOtherUsers() {
-    QueryHandle query = far.run(TestingLocal.request("SELECT 1"));
+    QueryHandle query = remote.run(TestingLocal.request("SELECT 1"));
     Caller other = new Caller("default", "eve", "Eve", List.of(), false);
 
-    assertThat(far.find(query.id(), other)).isEmpty();
-    assertThat(far.find("nothing", TestingLocal.ADMIN)).isEmpty();
+    assertThat(remote.find(query.id(), other)).isEmpty();
+    assertThat(remote.find("nothing", TestingLocal.ADMIN)).isEmpty();
   }
 
   @Test
@@ -258,14 +260,14 @@ class RemoteGatewayIT {
     for (int i = 0; i < 200_000; i++) {
       csv.append(i).append('\n');
     }
-    RemoteUploads uploads = new RemoteUploads(pods, PATIENCE);
+    RemoteUploads uploads = new RemoteUploads(pods, TIMEOUT);
 
     QueryStatus taken =
         uploads.load(
             upload("default.sent"),
             new ByteArrayInputStream(csv.toString().getBytes(StandardCharsets.UTF_8)));
 
-    QueryHandle copy = far.find(taken.id(), TestingLocal.ADMIN).orElseThrow();
+    QueryHandle copy = remote.find(taken.id(), TestingLocal.ADMIN).orElseThrow();
     assertThat(copy.await().state()).isEqualTo(QueryState.SUCCEEDED);
     assertThat(local.run("SELECT count(*), max(id) FROM sent")).isEqualTo("[[200000,199999]]");
   }
@@ -276,7 +278,7 @@ class RemoteGatewayIT {
 
   @Test
   void shouldRejectUploadEarly() {
-    RemoteUploads uploads = new RemoteUploads(pods, PATIENCE);
+    RemoteUploads uploads = new RemoteUploads(pods, TIMEOUT);
     // An endless stream: a rejected client must not have to send the whole file.
     InputStream endless =
         new InputStream() {
@@ -293,7 +295,7 @@ class RemoteGatewayIT {
 
   @Test
   void shouldDiscardAbortedUpload() {
-    RemoteUploads uploads = new RemoteUploads(pods, PATIENCE);
+    RemoteUploads uploads = new RemoteUploads(pods, TIMEOUT);
     InputStream broken =
         new InputStream() {
           private int left = 1_000_000;
@@ -306,19 +308,19 @@ class RemoteGatewayIT {
             return 'x';
           }
         };
-    int before = far.history(TestingLocal.ADMIN, 1_000).size();
+    int before = remote.history(TestingLocal.ADMIN, 1_000).size();
 
     assertThatThrownBy(() -> uploads.load(upload("default.people"), broken))
         .isInstanceOf(IOException.class)
         .hasMessage("the connection was lost");
 
-    assertThat(far.history(TestingLocal.ADMIN, 1_000)).hasSize(before);
+    assertThat(remote.history(TestingLocal.ADMIN, 1_000)).hasSize(before);
   }
 
   @Test
   void shouldSurviveReaderDisconnect() throws Exception {
     QueryHandle query =
-        far.run(TestingLocal.request("SELECT i, repeat('y', 500) FROM range(100000) t(i)"));
+        remote.run(TestingLocal.request("SELECT i, repeat('y', 500) FROM range(100000) t(i)"));
     OutputStream narrow =
         new OutputStream() {
           private int left = 1_000_000;
@@ -338,8 +340,8 @@ class RemoteGatewayIT {
 
   @Test
   void shouldRequireInternalToken() {
-    try (GatewayPods strangers = pods("another token of more than 32 characters")) {
-      RemoteGateway stranger = new RemoteGateway(strangers, PATIENCE);
+    try (GatewayPods wrongToken = pods("another token of more than 32 characters")) {
+      RemoteGateway stranger = new RemoteGateway(wrongToken, TIMEOUT);
       assertThatThrownBy(() -> stranger.run(TestingLocal.request("SELECT 1")))
           .isInstanceOfSatisfying(
               WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAUTHENTICATED));
@@ -351,19 +353,19 @@ class RemoteGatewayIT {
       throws Exception {
     List<Integer> ready = new CopyOnWriteArrayList<>();
     try (TestingLocal other = new TestingLocal(temp.resolve("data"));
-        QueryDoor first = door(local);
-        QueryDoor second = door(other);
+        GatewayRpcServer first = startServer(local);
+        GatewayRpcServer second = startServer(other);
         GatewayPods both =
             new GatewayPods(
                 () -> addresses(ready),
                 () -> addresses(List.of(first.port(), second.port())),
                 RemoteGatewayIT::channel,
-                PartToken.of(SECRET))) {
+                ComponentToken.of(SECRET))) {
       ready.addAll(List.of(first.port(), second.port()));
-      RemoteGateway gateways = new RemoteGateway(both, PATIENCE);
+      RemoteGateway gateways = new RemoteGateway(both, TIMEOUT);
       QueryHandle before = gateways.run(TestingLocal.request("SELECT 42"));
       boolean ofFirst = near.find(before.id(), TestingLocal.ADMIN).isPresent();
-      QueryDoor leaving = ofFirst ? first : second;
+      GatewayRpcServer leaving = ofFirst ? first : second;
       QueryGateway left = (ofFirst ? local : other).node().gateway();
       AtomicInteger running = new AtomicInteger(1);
 
@@ -387,7 +389,7 @@ class RemoteGatewayIT {
         one.run("CREATE TABLE handed (id BIGINT, PRIMARY KEY (id))");
       }
       QueryStatus loaded =
-          new RemoteUploads(both, PATIENCE)
+          new RemoteUploads(both, TIMEOUT)
               .load(
                   upload("default.handed"),
                   new ByteArrayInputStream("id\n1\n".getBytes(StandardCharsets.UTF_8)));
@@ -409,26 +411,28 @@ class RemoteGatewayIT {
 
   @Test
   void shouldTimeOutLongDrain() {
-    try (QueryDoor busy = door(local)) {
+    try (GatewayRpcServer busy = startServer(local)) {
       assertThat(busy.drain(() -> 1, Duration.ZERO, Duration.ofMillis(100))).isFalse();
     }
   }
 
   @Test
   void shouldFailOverWhenGatewayIsUnreachable() throws Exception {
-    int gone;
-    try (QueryDoor closed = door(local)) {
-      gone = closed.port();
+    int closedPort;
+    try (GatewayRpcServer closed = startServer(local)) {
+      closedPort = closed.port();
     }
-    AtomicInteger asked = new AtomicInteger();
+    AtomicInteger lookups = new AtomicInteger();
     try (GatewayPods late =
         new GatewayPods(
             // The reachable gateway is only discovered on the second lookup.
-            () -> addresses(asked.incrementAndGet() < 2 ? List.of(gone) : List.of(door.port())),
+            () ->
+                addresses(
+                    lookups.incrementAndGet() < 2 ? List.of(closedPort) : List.of(server.port())),
             List::of,
             RemoteGatewayIT::channel,
-            PartToken.of(SECRET))) {
-      QueryHandle query = new RemoteGateway(late, PATIENCE).run(TestingLocal.request("SELECT 1"));
+            ComponentToken.of(SECRET))) {
+      QueryHandle query = new RemoteGateway(late, TIMEOUT).run(TestingLocal.request("SELECT 1"));
 
       assertThat(rows(query)).isEqualTo("[[1]]");
     }
@@ -443,7 +447,7 @@ class RemoteGatewayIT {
             address -> {
               throw new IllegalStateException(address);
             },
-            PartToken.of(SECRET))) {
+            ComponentToken.of(SECRET))) {
       assertThatThrownBy(
               () ->
                   new RemoteGateway(none, Duration.ofMillis(500))

@@ -36,7 +36,7 @@ class ReportFilesIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   private TestingApi admin;
 
   @BeforeEach

@@ -60,7 +60,7 @@ class ReportIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject ServerSettings settings;
   @Inject MetaServiceBlockingStub meta;
 

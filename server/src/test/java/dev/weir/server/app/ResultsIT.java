@@ -37,7 +37,7 @@ class ResultsIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   private TestingApi admin;
 
   @BeforeEach
@@ -88,9 +88,9 @@ class ResultsIT {
     assertPage(id, "?limit=100000&offset=100000", 100_000, 100_000);
     for (String wrong :
         List.of("?limit=100001", "?limit=-1", "?offset=-1", "?limit=ten", "?offset=1.5")) {
-      HttpResponse<String> answer = admin.get("/api/v1/queries/" + id + "/rows" + wrong);
-      assertThat(answer.statusCode()).as(wrong).isEqualTo(400);
-      assertThat(TestingApi.error(answer).path("code").asText()).isEqualTo("BAD_REQUEST");
+      HttpResponse<String> response = admin.get("/api/v1/queries/" + id + "/rows" + wrong);
+      assertThat(response.statusCode()).as(wrong).isEqualTo(400);
+      assertThat(TestingApi.error(response).path("code").asText()).isEqualTo("BAD_REQUEST");
     }
   }
 
@@ -109,10 +109,10 @@ class ResultsIT {
 
   @Test
   void shouldTruncateResultAtRequestLimit() {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         admin.post(
             "/api/v1/queries", "{\"sql\": \"SELECT * FROM numbers(5000)\", \"rowsMax\": 10}");
-    String id = TestingApi.json(answer).path("id").asText();
+    String id = TestingApi.json(response).path("id").asText();
 
     assertThat(admin.await(id).at("/stats/truncated").asBoolean()).isTrue();
     assertThat(TestingApi.json(admin.get("/api/v1/queries/" + id + "/rows")).path("rowCount"))
@@ -131,19 +131,19 @@ class ResultsIT {
             .asText();
 
     // When
-    HttpResponse<byte[]> answer =
+    HttpResponse<byte[]> response =
         TestingApi.send(
             admin.request("/api/v1/queries/" + id + "/rows?limit=1").header("Accept", ARROW),
             BodyHandlers.ofByteArray());
 
     // Then
-    assertThat(answer.statusCode()).isEqualTo(200);
-    assertThat(answer.headers().firstValue("Content-Type")).hasValue(ARROW);
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.headers().firstValue("Content-Type")).hasValue(ARROW);
     long rows = 0;
     long sum = 0;
     try (BufferAllocator allocator = new RootAllocator();
         ArrowStreamReader reader =
-            new ArrowStreamReader(new ByteArrayInputStream(answer.body()), allocator)) {
+            new ArrowStreamReader(new ByteArrayInputStream(response.body()), allocator)) {
       VectorSchemaRoot root = reader.getVectorSchemaRoot();
       assertThat(root.getSchema().getFields())
           .extracting(Field::getName)
@@ -167,14 +167,14 @@ class ResultsIT {
   void shouldWriteEmptyArrowStream() throws Exception {
     String id = admin.succeed("SELECT 1 AS a WHERE false").path("id").asText();
 
-    HttpResponse<byte[]> answer =
+    HttpResponse<byte[]> response =
         TestingApi.send(
             admin.request("/api/v1/queries/" + id + "/rows").header("Accept", ARROW),
             BodyHandlers.ofByteArray());
 
     try (BufferAllocator allocator = new RootAllocator();
         ArrowStreamReader reader =
-            new ArrowStreamReader(new ByteArrayInputStream(answer.body()), allocator)) {
+            new ArrowStreamReader(new ByteArrayInputStream(response.body()), allocator)) {
       assertThat(reader.getVectorSchemaRoot().getSchema().getFields()).hasSize(1);
       assertThat(reader.loadNextBatch()).isFalse();
     }
@@ -197,9 +197,9 @@ class ResultsIT {
                 .header("Accept", "application/json"))) {
       // When
       for (int i = 0; i < 5; i++) {
-        HttpResponse<InputStream> answer = TestingApi.send(request, BodyHandlers.ofInputStream());
-        assertThat(answer.statusCode()).isEqualTo(200);
-        try (InputStream body = answer.body()) {
+        HttpResponse<InputStream> response = TestingApi.send(request, BodyHandlers.ofInputStream());
+        assertThat(response.statusCode()).isEqualTo(200);
+        try (InputStream body = response.body()) {
           assertThat(body.readNBytes(1_000)).hasSize(1_000);
         }
       }

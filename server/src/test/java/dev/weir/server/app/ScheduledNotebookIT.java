@@ -49,7 +49,7 @@ class ScheduledNotebookIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
 
   private static HttpResponse<String> apply(TestingApi api, String yaml) {

@@ -155,7 +155,7 @@ class StopIT {
     beforeCommit =
         () -> {
           reached.countDown();
-          awaitWhateverComes(cancelled);
+          awaitUninterruptibly(cancelled);
         };
     QueryHandle query = submit(TestingLocal.request("INSERT INTO t VALUES (-1, 'late')"));
     reached.await();
@@ -173,7 +173,7 @@ class StopIT {
     node.run("DELETE FROM t WHERE id = -1");
   }
 
-  private static void awaitWhateverComes(CountDownLatch latch) {
+  private static void awaitUninterruptibly(CountDownLatch latch) {
     boolean interrupted = false;
     while (true) {
       try {

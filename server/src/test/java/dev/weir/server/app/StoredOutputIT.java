@@ -30,7 +30,7 @@ class StoredOutputIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   @Inject Coordination coordination;
 

@@ -6,7 +6,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.DataDirectory;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
@@ -51,8 +51,8 @@ final class TestingLocal implements AutoCloseable {
     DuckDBDriver unused = new DuckDBDriver();
   }
 
-  private final DataFolder folder;
-  private final LocalNode node;
+  private final DataDirectory folder;
+  private final StandaloneNode node;
   private final CollectorRegistry metrics = new CollectorRegistry();
 
   TestingLocal(Path root) throws IOException {
@@ -65,9 +65,9 @@ final class TestingLocal implements AutoCloseable {
    * @param store wraps the node's object store
    */
   TestingLocal(Path root, UnaryOperator<ObjectStore> store) throws IOException {
-    folder = DataFolder.at(root);
+    folder = DataDirectory.at(root);
     node =
-        new LocalNode(
+        new StandaloneNode(
             ServerSettings.of(
                 Map.of(PodEnvironment.DATA, root.toString(), "WEIR_FLIGHT_PORT", "0")),
             metrics,
@@ -75,7 +75,7 @@ final class TestingLocal implements AutoCloseable {
             store);
   }
 
-  LocalNode node() {
+  StandaloneNode node() {
     return node;
   }
 
@@ -118,15 +118,15 @@ final class TestingLocal implements AutoCloseable {
    */
   List<Path> orphans() throws IOException {
     long end = System.nanoTime() + ORPHAN_NANOS;
-    List<Path> orphans = unnamed();
+    List<Path> orphans = unreferenced();
     while (!orphans.isEmpty() && System.nanoTime() < end) {
       LockSupport.parkNanos(POLL_NANOS);
-      orphans = unnamed();
+      orphans = unreferenced();
     }
     return orphans;
   }
 
-  private List<Path> unnamed() throws IOException {
+  private List<Path> unreferenced() throws IOException {
     Set<Path> named = new HashSet<>();
     for (TableIdentifier name : node.metaNode().catalog("default").listTables(DEFAULT)) {
       Table table = node.metaNode().catalog("default").loadTable(name);

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A client of the live WebSocket that records the messages it receives. */
 final class TestingSocket implements WebSocket.Listener, AutoCloseable {
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int TIMEOUT_SECONDS = 60;
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
   private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
@@ -64,7 +64,7 @@ final class TestingSocket implements WebSocket.Listener, AutoCloseable {
   /** Waits for and returns the next message. */
   JsonNode next() {
     try {
-      String message = messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      String message = messages.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       if (message == null) {
         throw new AssertionError("no message arrived; close code: " + closed.getNow(null));
       }
@@ -81,7 +81,7 @@ final class TestingSocket implements WebSocket.Listener, AutoCloseable {
 
   /** Waits for the server to close the socket and returns the close code. */
   int closeCode() {
-    return closed.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    return closed.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
   }
 
   boolean isOpen() {
@@ -119,7 +119,7 @@ final class TestingSocket implements WebSocket.Listener, AutoCloseable {
   public void close() {
     socket.sendClose(WebSocket.NORMAL_CLOSURE, "").exceptionally(said -> socket).join();
     if (!socket.isInputClosed()) {
-      closed.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).exceptionally(gone -> -1).join();
+      closed.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).exceptionally(gone -> -1).join();
     }
   }
 }

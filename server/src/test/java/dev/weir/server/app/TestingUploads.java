@@ -10,7 +10,7 @@ final class TestingUploads {
   private TestingUploads() {}
 
   /** Waits until no upload file remains. Fails if the test's timeout interrupts the wait. */
-  static void awaitNone(LocalNode node) {
+  static void awaitNone(StandaloneNode node) {
     Path folder = node.folder().scratch().resolve("uploads");
     try {
       while (Objects.requireNonNull(folder.toFile().list()).length > 0) {

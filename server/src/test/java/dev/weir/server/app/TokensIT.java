@@ -31,7 +31,7 @@ class TokensIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   private TestingApi admin;
 
@@ -46,19 +46,21 @@ class TokensIT {
     admin.succeed("CREATE USER frank");
 
     // When
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         admin.post(
             TOKENS, "{\"user\": \"frank\", \"lifetimeSeconds\": 60, \"label\": \"his laptop\"}");
 
     // Then
-    JsonNode made = TestingApi.json(answer);
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(201);
-    assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
-    assertThat(made.path("user").asText()).isEqualTo("frank");
-    assertThat(made.path("label").asText()).isEqualTo("his laptop");
-    assertThat(made.path("expiresEpochMillis").asLong() - made.path("createdEpochMillis").asLong())
+    JsonNode created = TestingApi.json(response);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+    assertThat(response.headers().firstValue("Cache-Control")).contains("no-store");
+    assertThat(created.path("user").asText()).isEqualTo("frank");
+    assertThat(created.path("label").asText()).isEqualTo("his laptop");
+    assertThat(
+            created.path("expiresEpochMillis").asLong()
+                - created.path("createdEpochMillis").asLong())
         .isEqualTo(60_000);
-    TestingApi frank = new TestingApi(base, made.path("token").asText());
+    TestingApi frank = new TestingApi(base, created.path("token").asText());
     assertThat(TestingApi.json(frank.get("/api/v1/session")).path("principal").asText())
         .isEqualTo("frank");
     assertThat(frank.get("/iceberg/v1/namespaces").statusCode()).isEqualTo(200);
@@ -74,23 +76,25 @@ class TokensIT {
     String hugosId = tokens(hugo).getFirst().path("id").asText();
 
     // When one user creates a second token
-    JsonNode made = TestingApi.json(gina.post(TOKENS, "{}"));
-    TestingApi second = new TestingApi(base, made.path("token").asText());
+    JsonNode created = TestingApi.json(gina.post(TOKENS, "{}"));
+    TestingApi second = new TestingApi(base, created.path("token").asText());
 
     // Then the token is valid for 30 days and is listed without its secret
-    assertThat(made.path("expiresEpochMillis").asLong() - made.path("createdEpochMillis").asLong())
+    assertThat(
+            created.path("expiresEpochMillis").asLong()
+                - created.path("createdEpochMillis").asLong())
         .isEqualTo(30L * 24 * 3_600 * 1_000);
     assertThat(tokens(second))
         .hasSize(2)
         .allSatisfy(token -> assertThat(token.path("user").asText()).isEqualTo("gina"))
         .anySatisfy(
-            token -> assertThat(token.path("id").asText()).isEqualTo(made.path("id").asText()));
+            token -> assertThat(token.path("id").asText()).isEqualTo(created.path("id").asText()));
     assertThat(tokens(second))
         .anySatisfy(token -> assertThat(token.path("expiresEpochMillis").isNull()).isTrue());
     for (TestingApi user : List.of(gina, admin)) {
       assertThat(user.get(TOKENS).body())
-          .contains(made.path("id").asText())
-          .doesNotContain(made.path("token").asText(), gina.token(), "weir_");
+          .contains(created.path("id").asText())
+          .doesNotContain(created.path("token").asText(), gina.token(), "weir_");
     }
 
     // And other users' tokens cannot be created, listed or revoked, and user names cannot be probed
@@ -105,7 +109,7 @@ class TokensIT {
     assertThat(hugo.get("/api/v1/session").statusCode()).isEqualTo(200);
 
     // When
-    assertThat(gina.delete(TOKENS + "/" + made.path("id").asText()).statusCode()).isEqualTo(204);
+    assertThat(gina.delete(TOKENS + "/" + created.path("id").asText()).statusCode()).isEqualTo(204);
 
     // Then only that token is revoked, immediately
     assertError(second.get(TOKENS), 401, "UNAUTHENTICATED", "revoked");
@@ -133,8 +137,8 @@ class TokensIT {
         "{\"user\": \"nobody\"} | 404 | RESOURCE_NOT_FOUND | nobody",
         "{\"user\": \"\"} | 404 | RESOURCE_NOT_FOUND | user",
       })
-  void shouldReportInvalidRequest(String body, int status, String code, String said) {
-    assertError(admin.post(TOKENS, body), status, code, said);
+  void shouldReportInvalidRequest(String body, int status, String code, String expectedText) {
+    assertError(admin.post(TOKENS, body), status, code, expectedText);
   }
 
   @Test
@@ -166,17 +170,17 @@ class TokensIT {
   }
 
   private static List<JsonNode> tokens(TestingApi user) {
-    HttpResponse<String> answer = user.get(TOKENS);
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-    return TestingApi.json(answer).valueStream().toList();
+    HttpResponse<String> response = user.get(TOKENS);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return TestingApi.json(response).valueStream().toList();
   }
 
   private static void assertError(
-      HttpResponse<String> answer, int status, String code, String said) {
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-    JsonNode error = TestingApi.error(answer);
+      HttpResponse<String> response, int status, String code, String expectedText) {
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+    JsonNode error = TestingApi.error(response);
     assertThat(error.path("code").asText()).isEqualTo(code);
-    assertThat(error.path("message").asText()).contains(said);
+    assertThat(error.path("message").asText()).contains(expectedText);
     assertThat(error.path("hint").asText()).isNotBlank();
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.load.upload.UploadDirectory;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
@@ -29,7 +29,7 @@ class UploadsIT {
   @TestHTTPResource("/")
   URI base;
 
-  @Inject LocalNode node;
+  @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
   private TestingApi admin;
 
@@ -153,20 +153,20 @@ class UploadsIT {
             + "Authorization: Bearer "
             + node.adminToken()
             + "\r\nContent-Length: "
-            + (UploadFolder.BYTES_MAX + 1)
+            + (UploadDirectory.BYTES_MAX + 1)
             + "\r\n\r\nid\n";
     try (Socket socket = new Socket(base.getHost(), base.getPort())) {
       socket.setSoTimeout(60_000);
       socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
       socket.getOutputStream().flush();
-      BufferedReader answer =
+      BufferedReader response =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-      assertThat(answer.readLine()).startsWith("HTTP/1.1 400");
+      assertThat(response.readLine()).startsWith("HTTP/1.1 400");
       StringBuilder rest = new StringBuilder();
       // The connection stays open; the error body ends with its second brace.
       while (!rest.toString().endsWith("}}")) {
-        rest.append((char) answer.read());
+        rest.append((char) response.read());
       }
       assertThat(rest).contains("BAD_INPUT_FILE", "Split it");
     }
@@ -181,8 +181,8 @@ class UploadsIT {
   }
 
   private static JsonNode upload(TestingApi user, String target, String file) {
-    HttpResponse<String> answer = send(user, target, file);
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
-    return user.await(TestingApi.json(answer).path("id").asText());
+    HttpResponse<String> response = send(user, target, file);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
+    return user.await(TestingApi.json(response).path("id").asText());
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
-import dev.weir.engine.gateway.remote.OwnTables;
+import dev.weir.engine.gateway.remote.TableAffinity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ class ClusterLoadIT {
   /**
    * Limits concurrency, so that a slow machine runs fewer queries instead of overflowing the queue.
    */
-  private static final int AT_ONCE_MAX = 40;
+  private static final int CONCURRENCY_MAX = 40;
 
   private static final int SECONDS_BETWEEN = 3;
   private static final double KEPT_MIN = 0.6;
@@ -82,7 +82,7 @@ class ClusterLoadIT {
   }
 
   /** Runs a query with a unique result, and records any failure. */
-  private void ask(int number) {
+  private void runQuery(int number) {
     Random random = new Random(number);
     int table = random.nextInt(TABLES);
     long rows = 1 + random.nextInt(ROWS);
@@ -104,7 +104,7 @@ class ClusterLoadIT {
     Map<String, String> owners = new HashMap<>();
     for (ComputeNode node : nodes()) {
       Predicate<String> own =
-          new OwnTables(cluster.meta(), "default", node.getHost() + ":" + node.getPort()).get();
+          new TableAffinity(cluster.meta(), "default", node.getHost() + ":" + node.getPort()).get();
       IntStream.range(0, 1_000)
           .mapToObj(number -> "table-" + number)
           .filter(own)
@@ -113,7 +113,7 @@ class ClusterLoadIT {
     return owners;
   }
 
-  private double kept(Map<String, String> before) {
+  private double unchangedShare(Map<String, String> before) {
     Map<String, String> now = owners();
     return before.keySet().stream()
             .filter(table -> before.get(table).equals(now.get(table)))
@@ -134,8 +134,8 @@ class ClusterLoadIT {
     TimeUnit.SECONDS.sleep(SECONDS_BETWEEN);
     node("d");
     // Once the dead node's lease has expired, the new node owns its tables.
-    await(() -> nodes().size() == 3 && kept(before) >= KEPT_MIN);
-    double kept = kept(before);
+    await(() -> nodes().size() == 3 && unchangedShare(before) >= KEPT_MIN);
+    double kept = unchangedShare(before);
     load.interrupt();
     load.join();
 
@@ -149,14 +149,14 @@ class ClusterLoadIT {
 
   /** Submits queries until interrupted, then waits for those in flight. */
   private void load() {
-    Semaphore places = new Semaphore(AT_ONCE_MAX);
+    Semaphore places = new Semaphore(CONCURRENCY_MAX);
     try (ExecutorService clients = Executors.newCachedThreadPool()) {
       for (int number = 0; !Thread.currentThread().isInterrupted(); number++) {
         int query = number;
         places.acquire();
         clients.execute(
             () -> {
-              ask(query);
+              runQuery(query);
               places.release();
             });
         TimeUnit.MILLISECONDS.sleep(1_000 / PER_SECOND);

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
-import dev.weir.engine.analyzer.resolve.MetadataCache;
-import dev.weir.engine.load.upload.UploadFolder;
-import dev.weir.engine.protocol.flight.FlightSqlDoor;
+import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class ClusterSelectionIT {
 
   @TempDir static Path root;
   private static TestingCluster cluster;
-  private static FlightSqlDoor flight;
+  private static FlightSqlServer flight;
 
   @BeforeAll
   static void start() throws Exception {
@@ -62,13 +62,13 @@ class ClusterSelectionIT {
             .addClusters(TestingCluster.definition("small").setResultRowsMax(10))
             .build());
     flight =
-        FlightSqlDoor.start(
+        FlightSqlServer.start(
             FlightConfig.defaults(0),
             cluster.single().gateway(),
             new MetaRelationCatalog(
                 new MetaClient(cluster.meta()),
-                new MetadataCache(new ObjectStoreFileIO(cluster.store()), 1 << 20)),
-            UploadFolder.open(root.resolve("uploads"), 1 << 20, 0),
+                new IcebergMetadataCache(new ObjectStoreFileIO(cluster.store()), 1 << 20)),
+            UploadDirectory.open(root.resolve("uploads"), 1 << 20, 0),
             token -> TestingCluster.ADMIN,
             cluster.single().allocator(),
             "test");

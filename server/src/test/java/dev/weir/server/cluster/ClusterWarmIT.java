@@ -4,8 +4,8 @@ import static dev.weir.server.cluster.TestingCluster.await;
 import static dev.weir.server.cluster.TestingCluster.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.config.CacheStrategy;
 import dev.weir.contracts.config.ComputeConfig;
+import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.engine.ComputeNode;
 import io.prometheus.client.CollectorRegistry;
@@ -45,7 +45,7 @@ class ClusterWarmIT {
 
   @Test
   void shouldPrefetchAllDataBeforeTheFirstQueryAndAfterCommits() throws Exception {
-    try (ComputeNode ignored = cluster.compute("a", CacheStrategy.LOAD_ALL, metrics)) {
+    try (ComputeNode ignored = cluster.compute("a", FileCacheStrategy.LOAD_ALL, metrics)) {
       await(() -> metric("weir_warm_tables_total") == 1);
       double fetched = metric("weir_file_cache_fetched_bytes_total");
 
@@ -60,7 +60,7 @@ class ClusterWarmIT {
 
   @Test
   void shouldFetchFilesFromThePreviousOwnerNode() throws Exception {
-    String question = "SELECT count(*), count(DISTINCT h % 10) FROM wide WHERE i > ";
+    String sql = "SELECT count(*), count(DISTINCT h % 10) FROM wide WHERE i > ";
     // The node renews its lease only once, so the test can report its departure on its behalf.
     ComputeConfig once =
         new ComputeConfig(
@@ -71,10 +71,10 @@ class ClusterWarmIT {
             ONCE_MILLIS,
             ONCE_MILLIS,
             60_000,
-            CacheStrategy.LOAD_ON_DEMAND,
+            FileCacheStrategy.LOAD_ON_DEMAND,
             null);
     try (ComputeNode first = cluster.compute(once, TestingCluster.TOKEN, new CollectorRegistry())) {
-      assertThat(json(cluster.run(question + "0"))).isEqualTo("[[300000,10]]");
+      assertThat(json(cluster.run(sql + "0"))).isEqualTo("[[300000,10]]");
       var unused =
           cluster
               .meta()
@@ -96,10 +96,10 @@ class ClusterWarmIT {
       for (int number = 0; came == 0; number++) {
         CollectorRegistry own = new CollectorRegistry();
         try (ComputeNode ignored =
-            cluster.compute("b" + number, CacheStrategy.LOAD_ON_DEMAND, own)) {
+            cluster.compute("b" + number, FileCacheStrategy.LOAD_ON_DEMAND, own)) {
           // Queries still go to the first node until the gateway has discovered the new one.
           while (own.getSampleValue("weir_file_cache_bytes") == 0) {
-            assertThat(json(cluster.run(question + ++least))).isEqualTo("[[300000,10]]");
+            assertThat(json(cluster.run(sql + ++least))).isEqualTo("[[300000,10]]");
           }
           came = own.getSampleValue("weir_file_cache_neighbour_bytes_total");
         }
@@ -109,7 +109,7 @@ class ClusterWarmIT {
 
   @Test
   void shouldPrefetchOnlyIndexes() throws Exception {
-    try (ComputeNode ignored = cluster.compute("a", CacheStrategy.LOAD_INDEXES, metrics)) {
+    try (ComputeNode ignored = cluster.compute("a", FileCacheStrategy.LOAD_INDEXES, metrics)) {
       await(() -> metric("weir_warm_tables_total") == 1);
 
       assertThat(metric("weir_file_cache_bytes")).isPositive().isLessThan(100_000);

@@ -1,6 +1,6 @@
 package dev.weir.server.cluster;
 
-import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.engine.ComputeNode;
@@ -56,14 +56,14 @@ public final class ComputeProcess {
         ComputeNode.start(
             TestingCluster.config(Path.of(arguments[1])),
             TestingCluster.computeConfig(arguments[0]),
-            new ComputeNode.Surroundings(
+            new ComputeNode.Dependencies(
                 store,
                 new ObjectStoreFileIO(store),
                 MetaServiceGrpc.newBlockingStub(
                     NettyChannelBuilder.forAddress("127.0.0.1", Integer.parseInt(arguments[5]))
                         .usePlaintext()
                         .build()),
-                PartToken.of(TestingCluster.TOKEN),
+                ComponentToken.of(TestingCluster.TOKEN),
                 new CollectorRegistry()));
     Thread.currentThread().join();
     node.close();

@@ -14,7 +14,7 @@ import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.engine.protocol.grpc.QueryDoor;
+import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.Job;
@@ -22,13 +22,13 @@ import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
-import dev.weir.storage.result.KeptResults;
+import dev.weir.storage.result.JobResultStore;
 import dev.weir.web.remote.GatewayPods;
 import dev.weir.web.remote.RemoteGateway;
-import dev.weir.worker.notebook.CellRuns;
+import dev.weir.worker.notebook.CellJobPublisher;
 import dev.weir.worker.query.QueryRunner;
+import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobMetrics;
-import dev.weir.worker.run.Owners;
 import dev.weir.worker.run.Worker;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -65,8 +65,8 @@ class GatewayRestartIT {
   private TestingRestWarehouse warehouse;
   private TestingRestWarehouse.Gateway old;
   private TestingRestWarehouse.Gateway replacement;
-  private QueryDoor oldServer;
-  private QueryDoor replacementServer;
+  private GatewayRpcServer oldServer;
+  private GatewayRpcServer replacementServer;
   private volatile int port;
   private GatewayPods pods;
   private QueryGateway remote;
@@ -100,9 +100,9 @@ class GatewayRestartIT {
     QueryRunner runner =
         new QueryRunner(
             remote,
-            new Owners(warehouse.meta()),
-            () -> new KeptResults(warehouse.store()),
-            new CellRuns(database, coordination.topics()));
+            new JobAuthorResolver(warehouse.meta()),
+            () -> new JobResultStore(warehouse.store()),
+            new CellJobPublisher(database, coordination.topics()));
     JobMetrics metrics = new JobMetrics(new CollectorRegistry(), coordination.jobs());
     return new Worker(coordination.jobs(), List.of(runner), "worker", 1, metrics);
   }
@@ -316,7 +316,7 @@ class GatewayRestartIT {
     Job job = awaitEnd(id);
     assertThat(job.state()).as(String.valueOf(job.error())).isEqualTo(JobState.SUCCEEDED);
     ByteArrayOutputStream rows = new ByteArrayOutputStream();
-    new KeptResults(warehouse.store()).writeJsonRows(id, 1, 0, 1, rows);
+    new JobResultStore(warehouse.store()).writeJsonRows(id, 1, 0, 1, rows);
     return rows.toString(StandardCharsets.UTF_8);
   }
 

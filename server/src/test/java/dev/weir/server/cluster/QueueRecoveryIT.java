@@ -8,8 +8,8 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.testing.TestingPorts;
+import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.Statements;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobState;
@@ -18,7 +18,7 @@ import dev.weir.queue.NewJob;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.TestingProxy;
 import dev.weir.queue.database.DatabaseCoordination;
-import dev.weir.queue.database.LeftJobs;
+import dev.weir.queue.database.LeftoverJobs;
 import dev.weir.queue.redis.RedisCoordination;
 import dev.weir.queue.redis.TestingRedis;
 import dev.weir.worker.run.JobHandler;
@@ -225,7 +225,7 @@ class QueueRecoveryIT {
               longJobStarts.incrementAndGet();
               longJobMayEnd.await();
             }
-            return Long.toString(database.transact(Statements::now));
+            return Long.toString(database.transact(JdbcStatements::now));
           }
         };
     JobMetrics metrics = new JobMetrics(new CollectorRegistry(), coordination.jobs());
@@ -273,7 +273,7 @@ class QueueRecoveryIT {
   }
 
   private Coordination open(RedisConfig config, MetadataDatabase database) {
-    return closing(new RedisCoordination(config, LIMITS, new LeftJobs(database)));
+    return closing(new RedisCoordination(config, LIMITS, new LeftoverJobs(database)));
   }
 
   private <T extends AutoCloseable> T closing(T resource) {

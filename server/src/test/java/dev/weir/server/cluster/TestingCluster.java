@@ -1,9 +1,9 @@
 package dev.weir.server.cluster;
 
-import dev.weir.contracts.component.PartToken;
-import dev.weir.contracts.config.CacheStrategy;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.ComputeConfig;
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.config.WriteConfig;
@@ -20,15 +20,15 @@ import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.GatewayNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
-import dev.weir.engine.command.DataStatements;
-import dev.weir.engine.command.Statements;
-import dev.weir.engine.federation.Connections;
-import dev.weir.engine.federation.OutsideDatabases;
+import dev.weir.engine.command.CommandDispatcher;
+import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.remote.NodeAccess;
-import dev.weir.engine.load.upload.UploadFolder;
+import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.SessionOpener;
-import dev.weir.engine.write.Catalogs;
-import dev.weir.engine.write.MetaCalls;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.meta.MetaNode;
 import dev.weir.storage.ObjectStore;
@@ -82,45 +82,45 @@ final class TestingCluster implements AutoCloseable {
 
   TestingCluster(Path root) throws Exception {
     this.root = root;
-    server = keep(TestingS3Server.start());
+    server = register(TestingS3Server.start());
     bucket = server.createBucket("warehouse", "house");
-    store = keep(S3ObjectStore.open(bucket, TestingS3Server.ENVIRONMENT));
+    store = register(S3ObjectStore.open(bucket, TestingS3Server.ENVIRONMENT));
     io = new ObjectStoreFileIO(store);
-    MetaConfig laptop =
+    MetaConfig standalone =
         MetaConfig.single(root.resolve("meta"), MetaConfig.Bootstrap.standard("weir_test-admin"));
     meta =
-        keep(
+        register(
             MetaNode.start(
                 new MetaConfig(
-                    laptop.self(),
+                    standalone.self(),
                     null,
-                    laptop.founders(),
-                    laptop.dataFolder(),
-                    laptop.warehouseFolder(),
+                    standalone.founders(),
+                    standalone.dataFolder(),
+                    standalone.warehouseFolder(),
                     new MetaConfig.Listen("127.0.0.1", 0),
-                    laptop.snapshotEveryEntries(),
-                    laptop.writeTimeoutMillis(),
-                    laptop.readTimeoutMillis(),
-                    laptop.diskReserveBytes(),
-                    laptop.bootstrap()),
+                    standalone.snapshotEveryEntries(),
+                    standalone.writeTimeoutMillis(),
+                    standalone.readTimeoutMillis(),
+                    standalone.diskReserveBytes(),
+                    standalone.bootstrap()),
                 store));
     channel =
         NettyChannelBuilder.forAddress("127.0.0.1", meta.grpcPort().orElseThrow())
             .usePlaintext()
             .build();
-    keep(channel::shutdownNow);
+    register(channel::shutdownNow);
     gateway =
-        keep(
+        register(
             GatewayNode.start(
                 config("gateway"),
                 surroundings("gateway", metrics),
-                NodeAccess.plaintext(PartToken.of(TOKEN)),
+                NodeAccess.plaintext(ComponentToken.of(TOKEN)),
                 name -> name.equals("other")));
   }
 
-  private <T extends AutoCloseable> T keep(T part) {
-    opened.push(part);
-    return part;
+  private <T extends AutoCloseable> T register(T component) {
+    opened.push(component);
+    return component;
   }
 
   private EngineConfig config(String name) {
@@ -138,33 +138,33 @@ final class TestingCluster implements AutoCloseable {
         .withAdmission(new EngineConfig.Admission(RUNNING_MAX, 50, 120_000));
   }
 
-  private EngineNode.Surroundings surroundings(String name, CollectorRegistry registry) {
-    return new EngineNode.Surroundings(
+  private EngineNode.Dependencies surroundings(String name, CollectorRegistry registry) {
+    return new EngineNode.Dependencies(
         store, io, meta(), sessions -> commands(name, sessions), finished -> {}, registry);
   }
 
   private CommandRunner commands(String name, SessionOpener sessions) {
-    MetaCalls calls = new MetaCalls(meta());
-    Catalogs catalogs = caller -> meta.catalog(caller.tenant());
+    MetaServiceCalls calls = new MetaServiceCalls(meta());
+    CatalogProvider catalogs = caller -> meta.catalog(caller.tenant());
     try {
-      DataStatements data =
-          keep(
-              DataStatements.open(
+      DataStatementExecutor data =
+          register(
+              DataStatementExecutor.open(
                   WriteConfig.defaults(root.resolve(name), THREADS, MEMORY),
                   store,
                   catalogs,
                   new TableAccess(calls),
                   sessions,
-                  UploadFolder.open(root.resolve(name + "-uploads"), 1L << 30, 0)));
-      return new Statements(
+                  UploadDirectory.open(root.resolve(name + "-uploads"), 1L << 30, 0)));
+      return new CommandDispatcher(
           data,
           catalogs,
           calls,
           sessions,
           List::of,
           caller -> List.of(),
-          new Connections(store),
-          new OutsideDatabases(root.resolve("secrets")));
+          new ConnectionStore(store),
+          new ExternalDatabases(root.resolve("secrets")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -192,7 +192,8 @@ final class TestingCluster implements AutoCloseable {
   EngineNode single() {
     if (single == null) {
       single =
-          keep(EngineNode.start(config("single"), surroundings("single", new CollectorRegistry())));
+          register(
+              EngineNode.start(config("single"), surroundings("single", new CollectorRegistry())));
     }
     return single;
   }
@@ -222,7 +223,7 @@ final class TestingCluster implements AutoCloseable {
     return ComputeNode.start(
         config("compute-" + compute.nodeId()),
         compute,
-        new ComputeNode.Surroundings(store, io, meta(), PartToken.of(token), registry));
+        new ComputeNode.Dependencies(store, io, meta(), ComponentToken.of(token), registry));
   }
 
   /** Starts a compute node of the given cluster. The caller must close it. */
@@ -230,8 +231,8 @@ final class TestingCluster implements AutoCloseable {
     return ComputeNode.start(
         config("compute-" + id).withCluster(cluster),
         computeConfig(id),
-        new ComputeNode.Surroundings(
-            store, io, meta(), PartToken.of(TOKEN), new CollectorRegistry()));
+        new ComputeNode.Dependencies(
+            store, io, meta(), ComponentToken.of(TOKEN), new CollectorRegistry()));
   }
 
   /** Returns a cluster definition with generous limits. */
@@ -248,7 +249,7 @@ final class TestingCluster implements AutoCloseable {
   }
 
   /** Starts a compute node that prefetches tables with the given strategy. */
-  ComputeNode compute(String id, CacheStrategy cache, CollectorRegistry registry) {
+  ComputeNode compute(String id, FileCacheStrategy cache, CollectorRegistry registry) {
     return compute(
         new ComputeConfig(id, "127.0.0.1", "127.0.0.1", 0, 200, 10_000, 60_000, cache, null),
         TOKEN,
@@ -258,7 +259,15 @@ final class TestingCluster implements AutoCloseable {
   /** Returns a configuration with fast lease renewal and a long drain timeout. */
   static ComputeConfig computeConfig(String id) {
     return new ComputeConfig(
-        id, "127.0.0.1", "127.0.0.1", 0, 200, 10_000, 60_000, CacheStrategy.LOAD_ON_DEMAND, null);
+        id,
+        "127.0.0.1",
+        "127.0.0.1",
+        0,
+        200,
+        10_000,
+        60_000,
+        FileCacheStrategy.LOAD_ON_DEMAND,
+        null);
   }
 
   /** Starts a compute node in a separate process. */

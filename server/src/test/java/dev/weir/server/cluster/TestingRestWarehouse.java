@@ -2,7 +2,7 @@ package dev.weir.server.cluster;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.StorageConfig;
@@ -14,16 +14,16 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.EngineNode;
-import dev.weir.engine.command.DataStatements;
-import dev.weir.engine.command.Statements;
-import dev.weir.engine.federation.Connections;
-import dev.weir.engine.federation.OutsideDatabases;
+import dev.weir.engine.command.CommandDispatcher;
+import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.SqlGateway;
 import dev.weir.engine.load.upload.LocalUploads;
-import dev.weir.engine.load.upload.UploadFolder;
-import dev.weir.engine.protocol.grpc.QueryDoor;
+import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.engine.session.SessionOpener;
-import dev.weir.engine.write.MetaCalls;
+import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.meta.MetaNode;
 import dev.weir.meta.rest.RestRequest;
@@ -60,7 +60,7 @@ import org.duckdb.DuckDBDriver;
  */
 final class TestingRestWarehouse implements AutoCloseable {
   static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
-  static final PartToken TOKEN = PartToken.of("0123456789abcdef0123456789abcdef");
+  static final ComponentToken TOKEN = ComponentToken.of("0123456789abcdef0123456789abcdef");
 
   private static final long MEMORY_BYTES = 256L << 20;
 
@@ -89,21 +89,21 @@ final class TestingRestWarehouse implements AutoCloseable {
   TestingRestWarehouse(Path root, StorageConfig storage, Map<String, String> clientProperties)
       throws IOException {
     this.root = root;
-    store = keep(ObjectStores.open(storage));
+    store = register(ObjectStores.open(storage));
     MetaConfig.Bootstrap bootstrap =
         MetaConfig.Bootstrap.standard("weir_token-of-the-administrator");
-    meta = keep(MetaNode.start(MetaConfig.single(root.resolve("meta"), bootstrap), store));
+    meta = register(MetaNode.start(MetaConfig.single(root.resolve("meta"), bootstrap), store));
     HttpServer http =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     http.createContext("/", this::handle);
     http.start();
-    keep(() -> http.stop(0));
+    register(() -> http.stop(0));
     Map<String, String> properties = new HashMap<>(StorageProperties.format(storage));
     properties.put("uri", "http://127.0.0.1:" + http.getAddress().getPort());
     properties.put("io-impl", ObjectStoreFileIO.class.getName());
     properties.putAll(clientProperties);
-    catalog = keep(new RESTCatalog());
+    catalog = register(new RESTCatalog());
     catalog.initialize("weir", properties);
   }
 
@@ -186,17 +186,17 @@ final class TestingRestWarehouse implements AutoCloseable {
 
   /** A gateway that runs queries itself. */
   final class Gateway {
-    private final UploadFolder uploads;
+    private final UploadDirectory uploads;
     private final EngineNode engine;
-    private DataStatements data;
+    private DataStatementExecutor data;
 
     private Gateway(Path disk) throws IOException {
-      uploads = UploadFolder.open(disk.resolve("uploads"), 1L << 30, 0);
+      uploads = UploadDirectory.open(disk.resolve("uploads"), 1L << 30, 0);
       engine =
-          keep(
+          register(
               EngineNode.start(
                   EngineConfig.defaults(disk, 1, MEMORY_BYTES),
-                  new EngineNode.Surroundings(
+                  new EngineNode.Dependencies(
                       store,
                       new ObjectStoreFileIO(store),
                       meta(),
@@ -205,12 +205,12 @@ final class TestingRestWarehouse implements AutoCloseable {
                       new CollectorRegistry())));
     }
 
-    private Statements statements(Path disk, SessionOpener sessions) {
-      MetaCalls calls = new MetaCalls(meta());
+    private CommandDispatcher statements(Path disk, SessionOpener sessions) {
+      MetaServiceCalls calls = new MetaServiceCalls(meta());
       try {
         data =
-            keep(
-                DataStatements.open(
+            register(
+                DataStatementExecutor.open(
                     WriteConfig.defaults(disk, 1, MEMORY_BYTES),
                     store,
                     caller -> catalog,
@@ -220,15 +220,15 @@ final class TestingRestWarehouse implements AutoCloseable {
       } catch (IOException failure) {
         throw new UncheckedIOException(failure);
       }
-      return new Statements(
+      return new CommandDispatcher(
           data,
           caller -> catalog,
           calls,
           sessions,
           List::of,
           caller -> List.of(),
-          new Connections(store),
-          new OutsideDatabases(disk.resolve("secrets")));
+          new ConnectionStore(store),
+          new ExternalDatabases(disk.resolve("secrets")));
     }
 
     SqlGateway sql() {
@@ -240,9 +240,9 @@ final class TestingRestWarehouse implements AutoCloseable {
     }
 
     /** Opens the gRPC server for web servers and workers. */
-    QueryDoor listen() {
-      return keep(
-          QueryDoor.open(
+    GatewayRpcServer listen() {
+      return register(
+          GatewayRpcServer.open(
               new MetaConfig.Listen("127.0.0.1", 0),
               TOKEN,
               sql(),
@@ -250,7 +250,7 @@ final class TestingRestWarehouse implements AutoCloseable {
     }
   }
 
-  private <T extends AutoCloseable> T keep(T component) {
+  private <T extends AutoCloseable> T register(T component) {
     started.push(component);
     return component;
   }

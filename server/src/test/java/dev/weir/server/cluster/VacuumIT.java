@@ -18,12 +18,12 @@ import dev.weir.queue.JobQueue;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
 import dev.weir.storage.PutCondition;
-import dev.weir.worker.maintenance.UpkeepPlanner;
-import dev.weir.worker.maintenance.UpkeepRunner;
+import dev.weir.worker.maintenance.MaintenancePlanner;
+import dev.weir.worker.maintenance.MaintenanceRunner;
 import dev.weir.worker.maintenance.VacuumRunner;
+import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobMetrics;
-import dev.weir.worker.run.Owners;
 import dev.weir.worker.run.Worker;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
@@ -267,10 +267,11 @@ class VacuumIT {
         Worker worker = startWorker(coordination.jobs())) {
       // When the planner runs in three hours of one day
       JobQueue queue = coordination.jobs();
-      UpkeepPlanner planner = new UpkeepPlanner(warehouse.meta(), warehouse::catalog, queue);
+      MaintenancePlanner planner =
+          new MaintenancePlanner(warehouse.meta(), warehouse::catalog, queue);
       List<Job> jobs = List.of();
       for (int hour = 0; hour < 3; hour++) {
-        planner.look(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)));
+        planner.plan(Instant.parse("2030-01-01T00:00:00Z").plus(Duration.ofHours(hour)));
         jobs = awaitJobs(queue);
       }
 
@@ -285,11 +286,11 @@ class VacuumIT {
   }
 
   private Worker startWorker(JobQueue queue) {
-    Owners owners = new Owners(warehouse.meta());
+    JobAuthorResolver owners = new JobAuthorResolver(warehouse.meta());
     List<JobHandler> handlers =
         List.of(
             new VacuumRunner(gateway.sql(), owners),
-            new UpkeepRunner(gateway.sql(), owners, warehouse::catalog));
+            new MaintenanceRunner(gateway.sql(), owners, warehouse::catalog));
     return new Worker(queue, handlers, "worker", 1, new JobMetrics(new CollectorRegistry(), queue));
   }
 

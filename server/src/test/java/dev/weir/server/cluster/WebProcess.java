@@ -34,7 +34,7 @@ final class WebProcess implements AutoCloseable {
   static WebProcess start(Path folder, String adminToken, Map<String, String> variables)
       throws IOException {
     write(folder, PodEnvironment.ADMIN_FOLDER, "token", adminToken);
-    write(folder, PodEnvironment.PARTS_FOLDER, "token", SECRET);
+    write(folder, PodEnvironment.COMPONENT_TOKEN_FOLDER, "token", SECRET);
     write(folder, PodEnvironment.STORAGE_FOLDER, "access-key-id", TestingS3Server.ACCESS_KEY);
     write(folder, PodEnvironment.STORAGE_FOLDER, "secret-access-key", TestingS3Server.SECRET_KEY);
     write(folder, PodEnvironment.DATABASE_FOLDER, "username", "postgres");

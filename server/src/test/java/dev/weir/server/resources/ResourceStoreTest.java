@@ -57,9 +57,9 @@ class ResourceStoreTest {
     assertThat(Files.getLastModifiedTime(file)).isEqualTo(old);
   }
 
-  private static ObjectNode longs(String part) {
+  private static ObjectNode longs(String field) {
     ObjectNode document = (ObjectNode) table(1);
-    document.withObject(part).put("bytes", 500_000_000L);
+    document.withObject(field).put("bytes", 500_000_000L);
     return document;
   }
 

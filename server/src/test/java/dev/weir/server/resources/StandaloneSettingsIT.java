@@ -57,7 +57,8 @@ class StandaloneSettingsIT {
     ObjectNode document =
         ResourceWriter.toTree(ResourceParser.parse("test.yaml", yaml).getFirst().resource());
     store.put(document, null);
-    return LaptopReconciler.typed(store.find(new ResourceKey(kind, namespace, name)).orElseThrow());
+    return StandaloneReconciler.typed(
+        store.find(new ResourceKey(kind, namespace, name)).orElseThrow());
   }
 
   private WeirResource<?, ?> cluster(String namespace, String name, int rowsMax) {

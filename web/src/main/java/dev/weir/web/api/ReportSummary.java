@@ -17,4 +17,4 @@ public record ReportSummary(
     String owner,
     boolean suspended,
     @Nullable Long nextEpochMillis,
-    @Nullable ReportRunAnswer lastRun) {}
+    @Nullable ReportRunResponse lastRun) {}

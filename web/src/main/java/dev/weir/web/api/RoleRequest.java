@@ -7,4 +7,4 @@ import java.util.List;
  *
  * @param members names of the member principals
  */
-public record RoleRequest(List<String> members, List<RoleGrant> grants) {}
+public record RoleRequest(List<String> members, List<GrantEntry> grants) {}

@@ -6,8 +6,8 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.database.AuditEntry;
 import dev.weir.database.AuditRepository;
 import dev.weir.database.activity.AuditLog;
-import dev.weir.web.api.AuditAnswer;
 import dev.weir.web.api.AuditItem;
+import dev.weir.web.api.AuditResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public final class AuditService {
    * @param before the {@code next} cursor of the previous page; null for the first page
    * @throws WeirException PERMISSION_DENIED, BAD_REQUEST
    */
-  public AuditAnswer list(
+  public AuditResponse list(
       Caller caller, @Nullable String user, @Nullable String before, int limit) {
     if (!caller.admin()) {
       throw new WeirException(
@@ -45,18 +45,18 @@ public final class AuditService {
               + ". To get older entries, pass the response's 'next' as 'before'.");
     }
     // Fetch one extra entry to detect whether there is a next page.
-    List<AuditRepository.Kept> found =
+    List<AuditRepository.StoredEntry> found =
         entries.list(caller.tenant(), new AuditRepository.Page(user, before, limit + 1));
-    List<AuditRepository.Kept> page = found.subList(0, Math.min(limit, found.size()));
-    return new AuditAnswer(
+    List<AuditRepository.StoredEntry> page = found.subList(0, Math.min(limit, found.size()));
+    return new AuditResponse(
         page.stream().map(AuditService::item).toList(),
         found.size() > limit ? page.getLast().id() : null);
   }
 
-  private static AuditItem item(AuditRepository.Kept kept) {
-    AuditEntry entry = kept.entry();
+  private static AuditItem item(AuditRepository.StoredEntry stored) {
+    AuditEntry entry = stored.entry();
     return new AuditItem(
-        kept.id(),
+        stored.id(),
         entry.epochMillis(),
         entry.principal(),
         entry.action(),

@@ -15,7 +15,7 @@ import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
 import dev.weir.storage.ObjectStore;
-import dev.weir.storage.result.KeptResults;
+import dev.weir.storage.result.JobResultStore;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -88,6 +88,6 @@ public final class BackgroundGateway extends ForwardingQueryGateway {
   }
 
   private QueryHandle query(Job job) {
-    return new JobQuery(job, jobs.get(), new KeptResults(store.get()));
+    return new JobQuery(job, jobs.get(), new JobResultStore(store.get()));
   }
 }

@@ -7,7 +7,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
-import dev.weir.storage.result.KeptResults;
+import dev.weir.storage.result.JobResultStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -20,16 +20,16 @@ import org.slf4j.LoggerFactory;
 /** A handle for a query that runs as a job on any worker. Thread-safe. */
 final class JobQuery implements QueryHandle {
   private static final Logger LOG = LoggerFactory.getLogger(JobQuery.class);
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   /** Maximum interval between status updates, because proxies close idle connections. */
-  private static final long SILENCE_MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final JobQueue jobs;
-  private final KeptResults results;
+  private final JobResultStore results;
   private volatile Job job;
 
-  JobQuery(Job job, JobQueue jobs, KeptResults results) {
+  JobQuery(Job job, JobQueue jobs, JobResultStore results) {
     this.job = job;
     this.jobs = jobs;
     this.results = results;
@@ -59,7 +59,7 @@ final class JobQuery implements QueryHandle {
     QueryStatus status = status();
     while (!status.state().isFinal()
         && Duration.ofNanos(System.nanoTime() - start).compareTo(max) < 0) {
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       status = status();
     }
     return status;
@@ -68,24 +68,24 @@ final class JobQuery implements QueryHandle {
   @Override
   public Subscription follow(Consumer<QueryStatus> listener) {
     CountDownLatch closed = new CountDownLatch(1);
-    Thread.ofVirtual().name("job-news").start(() -> tell(listener, closed));
+    Thread.ofVirtual().name("job-news").start(() -> notifyUntilFinal(listener, closed));
     return closed::countDown;
   }
 
-  private void tell(Consumer<QueryStatus> listener, CountDownLatch closed) {
+  private void notifyUntilFinal(Consumer<QueryStatus> listener, CountDownLatch closed) {
     try {
-      QueryStatus told = status();
-      listener.accept(told);
+      QueryStatus previous = status();
+      listener.accept(previous);
       long since = System.nanoTime();
-      while (!told.state().isFinal() && !closed.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+      while (!previous.state().isFinal() && !closed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
         QueryStatus now = status();
-        boolean news =
-            now.state() != told.state() || now.stats().percent() != told.stats().percent();
-        if (news || System.nanoTime() - since > SILENCE_MAX_NANOS) {
+        boolean changed =
+            now.state() != previous.state() || now.stats().percent() != previous.stats().percent();
+        if (changed || System.nanoTime() - since > HEARTBEAT_NANOS) {
           listener.accept(now);
           since = System.nanoTime();
         }
-        told = now;
+        previous = now;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

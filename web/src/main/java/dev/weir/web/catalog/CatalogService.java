@@ -5,9 +5,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.validation.Suggestion;
-import dev.weir.web.api.CatalogAnswer;
 import dev.weir.web.api.CatalogColumn;
 import dev.weir.web.api.CatalogNamespace;
+import dev.weir.web.api.CatalogResponse;
 import dev.weir.web.api.CatalogTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * metadata, cached by metadata location. Thread-safe.
  */
 public final class CatalogService {
-  private final MetaCalls meta;
+  private final MetaServiceInvoker meta;
   private final RelationMetadataCache metadata;
 
-  public CatalogService(MetaCalls meta, CatalogAccess catalog) {
+  public CatalogService(MetaServiceInvoker meta, CatalogAccess catalog) {
     this.meta = meta;
     this.metadata = new RelationMetadataCache(catalog);
   }
 
   /** Returns the visible catalog tree, including the columns of every table and view. */
-  public CatalogAnswer read(Caller caller) {
+  public CatalogResponse read(Caller caller) {
     VisibleCatalog visible = visible(caller);
     Map<String, List<CatalogTable>> tables = new TreeMap<>();
     visible.namespaces().forEach(namespace -> tables.put(namespace, new ArrayList<>()));
@@ -41,7 +41,7 @@ public final class CatalogService {
           .find(relation)
           .ifPresent(found -> tables.get(relation.namespace()).add(table(relation, found)));
     }
-    return new CatalogAnswer(
+    return new CatalogResponse(
         tables.entrySet().stream()
             .map(entry -> new CatalogNamespace(entry.getKey(), entry.getValue()))
             .toList(),
@@ -73,7 +73,7 @@ public final class CatalogService {
    * Returns the metadata locations of those tables that are visible to the caller. A location
    * changes with every commit.
    */
-  public List<String> listStates(Caller caller, List<String> tables) {
+  public List<String> listMetadataLocations(Caller caller, List<String> tables) {
     VisibleCatalog visible = visible(caller);
     return tables.stream()
         .map(visible.relations()::get)
@@ -147,9 +147,9 @@ public final class CatalogService {
     return new CatalogTable(
         relation.name(),
         relation.type(),
-        properties.get(Remarks.DOC),
-        properties.get(Remarks.OWNER),
-        orNull(Remarks.tags(properties)),
+        properties.get(DescriptionProperties.DOC),
+        properties.get(DescriptionProperties.OWNER),
+        orNull(DescriptionProperties.tags(properties)),
         columns(found));
   }
 
@@ -164,10 +164,10 @@ public final class CatalogService {
             column ->
                 new CatalogColumn(
                     column.name(),
-                    SqlTypes.of(column.type()),
+                    IcebergTypeFormatter.of(column.type()),
                     key.contains(column.name()),
                     column.doc(),
-                    orNull(Remarks.columnTags(found.properties(), column.fieldId()))))
+                    orNull(DescriptionProperties.columnTags(found.properties(), column.fieldId()))))
         .toList();
   }
 }

@@ -25,21 +25,21 @@ final class DescriptionLimits {
    *
    * @throws WeirException BAD_REQUEST for the first value that is too long or cannot be stored
    */
-  static void check(DescriptionRequest wanted) {
-    if (Stream.of(wanted.doc(), wanted.owner(), wanted.tags(), wanted.columns())
+  static void check(DescriptionRequest request) {
+    if (Stream.of(request.doc(), request.owner(), request.tags(), request.columns())
         .allMatch(Objects::isNull)) {
-      throw refused("The request contains no changes.", "Specify doc, owner, tags or columns.");
+      throw badRequest("The request contains no changes.", "Specify doc, owner, tags or columns.");
     }
-    checkText("The description", wanted.doc(), DOC_MAX);
-    checkLine("The owner", wanted.owner(), OWNER_MAX);
-    checkTags("the table", wanted.tags());
-    if (wanted.columns() != null) {
-      wanted
+    checkText("The description", request.doc(), DOC_MAX);
+    checkLine("The owner", request.owner(), OWNER_MAX);
+    checkTags("the table", request.tags());
+    if (request.columns() != null) {
+      request
           .columns()
           .forEach(
               (name, column) -> {
                 if (column == null) {
-                  throw refused(
+                  throw badRequest(
                       "The entry for column '" + name + "' is null.",
                       "Omit the column, or specify its doc or tags.");
                 }
@@ -49,50 +49,50 @@ final class DescriptionLimits {
     }
   }
 
-  private static void checkTags(String whose, @Nullable List<String> tags) {
+  private static void checkTags(String subject, @Nullable List<String> tags) {
     if (tags == null) {
       return;
     }
     if (tags.size() > TAGS_MAX) {
-      throw refused(
-          "Too many tags for " + whose + ": " + tags.size() + ".",
+      throw badRequest(
+          "Too many tags for " + subject + ": " + tags.size() + ".",
           "Use at most " + TAGS_MAX + " tags.");
     }
     for (String tag : tags) {
       if (tag == null || tag.isBlank() || tag.contains(",")) {
-        throw refused(
-            "A tag of " + whose + " is empty or contains a comma.",
+        throw badRequest(
+            "A tag of " + subject + " is empty or contains a comma.",
             "Use one or more words without commas for each tag.");
       }
       checkLine("The tag '" + tag + "'", tag, TAG_MAX);
     }
   }
 
-  private static void checkLine(String what, @Nullable String text, int lettersMax) {
-    checkText(what, text, lettersMax);
+  private static void checkLine(String label, @Nullable String text, int lengthMax) {
+    checkText(label, text, lengthMax);
     if (text != null && text.lines().count() > 1) {
-      throw refused(what + " contains a line break.", "Use a single line.");
+      throw badRequest(label + " contains a line break.", "Use a single line.");
     }
   }
 
-  private static void checkText(String what, @Nullable String text, int lettersMax) {
+  private static void checkText(String label, @Nullable String text, int lengthMax) {
     if (text == null) {
       return;
     }
-    if (text.length() > lettersMax) {
-      throw refused(
-          what + " is too long: " + text.length() + " characters.",
-          "Use at most " + lettersMax + " characters.");
+    if (text.length() > lengthMax) {
+      throw badRequest(
+          label + " is too long: " + text.length() + " characters.",
+          "Use at most " + lengthMax + " characters.");
     }
-    boolean commands =
+    boolean hasControlChars =
         text.chars().anyMatch(c -> Character.isISOControl(c) && "\n\r\t".indexOf(c) < 0);
-    if (commands || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-      throw refused(
-          what + " contains control characters or invalid Unicode.", "Remove those characters.");
+    if (hasControlChars || !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+      throw badRequest(
+          label + " contains control characters or invalid Unicode.", "Remove those characters.");
     }
   }
 
-  private static WeirException refused(String message, String hint) {
+  private static WeirException badRequest(String message, String hint) {
     return new WeirException(ErrorCode.BAD_REQUEST, message, hint);
   }
 }

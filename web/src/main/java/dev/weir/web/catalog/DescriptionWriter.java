@@ -47,19 +47,19 @@ final class DescriptionWriter {
    * Commits the changes.
    *
    * @param relation a relation that the caller may alter
-   * @param wanted an already validated request
+   * @param request an already validated request
    * @throws WeirException COLUMN_NOT_FOUND; BAD_REQUEST for a description managed by a Table
    *     resource or for columns of a view; TABLE_NOT_FOUND if the relation was dropped;
    *     COMMIT_CONFLICT
    */
-  void write(VisibleRelation relation, DescriptionRequest wanted) {
+  void write(VisibleRelation relation, DescriptionRequest request) {
     TableIdentifier name = relation.identifier();
     for (int attempt = 1; true; attempt++) {
       try {
         if (relation.type() == RelationType.VIEW) {
-          writeView(access.open(), name, wanted);
+          writeView(access.open(), name, request);
         } else {
-          writeTable(access.open().loadTable(name), wanted);
+          writeTable(access.open().loadTable(name), request);
         }
         return;
       } catch (CommitFailedException e) {
@@ -76,20 +76,23 @@ final class DescriptionWriter {
     }
   }
 
-  private static void writeTable(Table table, DescriptionRequest wanted) {
-    Map<String, String> said = table.properties();
-    Map<String, String> properties = ofRelation(said, wanted);
+  private static void writeTable(Table table, DescriptionRequest request) {
+    Map<String, String> current = table.properties();
+    Map<String, String> properties = relationProperties(current, request);
     Map<String, String> docs = new HashMap<>();
-    Objects.requireNonNullElse(wanted.columns(), Map.<String, ColumnDescription>of())
+    Objects.requireNonNullElse(request.columns(), Map.<String, ColumnDescription>of())
         .forEach(
-            (given, description) -> {
-              Types.NestedField column = new RelationMetadata(table, null).findColumn(given);
+            (columnName, description) -> {
+              Types.NestedField column = new RelationMetadata(table, null).findColumn(columnName);
               String doc = description.doc();
               if (doc != null && !doc.equals(Objects.requireNonNullElse(column.doc(), ""))) {
-                requireOwn(said, column.fieldId(), "column " + column.name());
+                requireUnmanaged(current, column.fieldId(), "column " + column.name());
                 docs.put(column.name(), doc);
               }
-              putTags(properties, Remarks.columnTagsKey(column.fieldId()), description.tags());
+              putTags(
+                  properties,
+                  DescriptionProperties.columnTagsKey(column.fieldId()),
+                  description.tags());
             });
     Transaction change = table.newTransaction();
     if (!docs.isEmpty()) {
@@ -105,8 +108,8 @@ final class DescriptionWriter {
     change.commitTransaction();
   }
 
-  private static void writeView(Catalog catalog, TableIdentifier name, DescriptionRequest wanted) {
-    if (wanted.columns() != null && !wanted.columns().isEmpty()) {
+  private static void writeView(Catalog catalog, TableIdentifier name, DescriptionRequest request) {
+    if (request.columns() != null && !request.columns().isEmpty()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           name + " is a view, and view columns cannot have descriptions.",
@@ -117,7 +120,7 @@ final class DescriptionWriter {
     }
     View view = views.loadView(name);
     UpdateViewProperties update = view.updateProperties();
-    put(ofRelation(view.properties(), wanted), update::set, update::remove);
+    put(relationProperties(view.properties(), request), update::set, update::remove);
     update.commit();
   }
 
@@ -136,18 +139,18 @@ final class DescriptionWriter {
   /**
    * Returns the property changes for the table or view itself. An empty value removes the property.
    */
-  private static Map<String, String> ofRelation(
-      Map<String, String> said, DescriptionRequest wanted) {
+  private static Map<String, String> relationProperties(
+      Map<String, String> current, DescriptionRequest request) {
     Map<String, String> properties = new HashMap<>();
-    String doc = wanted.doc();
-    if (doc != null && !doc.equals(said.getOrDefault(Remarks.DOC, ""))) {
-      requireOwn(said, Remarks.TABLE, "the table");
-      properties.put(Remarks.DOC, doc);
+    String doc = request.doc();
+    if (doc != null && !doc.equals(current.getOrDefault(DescriptionProperties.DOC, ""))) {
+      requireUnmanaged(current, DescriptionProperties.TABLE, "the table");
+      properties.put(DescriptionProperties.DOC, doc);
     }
-    if (wanted.owner() != null) {
-      properties.put(Remarks.OWNER, wanted.owner().strip());
+    if (request.owner() != null) {
+      properties.put(DescriptionProperties.OWNER, request.owner().strip());
     }
-    putTags(properties, Remarks.TAGS, wanted.tags());
+    putTags(properties, DescriptionProperties.TAGS, request.tags());
     return properties;
   }
 
@@ -162,12 +165,12 @@ final class DescriptionWriter {
    * Rejects edits to a description managed by a Table resource, because reconciliation would revert
    * them.
    */
-  private static void requireOwn(Map<String, String> said, int id, String whose) {
-    if (Remarks.isDocManaged(said, id)) {
+  private static void requireUnmanaged(Map<String, String> current, int id, String subject) {
+    if (DescriptionProperties.isDocManaged(current, id)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The description of "
-              + whose
+              + subject
               + " is managed by a Table resource, which would revert this change.",
           "Edit the Table resource in its file, in Git or with kubectl.");
     }
@@ -176,26 +179,29 @@ final class DescriptionWriter {
   private static RuntimeException failure(TableIdentifier name, RuntimeException failure) {
     return switch (failure) {
       case WeirException known -> known;
-      case NoSuchTableException gone -> gone(name, gone);
-      case NoSuchViewException gone -> gone(name, gone);
+      case NoSuchTableException missing -> notFound(name, missing);
+      case NoSuchViewException missing -> notFound(name, missing);
       case CommitStateUnknownException unknown ->
           new WeirException(
               ErrorCode.COMMIT_STATE_UNKNOWN,
               "The catalog did not confirm whether the changes to " + name + " were written.",
               "Reload the table to check whether the changes were applied.",
               unknown);
-      case RESTException silent ->
+      case RESTException unavailable ->
           new WeirException(
               ErrorCode.UNAVAILABLE,
-              "The catalog could not write the changes to " + name + ": " + silent.getMessage(),
+              "The catalog could not write the changes to "
+                  + name
+                  + ": "
+                  + unavailable.getMessage(),
               "Try again.",
-              silent);
+              unavailable);
       // An in-process catalog wraps errors such as a full disk.
       default -> failure.getCause() instanceof WeirException known ? known : failure;
     };
   }
 
-  private static WeirException gone(TableIdentifier name, RuntimeException cause) {
+  private static WeirException notFound(TableIdentifier name, RuntimeException cause) {
     return new WeirException(
         ErrorCode.TABLE_NOT_FOUND,
         "The table or view '" + name + "' no longer exists.",

@@ -32,9 +32,9 @@ final class RelationMetadataCache {
    * @throws WeirException UNAVAILABLE if the catalog does not respond
    */
   Optional<RelationMetadata> find(VisibleRelation relation) {
-    RelationMetadata known = byLocation.getIfPresent(relation.metadataLocation());
-    if (known != null) {
-      return Optional.of(known);
+    RelationMetadata cached = byLocation.getIfPresent(relation.metadataLocation());
+    if (cached != null) {
+      return Optional.of(cached);
     }
     try {
       RelationMetadata loaded = load(relation);

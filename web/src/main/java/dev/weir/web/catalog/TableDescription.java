@@ -1,7 +1,7 @@
 package dev.weir.web.catalog;
 
-import dev.weir.web.api.TableAnswer;
 import dev.weir.web.api.TableColumn;
+import dev.weir.web.api.TableResponse;
 import dev.weir.web.api.UsedBy;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ final class TableDescription {
 
   private TableDescription() {}
 
-  static TableAnswer of(
+  static TableResponse of(
       VisibleRelation relation,
       RelationMetadata metadata,
       TableProfile profile,
@@ -40,7 +40,7 @@ final class TableDescription {
         : ofTable(relation, table, columns, key, usedBy);
   }
 
-  private static TableAnswer ofTable(
+  private static TableResponse ofTable(
       VisibleRelation relation,
       Table table,
       List<TableColumn> columns,
@@ -48,14 +48,14 @@ final class TableDescription {
       List<UsedBy> usedBy) {
     Snapshot snapshot = table.currentSnapshot();
     Map<String, String> summary = snapshot == null ? Map.of() : snapshot.summary();
-    return new TableAnswer(
+    return new TableResponse(
         relation.namespace(),
         relation.name(),
         relation.type(),
-        table.properties().get(Remarks.DOC),
-        Remarks.isDocManaged(table.properties(), Remarks.TABLE),
-        table.properties().get(Remarks.OWNER),
-        Remarks.tags(table.properties()),
+        table.properties().get(DescriptionProperties.DOC),
+        DescriptionProperties.isDocManaged(table.properties(), DescriptionProperties.TABLE),
+        table.properties().get(DescriptionProperties.OWNER),
+        DescriptionProperties.tags(table.properties()),
         relation.isAlterable(),
         columns,
         key,
@@ -76,7 +76,7 @@ final class TableDescription {
         null);
   }
 
-  private static TableAnswer ofView(
+  private static TableResponse ofView(
       VisibleRelation relation,
       @Nullable View view,
       List<TableColumn> columns,
@@ -85,14 +85,14 @@ final class TableDescription {
       throw new IllegalStateException("relation metadata has neither a table nor a view");
     }
     SQLViewRepresentation definition = view.sqlFor(DIALECT);
-    return new TableAnswer(
+    return new TableResponse(
         relation.namespace(),
         relation.name(),
         relation.type(),
-        view.properties().get(Remarks.DOC),
+        view.properties().get(DescriptionProperties.DOC),
         false,
-        view.properties().get(Remarks.OWNER),
-        Remarks.tags(view.properties()),
+        view.properties().get(DescriptionProperties.OWNER),
+        DescriptionProperties.tags(view.properties()),
         relation.isAlterable(),
         columns,
         List.of(),
@@ -117,23 +117,23 @@ final class TableDescription {
       List<String> key,
       TableProfile profile,
       Map<String, String> properties) {
-    TableProfile.ColumnProfile known = profile.columns().get(column.fieldId());
-    boolean open = known != null && relation.showsBounds(column.name());
-    Object min = open ? known.min() : null;
-    Object max = open ? known.max() : null;
+    TableProfile.ColumnProfile columnProfile = profile.columns().get(column.fieldId());
+    boolean visible = columnProfile != null && relation.showsBounds(column.name());
+    Object min = visible ? columnProfile.min() : null;
+    Object max = visible ? columnProfile.max() : null;
     return new TableColumn(
         column.fieldId(),
         column.name(),
-        SqlTypes.of(column.type()),
+        IcebergTypeFormatter.of(column.type()),
         column.isOptional(),
         key.contains(column.name()),
         column.doc(),
-        Remarks.isDocManaged(properties, column.fieldId()),
-        Remarks.columnTags(properties, column.fieldId()),
-        min == null ? null : BoundText.of(column.type(), min),
-        max == null ? null : BoundText.of(column.type(), max),
-        open ? known.nullCount() : null,
-        known == null ? null : known.bytes());
+        DescriptionProperties.isDocManaged(properties, column.fieldId()),
+        DescriptionProperties.columnTags(properties, column.fieldId()),
+        min == null ? null : BoundFormatter.of(column.type(), min),
+        max == null ? null : BoundFormatter.of(column.type(), max),
+        visible ? columnProfile.nullCount() : null,
+        columnProfile == null ? null : columnProfile.bytes());
   }
 
   private static List<String> sortOrder(SortOrder order) {

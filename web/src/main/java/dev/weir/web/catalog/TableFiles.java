@@ -92,11 +92,13 @@ final class TableFiles {
    * from the caller.
    */
   private static String path(VisibleRelation relation, Table table, DataFile file) {
-    boolean open =
+    boolean visible =
         table.specs().get(file.specId()).fields().stream()
             .map(field -> table.schema().findColumnName(field.sourceId()))
             .allMatch(column -> column != null && relation.showsBounds(column));
-    return open ? file.location() : file.location().substring(file.location().lastIndexOf('/') + 1);
+    return visible
+        ? file.location()
+        : file.location().substring(file.location().lastIndexOf('/') + 1);
   }
 
   private static Map<String, String> bounds(
@@ -112,7 +114,7 @@ final class TableFiles {
           && relation.showsBounds(column.name())) {
         texts.put(
             column.name(),
-            BoundText.of(column.type(), Conversions.fromByteBuffer(column.type(), bound)));
+            BoundFormatter.of(column.type(), Conversions.fromByteBuffer(column.type(), bound)));
       }
     }
     return texts;

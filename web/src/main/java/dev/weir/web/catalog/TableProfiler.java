@@ -34,10 +34,10 @@ final class TableProfiler {
     if (snapshot == null || files(snapshot) > FILES_MAX) {
       return TableProfile.EMPTY;
     }
-    Map<Integer, Sum> sums = new HashMap<>();
+    Map<Integer, ColumnAccumulator> sums = new HashMap<>();
     table.schema().columns().stream()
         .filter(column -> column.type().isPrimitiveType())
-        .forEach(column -> sums.put(column.fieldId(), new Sum(column)));
+        .forEach(column -> sums.put(column.fieldId(), new ColumnAccumulator(column)));
     try (CloseableIterable<FileScanTask> tasks =
         LocationGuard.listEntries(
             table.newScan().useSnapshot(snapshot.snapshotId()).includeColumnStats())) {
@@ -60,7 +60,7 @@ final class TableProfiler {
    * Accumulates one column's statistics. A statistic that is missing from any file is unknown for
    * the table.
    */
-  private static final class Sum {
+  private static final class ColumnAccumulator {
     private final int id;
     private final Type type;
     private final Comparator<Object> order;
@@ -70,7 +70,7 @@ final class TableProfiler {
     private @Nullable Long nulls = 0L;
     private @Nullable Long bytes = 0L;
 
-    Sum(Types.NestedField column) {
+    ColumnAccumulator(Types.NestedField column) {
       this.id = column.fieldId();
       this.type = column.type();
       this.order = Comparators.forType(column.type().asPrimitiveType());

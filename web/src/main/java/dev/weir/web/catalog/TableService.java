@@ -16,7 +16,7 @@ import dev.weir.sql.SqlText;
 import dev.weir.web.api.DescriptionRequest;
 import dev.weir.web.api.FileEntry;
 import dev.weir.web.api.SnapshotEntry;
-import dev.weir.web.api.TableAnswer;
+import dev.weir.web.api.TableResponse;
 import dev.weir.web.catalog.CatalogService.Loaded;
 import dev.weir.web.content.ContentIndex;
 import dev.weir.web.content.VisitLog;
@@ -62,15 +62,15 @@ public final class TableService {
    *
    * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND
    */
-  public TableAnswer read(Caller caller, String namespace, String name) {
+  public TableResponse read(Caller caller, String namespace, String name) {
     Loaded loaded = catalog.load(caller, namespace, name);
     visits.visit(caller, ContentKind.TABLE, loaded.relation().qualifiedName());
-    return answer(caller, loaded);
+    return toResponse(caller, loaded);
   }
 
   /** Like {@link #read}, but records neither a visit nor an audit entry. Used by reconcilers. */
-  public TableAnswer readWithoutVisit(Caller caller, String namespace, String name) {
-    return answer(caller, catalog.load(caller, namespace, name));
+  public TableResponse readWithoutVisit(Caller caller, String namespace, String name) {
+    return toResponse(caller, catalog.load(caller, namespace, name));
   }
 
   /**
@@ -80,20 +80,20 @@ public final class TableService {
    * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND, COLUMN_NOT_FOUND, PERMISSION_DENIED
    *     without the ALTER privilege, BAD_REQUEST, COMMIT_CONFLICT
    */
-  public TableAnswer describe(
-      Caller caller, String namespace, String name, DescriptionRequest wanted) {
+  public TableResponse describe(
+      Caller caller, String namespace, String name, DescriptionRequest request) {
     VisibleRelation relation = catalog.load(caller, namespace, name).relation();
     relation.require(Privilege.ALTER);
     String label = ObjectLabel.of(ContentKind.TABLE, relation.qualifiedName());
     try {
-      DescriptionLimits.check(wanted);
-      descriptions.write(relation, wanted);
+      DescriptionLimits.check(request);
+      descriptions.write(relation, request);
       audit.record(caller, "describe", label, AuditLog.OK);
     } catch (WeirException e) {
       audit.record(caller, "describe", label, e.code().name());
       throw e;
     }
-    return answer(caller, catalog.load(caller, relation.namespace(), relation.name()));
+    return toResponse(caller, catalog.load(caller, relation.namespace(), relation.name()));
   }
 
   /**
@@ -126,7 +126,7 @@ public final class TableService {
     Loaded loaded = catalog.load(caller, namespace, name);
     VisibleRelation relation = loaded.relation();
     relation.require(column == null ? Privilege.DROP : Privilege.ALTER);
-    if (Remarks.isManaged(loaded.metadata().properties())) {
+    if (DescriptionProperties.isManaged(loaded.metadata().properties())) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           relation.qualifiedName() + " is managed by a Table resource, which would undo the drop.",
@@ -140,16 +140,16 @@ public final class TableService {
    * Drops the table or column with SQL, without checking for dependents. The gateway audits the
    * statement.
    */
-  public void drop(Caller caller, Droppable wanted) {
-    String table = SqlText.table(wanted.namespace(), wanted.name());
+  public void drop(Caller caller, Droppable request) {
+    String table = SqlText.table(request.namespace(), request.name());
     String sql =
-        wanted.column() == null
+        request.column() == null
             ? "DROP TABLE " + table
-            : "ALTER TABLE " + table + " DROP COLUMN " + SqlText.name(wanted.column());
+            : "ALTER TABLE " + table + " DROP COLUMN " + SqlText.name(request.column());
     var unused = gateway.run(QueryRequest.of(caller, sql, Origin.of(Origin.Kind.REST)));
   }
 
-  private TableAnswer answer(Caller caller, Loaded loaded) {
+  private TableResponse toResponse(Caller caller, Loaded loaded) {
     VisibleRelation relation = loaded.relation();
     Table table = loaded.metadata().table();
     TableProfile profile =

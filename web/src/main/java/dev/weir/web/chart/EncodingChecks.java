@@ -41,82 +41,82 @@ public final class EncodingChecks {
    */
   public static List<Problem> check(String path, Chart chart, List<ResultColumn> columns) {
     EncodingChecks checks = new EncodingChecks(path, chart.name(), columns);
-    checks.fields(chart);
-    checks.kinds(chart.type(), chart.encoding());
+    checks.checkColumnsExist(chart);
+    checks.checkColumnTypes(chart.type(), chart.encoding());
     return checks.problems;
   }
 
-  private void fields(Chart chart) {
+  private void checkColumnsExist(Chart chart) {
     Encoding encoding = chart.encoding();
-    field("encoding.x", encoding.x());
+    requireColumn("encoding.x", encoding.x());
     for (int i = 0; i < encoding.y().size(); i++) {
-      field("encoding.y[" + i + "]", encoding.y().get(i));
+      requireColumn("encoding.y[" + i + "]", encoding.y().get(i));
     }
-    field("encoding.series", encoding.series());
-    field("encoding.color", encoding.color());
-    field("encoding.value", encoding.value());
-    field("encoding.size", encoding.size());
-    field("encoding.label", encoding.label());
-    field("encoding.compare", encoding.compare());
+    requireColumn("encoding.series", encoding.series());
+    requireColumn("encoding.color", encoding.color());
+    requireColumn("encoding.value", encoding.value());
+    requireColumn("encoding.size", encoding.size());
+    requireColumn("encoding.label", encoding.label());
+    requireColumn("encoding.compare", encoding.compare());
     for (int i = 0; i < encoding.values().size(); i++) {
-      field("encoding.values[" + i + "]", encoding.values().get(i));
-      number("encoding.values[" + i + "]", encoding.values().get(i));
+      requireColumn("encoding.values[" + i + "]", encoding.values().get(i));
+      requireNumeric("encoding.values[" + i + "]", encoding.values().get(i));
     }
     List<ChartColumn> tableColumns = chart.columns();
     for (int i = 0; i < tableColumns.size(); i++) {
-      field("columns[" + i + "].name", tableColumns.get(i).name());
+      requireColumn("columns[" + i + "].name", tableColumns.get(i).name());
     }
     if (chart.crossFilter() != null) {
-      field("crossFilter.field", chart.crossFilter().field());
+      requireColumn("crossFilter.field", chart.crossFilter().field());
     }
   }
 
   /** Checks column types. Chart types that are not listed also accept numeric strings. */
-  private void kinds(ChartType type, Encoding encoding) {
+  private void checkColumnTypes(ChartType type, Encoding encoding) {
     switch (type) {
       case POINT_MAP -> {
-        number("encoding.x", encoding.x());
-        encoding.y().stream().findFirst().ifPresent(name -> number("encoding.y[0]", name));
-        number("encoding.size", encoding.size());
-        number("encoding.value", encoding.value());
+        requireNumeric("encoding.x", encoding.x());
+        encoding.y().stream().findFirst().ifPresent(name -> requireNumeric("encoding.y[0]", name));
+        requireNumeric("encoding.size", encoding.size());
+        requireNumeric("encoding.value", encoding.value());
       }
       case CALENDAR -> {
-        time("encoding.x", encoding.x());
-        number("encoding.value", encoding.value());
+        requireTemporal("encoding.x", encoding.x());
+        requireNumeric("encoding.value", encoding.value());
       }
       case REGION_MAP, FUNNEL, TREEMAP, SANKEY, PIVOT_TABLE ->
-          number("encoding.value", encoding.value());
+          requireNumeric("encoding.value", encoding.value());
       case BOX_PLOT -> {
         for (int i = 0; i < encoding.y().size(); i++) {
-          number("encoding.y[" + i + "]", encoding.y().get(i));
+          requireNumeric("encoding.y[" + i + "]", encoding.y().get(i));
         }
       }
       default -> {}
     }
   }
 
-  private void number(String field, @Nullable String name) {
+  private void requireNumeric(String field, @Nullable String name) {
     String type = name == null ? null : types.get(name);
     if (type != null && !ColumnTypes.isNumber(type)) {
-      problems.add(unfit(field, name, type, "specify a numeric column"));
+      problems.add(wrongType(field, name, type, "specify a numeric column"));
     }
   }
 
-  private void time(String field, @Nullable String name) {
+  private void requireTemporal(String field, @Nullable String name) {
     String type = name == null ? null : types.get(name);
     if (type != null && !ColumnTypes.isTime(type)) {
-      problems.add(unfit(field, name, type, "specify a date or timestamp column"));
+      problems.add(wrongType(field, name, type, "specify a date or timestamp column"));
     }
   }
 
-  private Problem unfit(String field, String name, String type, String hint) {
+  private Problem wrongType(String field, String name, String type, String hint) {
     return Problem.of(
         path + "." + field,
         "chart \"" + chart + "\": column \"" + name + "\" has unsupported type " + type,
         hint);
   }
 
-  private void field(String field, @Nullable String name) {
+  private void requireColumn(String field, @Nullable String name) {
     if (name != null && !columns.contains(name)) {
       problems.add(
           Problem.of(

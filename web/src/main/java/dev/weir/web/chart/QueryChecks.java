@@ -27,7 +27,7 @@ public final class QueryChecks {
   private final Caller caller;
   private final String namespace;
   private final Origin origin;
-  private final Map<String, Optional<StatementDescription>> known = new HashMap<>();
+  private final Map<String, Optional<StatementDescription>> described = new HashMap<>();
   private final List<Problem> problems = new ArrayList<>();
   private final TreeSet<String> relations = new TreeSet<>();
 
@@ -56,12 +56,12 @@ public final class QueryChecks {
    * @throws WeirException if the gateway fails for a reason unrelated to the resource
    */
   public Optional<StatementDescription> describe(String path, String owner, String sql) {
-    Optional<StatementDescription> before = known.get(sql);
+    Optional<StatementDescription> before = described.get(sql);
     if (before != null) {
       return before;
     }
-    Optional<StatementDescription> description = ask(path, owner + ": ", sql);
-    known.put(sql, description);
+    Optional<StatementDescription> description = describeUncached(path, owner + ": ", sql);
+    described.put(sql, description);
     return description;
   }
 
@@ -77,7 +77,7 @@ public final class QueryChecks {
     return List.copyOf(relations);
   }
 
-  private Optional<StatementDescription> ask(String path, String owner, String sql) {
+  private Optional<StatementDescription> describeUncached(String path, String owner, String sql) {
     try {
       StatementDescription description =
           describer.apply(
@@ -97,7 +97,7 @@ public final class QueryChecks {
       if (e.code().httpStatus() >= 500 || e.code() == ErrorCode.UNAUTHENTICATED) {
         throw e;
       }
-      Problem problem = Problem.of(path, owner + place(e) + e.getMessage(), e.hint());
+      Problem problem = Problem.of(path, owner + position(e) + e.getMessage(), e.hint());
       problems.add(isMissing(e.code()) ? problem.withMissingTable() : problem);
       return Optional.empty();
     }
@@ -107,7 +107,7 @@ public final class QueryChecks {
     return code == ErrorCode.TABLE_NOT_FOUND || code == ErrorCode.NAMESPACE_NOT_FOUND;
   }
 
-  private static String place(WeirException failure) {
+  private static String position(WeirException failure) {
     SourcePosition at = failure.position();
     return at == null ? "" : "line " + at.line() + ", column " + at.column() + ": ";
   }

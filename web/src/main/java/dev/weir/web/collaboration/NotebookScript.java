@@ -50,7 +50,7 @@ final class NotebookScript implements AutoCloseable {
   }
 
   /** Maximum number of parsed documents cached in the script. */
-  private static final int HELD_MAX = 50;
+  private static final int CACHED_MAX = 50;
 
   private final ExecutorService runner = Executors.newSingleThreadExecutor(NotebookScript::thread);
 
@@ -58,7 +58,7 @@ final class NotebookScript implements AutoCloseable {
    * The last applied edit number of each document cached in the script, in least-recently-used
    * order.
    */
-  private final Map<String, Long> held = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<String, Long> cached = new LinkedHashMap<>(16, 0.75f, true);
 
   private @Nullable Value functions;
 
@@ -66,10 +66,10 @@ final class NotebookScript implements AutoCloseable {
    * The contents of a document.
    *
    * @param spec the notebook's spec as JSON
-   * @param settling an edit that must be applied first to resolve conflicts between concurrent
+   * @param resolvingEdit an edit that must be applied first to resolve conflicts between concurrent
    *     changes, or null
    */
-  record Reading(String spec, byte @Nullable [] settling) {}
+  record Contents(String spec, byte @Nullable [] resolvingEdit) {}
 
   /**
    * An external change applied to a document.
@@ -95,7 +95,7 @@ final class NotebookScript implements AutoCloseable {
   }
 
   /** Creates a new document from a notebook spec. */
-  byte[] begin(String spec) {
+  byte[] create(String spec) {
     return call(script -> bytes(script.invokeMember("begin", spec)));
   }
 
@@ -117,17 +117,17 @@ final class NotebookScript implements AutoCloseable {
   }
 
   /** Returns the contents of a document after applying all its edits. */
-  Reading read(NotebookDocument document) {
+  Contents read(NotebookDocument document) {
     return call(
         script -> {
-          hold(script, document);
+          cache(script, document);
           Value read = script.invokeMember("read", document.id());
-          Value settling = read.getMember("settling");
-          if (!settling.isNull()) {
+          Value resolvingEdit = read.getMember("settling");
+          if (!resolvingEdit.isNull()) {
             // Evict the cached document, which now contains an edit that is not stored yet.
-            forget(script, document.id());
+            evict(script, document.id());
           }
-          return new Reading(read.getMember("spec").asString(), bytesOrNull(settling));
+          return new Contents(read.getMember("spec").asString(), bytesOrNull(resolvingEdit));
         });
   }
 
@@ -135,7 +135,7 @@ final class NotebookScript implements AutoCloseable {
   byte[] state(NotebookDocument document) {
     return call(
         script -> {
-          hold(script, document);
+          cache(script, document);
           return bytes(script.invokeMember("state", document.id()));
         });
   }
@@ -155,8 +155,8 @@ final class NotebookScript implements AutoCloseable {
         });
   }
 
-  private void hold(Value script, NotebookDocument document) {
-    Long last = held.get(document.id());
+  private void cache(Value script, NotebookDocument document) {
+    Long last = cached.get(document.id());
     if (last != null && last >= document.stateEdit() && last <= document.lastEdit()) {
       List<byte[]> later =
           document.edits().stream()
@@ -165,17 +165,17 @@ final class NotebookScript implements AutoCloseable {
               .toList();
       Value unused = script.invokeMember("add", document.id(), array(later));
     } else {
-      Value unused = script.invokeMember("hold", document.id(), array(document.parts()));
+      Value unused = script.invokeMember("hold", document.id(), array(document.updates()));
     }
-    held.put(document.id(), document.lastEdit());
-    if (held.size() > HELD_MAX) {
-      Iterator<String> oldest = held.keySet().iterator();
-      forget(script, oldest.next());
+    cached.put(document.id(), document.lastEdit());
+    if (cached.size() > CACHED_MAX) {
+      Iterator<String> oldest = cached.keySet().iterator();
+      evict(script, oldest.next());
     }
   }
 
-  private void forget(Value script, String document) {
-    held.remove(document);
+  private void evict(Value script, String document) {
+    cached.remove(document);
     Value unused = script.invokeMember("forget", document);
   }
 
@@ -226,11 +226,12 @@ final class NotebookScript implements AutoCloseable {
     HostAccess access = HostAccess.newBuilder().allowBufferAccess(true).build();
     Context context =
         Context.newBuilder("js").engine(Shared.ENGINE).allowHostAccess(access).build();
-    SecureRandom chance = new SecureRandom();
-    ProxyExecutable random = given -> chance.nextInt();
-    ProxyExecutable decode = given -> text(given[0], given[1].asInt(), new byte[given[2].asInt()]);
+    SecureRandom secureRandom = new SecureRandom();
+    ProxyExecutable random = arguments -> secureRandom.nextInt();
+    ProxyExecutable decode =
+        arguments -> text(arguments[0], arguments[1].asInt(), new byte[arguments[2].asInt()]);
     ProxyExecutable encode =
-        given -> ByteBuffer.wrap(given[0].asString().getBytes(StandardCharsets.UTF_8));
+        arguments -> ByteBuffer.wrap(arguments[0].asString().getBytes(StandardCharsets.UTF_8));
     Value global = context.getBindings("js");
     global.putMember("weirRandom", random);
     global.putMember("weirDecode", decode);

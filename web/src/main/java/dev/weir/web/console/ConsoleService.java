@@ -10,8 +10,8 @@ import dev.weir.database.StoredTab;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.ConsoleTab;
 import dev.weir.web.api.ConsoleTabRequest;
-import dev.weir.web.api.SavedQueryAnswer;
 import dev.weir.web.api.SavedQueryRequest;
+import dev.weir.web.api.SavedQueryResponse;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
@@ -44,8 +44,8 @@ public final class ConsoleService {
   }
 
   /** Lists the caller's own and all shared queries, most recently changed first. */
-  public List<SavedQueryAnswer> listQueries(Caller caller) {
-    return repository.listQueries(caller).stream().map(query -> answer(caller, query)).toList();
+  public List<SavedQueryResponse> listQueries(Caller caller) {
+    return repository.listQueries(caller).stream().map(query -> toResponse(caller, query)).toList();
   }
 
   /**
@@ -53,8 +53,8 @@ public final class ConsoleService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND if it does not exist or is private to another user
    */
-  public SavedQueryAnswer readQuery(Caller caller, String id) {
-    return answer(caller, find(caller, id));
+  public SavedQueryResponse readQuery(Caller caller, String id) {
+    return toResponse(caller, find(caller, id));
   }
 
   /**
@@ -63,15 +63,15 @@ public final class ConsoleService {
    * @throws WeirException BAD_REQUEST if the title or SQL is missing, or the caller has too many
    *     queries
    */
-  public SavedQueryAnswer addQuery(Caller caller, @Nullable SavedQueryRequest request) {
-    SavedQueryRequest wanted = check(request);
+  public SavedQueryResponse addQuery(Caller caller, @Nullable SavedQueryRequest request) {
+    SavedQueryRequest validated = check(request);
     if (repository.countQueries(caller) >= QUERIES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "You have reached the limit of " + QUERIES_MAX + " saved queries.",
           "Delete saved queries that you no longer need.");
     }
-    return store(caller, UUID.randomUUID().toString(), caller.id(), wanted);
+    return store(caller, UUID.randomUUID().toString(), caller.id(), validated);
   }
 
   /**
@@ -80,8 +80,9 @@ public final class ConsoleService {
    * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or PERMISSION_DENIED if another user
    *     owns it
    */
-  public SavedQueryAnswer putQuery(Caller caller, String id, @Nullable SavedQueryRequest request) {
-    StoredQuery old = findOwn(caller, id);
+  public SavedQueryResponse putQuery(
+      Caller caller, String id, @Nullable SavedQueryRequest request) {
+    StoredQuery old = findEditable(caller, id);
     return store(caller, id, old.owner(), check(request));
   }
 
@@ -91,7 +92,7 @@ public final class ConsoleService {
    * @throws WeirException RESOURCE_NOT_FOUND, or PERMISSION_DENIED if another user owns it
    */
   public void deleteQuery(Caller caller, String id) {
-    StoredQuery old = findOwn(caller, id);
+    StoredQuery old = findEditable(caller, id);
     repository.deleteQuery(caller.tenant(), id);
     audit.record(caller, "delete", "SavedQuery " + old.title(), AuditLog.OK);
   }
@@ -140,19 +141,20 @@ public final class ConsoleService {
     repository.deleteTab(caller, id);
   }
 
-  private SavedQueryAnswer store(Caller caller, String id, String owner, SavedQueryRequest wanted) {
+  private SavedQueryResponse store(
+      Caller caller, String id, String owner, SavedQueryRequest validated) {
     StoredQuery query =
         new StoredQuery(
             caller.tenant(),
             id,
-            wanted.title().strip(),
-            wanted.sql(),
+            validated.title().strip(),
+            validated.sql(),
             owner,
-            wanted.shared(),
+            validated.shared(),
             clock.millis());
     repository.putQuery(query);
     audit.record(caller, "apply", "SavedQuery " + query.title(), AuditLog.OK);
-    return answer(caller, query);
+    return toResponse(caller, query);
   }
 
   private StoredQuery find(Caller caller, String id) {
@@ -167,7 +169,7 @@ public final class ConsoleService {
                     "Ask the query's owner to share it."));
   }
 
-  private StoredQuery findOwn(Caller caller, String id) {
+  private StoredQuery findEditable(Caller caller, String id) {
     StoredQuery query = find(caller, id);
     if (!isEditable(caller, query)) {
       throw new WeirException(
@@ -207,8 +209,8 @@ public final class ConsoleService {
     return caller.isAdminOr(query.owner());
   }
 
-  private static SavedQueryAnswer answer(Caller caller, StoredQuery query) {
-    return new SavedQueryAnswer(
+  private static SavedQueryResponse toResponse(Caller caller, StoredQuery query) {
+    return new SavedQueryResponse(
         query.id(),
         query.title(),
         query.statement(),

@@ -22,10 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ContentHealth {
   private static final long OBJECTS_MAX = 10_000;
-  private static final Duration REMEMBERED = Duration.ofHours(24);
+  private static final Duration RETENTION = Duration.ofHours(24);
 
   /** Errors caused by the object itself, regardless of the caller or the time. */
-  private static final Set<ErrorCode> OWN =
+  private static final Set<ErrorCode> CONTENT_ERRORS =
       EnumSet.of(
           ErrorCode.SYNTAX_ERROR,
           ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -41,7 +41,7 @@ public final class ContentHealth {
 
   private final OutputGuard guard;
   private final Cache<ContentKey, Map<String, Failure>> failures =
-      Caffeine.newBuilder().maximumSize(OBJECTS_MAX).expireAfterWrite(REMEMBERED).build();
+      Caffeine.newBuilder().maximumSize(OBJECTS_MAX).expireAfterWrite(RETENTION).build();
 
   public ContentHealth(OutputGuard guard) {
     this.guard = guard;
@@ -57,7 +57,7 @@ public final class ContentHealth {
 
   /** Records the failure of a chart or cell if the object itself caused it. */
   public void failed(Caller caller, ContentKey key, String part, WeirException failure) {
-    if (OWN.contains(failure.code())) {
+    if (CONTENT_ERRORS.contains(failure.code())) {
       failures
           .get(key, unused -> new ConcurrentHashMap<>())
           .put(
@@ -70,7 +70,7 @@ public final class ContentHealth {
   }
 
   /** Clears the failures of a changed or deleted object. */
-  public void forget(ContentKey key) {
+  public void clear(ContentKey key) {
     failures.invalidate(key);
   }
 

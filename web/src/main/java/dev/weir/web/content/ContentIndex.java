@@ -48,7 +48,7 @@ public final class ContentIndex {
    * Returns the cached dashboard and notebook lists, each sorted by slug. The same list instances
    * are returned until the cache reloads them.
    */
-  public List<List<ContentSummary>> held(String tenant) {
+  public List<List<ContentSummary>> cachedLists(String tenant) {
     return List.of(dashboards.list(tenant), notebooks.list(tenant));
   }
 

@@ -6,7 +6,7 @@ import dev.weir.content.ObjectLabel;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.ContentKind;
-import dev.weir.database.MarkRepository;
+import dev.weir.database.FavoriteAndVisitRepository;
 import dev.weir.database.activity.AuditLog;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -20,16 +20,19 @@ import org.slf4j.LoggerFactory;
  */
 public final class VisitLog {
   private static final Logger LOG = LoggerFactory.getLogger(VisitLog.class);
-  private static final Duration NOTED_EVERY = Duration.ofMinutes(1);
-  private static final long NOTED_MAX = 100_000;
+  private static final Duration DEDUPLICATION_WINDOW = Duration.ofMinutes(1);
+  private static final long RECENT_VISITS_MAX = 100_000;
 
-  private final MarkRepository marks;
+  private final FavoriteAndVisitRepository marks;
   private final AuditLog audit;
   private final InstantSource clock;
-  private final Cache<Visit, Boolean> noted =
-      Caffeine.newBuilder().maximumSize(NOTED_MAX).expireAfterWrite(NOTED_EVERY).build();
+  private final Cache<Visit, Boolean> recentVisits =
+      Caffeine.newBuilder()
+          .maximumSize(RECENT_VISITS_MAX)
+          .expireAfterWrite(DEDUPLICATION_WINDOW)
+          .build();
 
-  public VisitLog(MarkRepository marks, AuditLog audit, InstantSource clock) {
+  public VisitLog(FavoriteAndVisitRepository marks, AuditLog audit, InstantSource clock) {
     this.marks = marks;
     this.audit = audit;
     this.clock = clock;
@@ -40,14 +43,14 @@ public final class VisitLog {
   /** Records that the caller opened an object. */
   public void visit(Caller caller, ContentKind kind, String slug) {
     Visit visit = new Visit(caller.tenant(), caller.id(), kind, slug);
-    if (noted.asMap().putIfAbsent(visit, true) != null) {
+    if (recentVisits.asMap().putIfAbsent(visit, true) != null) {
       return;
     }
     audit.record(caller, "view", ObjectLabel.of(kind, slug), AuditLog.OK);
     try {
-      marks.visit(caller, kind, slug, clock.millis());
+      marks.recordVisit(caller, kind, slug, clock.millis());
     } catch (WeirException e) {
-      noted.invalidate(visit);
+      recentVisits.invalidate(visit);
       LOG.atWarn().addKeyValue("slug", slug).setCause(e).log("failed to record visit");
     }
   }
@@ -56,8 +59,8 @@ public final class VisitLog {
    * Resets deduplication for a deleted object, so that visits to a new object of the same name are
    * recorded immediately.
    */
-  public void forget(String tenant, ContentKind kind, String slug) {
-    noted
+  public void invalidate(String tenant, ContentKind kind, String slug) {
+    recentVisits
         .asMap()
         .keySet()
         .removeIf(

@@ -3,7 +3,7 @@ package dev.weir.web.dashboard;
 import dev.weir.content.Slug;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.ChartQuery;
-import dev.weir.content.dashboard.DashboardLibrary;
+import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * caller. Thread-safe.
  */
 public final class ChartDataService {
-  private final DashboardLibrary dashboards;
+  private final DashboardLoader dashboards;
   private final QueryGateway gateway;
   private final ContentHealth health;
 
-  public ChartDataService(DashboardLibrary dashboards, QueryGateway gateway, ContentHealth health) {
+  public ChartDataService(DashboardLoader dashboards, QueryGateway gateway, ContentHealth health) {
     this.dashboards = dashboards;
     this.gateway = gateway;
     this.health = health;

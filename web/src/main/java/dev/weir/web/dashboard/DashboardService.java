@@ -9,26 +9,26 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.database.ContentSummary;
 import dev.weir.database.StoredContent;
-import dev.weir.web.api.DashboardAnswer;
+import dev.weir.web.api.DashboardResponse;
 import dev.weir.web.api.DashboardSummary;
-import dev.weir.web.api.VersionAnswer;
-import dev.weir.web.content.ContentShelf;
+import dev.weir.web.api.VersionResponse;
+import dev.weir.web.content.ContentStore;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /** Lists, reads, stores and deletes dashboards. Thread-safe. */
 public final class DashboardService {
-  private final ContentShelf<Dashboard, LoadedDashboard> shelf;
+  private final ContentStore<Dashboard, LoadedDashboard> store;
 
-  public DashboardService(ContentShelf<Dashboard, LoadedDashboard> shelf) {
-    this.shelf = shelf;
+  public DashboardService(ContentStore<Dashboard, LoadedDashboard> store) {
+    this.store = store;
   }
 
   /** Lists the dashboards that the caller may view, sorted by title. */
   public List<DashboardSummary> list(Caller caller) {
-    Set<String> favourites = shelf.listFavourites(caller);
-    return shelf.list(caller).stream()
+    Set<String> favourites = store.listFavourites(caller);
+    return store.list(caller).stream()
         .map(summary -> summary(caller, summary, favourites))
         .toList();
   }
@@ -38,14 +38,14 @@ public final class DashboardService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
-  public DashboardAnswer read(Caller caller, String slug) {
-    StoredContent stored = shelf.read(caller, slug);
-    return answer(caller, stored);
+  public DashboardResponse read(Caller caller, String slug) {
+    StoredContent stored = store.read(caller, slug);
+    return toResponse(caller, stored);
   }
 
   /** Like {@link #read}, but records neither a visit nor an audit entry. Used by reconcilers. */
-  public DashboardAnswer readWithoutVisit(Caller caller, String slug) {
-    return answer(caller, shelf.readWithoutVisit(caller, slug));
+  public DashboardResponse readWithoutVisit(Caller caller, String slug) {
+    return toResponse(caller, store.readWithoutVisit(caller, slug));
   }
 
   /**
@@ -56,8 +56,8 @@ public final class DashboardService {
    * @throws WeirException INVALID_RESOURCE listing all problems, TABLE_NOT_FOUND if every problem
    *     is a missing table, PERMISSION_DENIED, COMMIT_CONFLICT
    */
-  public DashboardAnswer put(Caller caller, String slug, String json, OptionalLong version) {
-    return answer(caller, shelf.put(caller, Slug.parse(slug), json, version));
+  public DashboardResponse put(Caller caller, String slug, String json, OptionalLong version) {
+    return toResponse(caller, store.put(caller, Slug.parse(slug), json, version));
   }
 
   /**
@@ -67,7 +67,7 @@ public final class DashboardService {
    * @throws WeirException if {@link #put} would fail
    */
   public void check(Caller caller, String slug, String json) {
-    shelf.check(caller, Slug.parse(slug), json);
+    store.check(caller, Slug.parse(slug), json);
   }
 
   /**
@@ -76,7 +76,7 @@ public final class DashboardService {
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public void delete(Caller caller, String slug) {
-    shelf.delete(caller, Slug.parse(slug));
+    store.delete(caller, Slug.parse(slug));
   }
 
   /**
@@ -84,8 +84,8 @@ public final class DashboardService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
-  public List<VersionAnswer> listVersions(Caller caller, String slug) {
-    return shelf.listVersions(caller, Slug.parse(slug));
+  public List<VersionResponse> listVersions(Caller caller, String slug) {
+    return store.listVersions(caller, Slug.parse(slug));
   }
 
   /**
@@ -94,22 +94,22 @@ public final class DashboardService {
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public JsonNode readVersion(Caller caller, String slug, long version) {
-    return shelf.readVersion(caller, Slug.parse(slug), version);
+    return store.readVersion(caller, Slug.parse(slug), version);
   }
 
-  private DashboardAnswer answer(Caller caller, StoredContent stored) {
+  private DashboardResponse toResponse(Caller caller, StoredContent stored) {
     String slug = stored.key().slug();
-    ObjectNode document = shelf.document(stored);
-    if (caller.hasNoName()) {
+    ObjectNode document = store.document(stored);
+    if (caller.hasGuestName()) {
       hideStatements(document);
     }
-    return new DashboardAnswer(
+    return new DashboardResponse(
         slug,
         document,
-        shelf.listFavourites(caller).contains(slug),
+        store.listFavourites(caller).contains(slug),
         stored.version(),
         stored.summary().owner(),
-        shelf.isEditable(caller, stored, document));
+        store.isEditable(caller, stored, document));
   }
 
   /** Removes SQL, grants and annotations, which guests of an embedded dashboard must not see. */
@@ -121,7 +121,7 @@ public final class DashboardService {
   }
 
   private DashboardSummary summary(Caller caller, ContentSummary summary, Set<String> favourites) {
-    String problem = shelf.findProblem(caller, summary.key()).orElse(null);
+    String problem = store.findProblem(caller, summary.key()).orElse(null);
     return new DashboardSummary(
         summary.key().slug(),
         summary.title(),

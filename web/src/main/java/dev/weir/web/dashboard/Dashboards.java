@@ -1,8 +1,8 @@
 package dev.weir.web.dashboard;
 
 import dev.weir.content.ContentCache;
-import dev.weir.content.dashboard.DashboardLibrary;
-import dev.weir.content.dashboard.DashboardReports;
+import dev.weir.content.dashboard.DashboardChartSource;
+import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
@@ -12,7 +12,7 @@ import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.web.catalog.CatalogService;
-import dev.weir.web.content.ContentShelf;
+import dev.weir.web.content.ContentStore;
 import java.time.InstantSource;
 
 /**
@@ -39,25 +39,27 @@ public record Dashboards(
       CatalogService catalog,
       String publicUrl,
       ContentCache<LoadedDashboard> cache,
-      ContentShelf.Parts parts) {
-    DashboardAssessor assessor = new DashboardAssessor(gateway, catalog, publicUrl);
-    ContentShelf<Dashboard, LoadedDashboard> shelf =
-        new ContentShelf<>(ContentKind.DASHBOARD, Dashboard.class, assessor::assess, cache, parts);
-    DashboardLibrary library = new DashboardLibrary(cache);
+      ContentStore.Dependencies dependencies) {
+    DashboardValidator validator = new DashboardValidator(gateway, catalog, publicUrl);
+    ContentStore<Dashboard, LoadedDashboard> store =
+        new ContentStore<>(
+            ContentKind.DASHBOARD, Dashboard.class, validator::validate, cache, dependencies);
+    DashboardLoader loader = new DashboardLoader(cache);
     return new Dashboards(
-        new DashboardService(shelf),
-        new ChartDataService(library, gateway, parts.health()),
-        new FilterOptionService(library, gateway),
-        new DashboardReports(library));
+        new DashboardService(store),
+        new ChartDataService(loader, gateway, dependencies.health()),
+        new FilterOptionService(loader, gateway),
+        new DashboardChartSource(loader));
   }
 
   /** Creates the thumbnail service, which uses the report renderer. */
-  public Thumbnails thumbnails(
-      DashboardLibrary library,
+  public ThumbnailService thumbnails(
+      DashboardLoader loader,
       CatalogService catalog,
       OutputGuard guard,
       ReportReader reader,
       DocumentWriter writer) {
-    return new Thumbnails(library, catalog, guard, reports, reader, writer, InstantSource.system());
+    return new ThumbnailService(
+        loader, catalog, guard, reports, reader, writer, InstantSource.system());
   }
 }

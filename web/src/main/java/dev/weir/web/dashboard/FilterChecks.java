@@ -59,7 +59,7 @@ final class FilterChecks {
     }
     Optional<CatalogColumn> column =
         columns.get().stream()
-            .filter(known -> known.name().equalsIgnoreCase(target.column()))
+            .filter(candidate -> candidate.name().equalsIgnoreCase(target.column()))
             .findFirst();
     if (column.isEmpty()) {
       List<String> names = columns.get().stream().map(CatalogColumn::name).toList();
@@ -70,7 +70,7 @@ final class FilterChecks {
               Suggestion.hint(target.column(), names)
                   .orElse("available columns: " + String.join(", ", names))));
     }
-    return fits(type, column.get().type())
+    return isCompatible(type, column.get().type())
         ? Optional.empty()
         : Optional.of(
             Problem.of(
@@ -88,17 +88,19 @@ final class FilterChecks {
    * @param path field path of the chart
    * @param columns columns of the chart's query result
    */
-  static Optional<Problem> checkClick(
+  static Optional<Problem> checkCrossFilter(
       String path, Chart chart, List<Filter> filters, List<ResultColumn> columns) {
     CrossFilter cross = chart.crossFilter();
     if (cross == null) {
       return Optional.empty();
     }
     Optional<Filter> filter =
-        filters.stream().filter(known -> known.name().equals(cross.filter())).findFirst();
+        filters.stream().filter(candidate -> candidate.name().equals(cross.filter())).findFirst();
     Optional<ResultColumn> column =
-        columns.stream().filter(known -> known.name().equals(cross.field())).findFirst();
-    if (filter.isEmpty() || column.isEmpty() || fits(filter.get().type(), column.get().type())) {
+        columns.stream().filter(candidate -> candidate.name().equals(cross.field())).findFirst();
+    if (filter.isEmpty()
+        || column.isEmpty()
+        || isCompatible(filter.get().type(), column.get().type())) {
       return Optional.empty();
     }
     boolean days = filter.get().type() == FilterType.DATE_RANGE;
@@ -118,7 +120,7 @@ final class FilterChecks {
                 + " column, or omit crossFilter"));
   }
 
-  private static boolean fits(FilterType type, String columnType) {
+  private static boolean isCompatible(FilterType type, String columnType) {
     return switch (type) {
       case VALUES -> true;
       case RANGE -> ColumnTypes.isNumber(columnType);

@@ -2,7 +2,7 @@ package dev.weir.web.dashboard;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.content.dashboard.DashboardLibrary;
+import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -31,10 +31,10 @@ public final class FilterOptionService {
 
   private static final ObjectMapper MAPPER = JsonMappers.STRICT;
 
-  private final DashboardLibrary dashboards;
+  private final DashboardLoader dashboards;
   private final QueryGateway gateway;
 
-  public FilterOptionService(DashboardLibrary dashboards, QueryGateway gateway) {
+  public FilterOptionService(DashboardLoader dashboards, QueryGateway gateway) {
     this.dashboards = dashboards;
     this.gateway = gateway;
   }

@@ -44,9 +44,9 @@ final class SpecChecks {
                 "remove one of the layout entries"));
       }
       for (int j = 0; j < i; j++) {
-        boolean together =
+        boolean sameTab =
             tabs.getOrDefault(items.get(j).chart(), "").equals(tabs.getOrDefault(item.chart(), ""));
-        if (together && overlap(items.get(j), item)) {
+        if (sameTab && overlap(items.get(j), item)) {
           problems.add(
               Problem.of(
                   path,
@@ -77,7 +77,7 @@ final class SpecChecks {
     for (int i = 0; i < filters.size(); i++) {
       Filter filter = filters.get(i);
       try {
-        FilterValues.restrict(filter, FilterValues.initial(filter));
+        FilterValues.toTableFilters(filter, FilterValues.initial(filter));
       } catch (WeirException e) {
         problems.add(Problem.of("spec.filters[" + i + "].default", e.getMessage(), null));
       }

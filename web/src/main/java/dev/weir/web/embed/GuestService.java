@@ -1,6 +1,6 @@
 package dev.weir.web.embed;
 
-import dev.weir.content.dashboard.DashboardLibrary;
+import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
@@ -10,9 +10,9 @@ import dev.weir.database.ContentSummary;
 import dev.weir.database.GuestToken;
 import dev.weir.database.GuestTokenRepository;
 import dev.weir.database.activity.AuditLog;
-import dev.weir.web.api.GuestAnswer;
 import dev.weir.web.api.GuestEntry;
 import dev.weir.web.api.GuestRequest;
+import dev.weir.web.api.GuestResponse;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -51,12 +51,12 @@ public final class GuestService {
       Pattern.compile(
           "https?://(\\*\\.)?[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?(:\\d{1,5})?");
 
-  private static final Pattern PARTS =
+  private static final Pattern ALLOWED_SUBPATHS =
       Pattern.compile("/charts/[^/]+/(data|csv|excel)|/pdf|/filters/[^/]+/options");
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final GuestTokenRepository tokens;
-  private final DashboardLibrary dashboards;
+  private final DashboardLoader dashboards;
   private final UserDirectory users;
   private final AuditLog audit;
   private final String publicUrl;
@@ -69,7 +69,7 @@ public final class GuestService {
    */
   public GuestService(
       GuestTokenRepository tokens,
-      DashboardLibrary dashboards,
+      DashboardLoader dashboards,
       UserDirectory users,
       AuditLog audit,
       String publicUrl,
@@ -93,8 +93,8 @@ public final class GuestService {
    * @throws WeirException RESOURCE_NOT_FOUND; PERMISSION_DENIED if the caller does not own the
    *     dashboard or have the role; BAD_REQUEST for an invalid site or lifetime
    */
-  public GuestAnswer add(Caller caller, String slug, @Nullable GuestRequest request) {
-    ContentSummary dashboard = owned(caller, slug);
+  public GuestResponse add(Caller caller, String slug, @Nullable GuestRequest request) {
+    ContentSummary dashboard = requireOwned(caller, slug);
     if (request == null || request.role() == null || request.sites() == null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -108,20 +108,20 @@ public final class GuestService {
     byte[] secret = new byte[SECRET_BYTES];
     RANDOM.nextBytes(secret);
     String token = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-    boolean kept =
+    boolean inserted =
         tokens.insert(
             new GuestToken(
                 hash(token), caller.tenant(), slug, roleId, request.sites(), caller.id(), expires),
             now,
             TOKENS_MAX);
-    if (!kept) {
+    if (!inserted) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The dashboard has reached the limit of " + TOKENS_MAX + " guest tokens.",
           "Use shorter token lifetimes, or revoke existing tokens.");
     }
     audit.record(caller, "create", "Guest of role " + request.role() + " on " + slug, AuditLog.OK);
-    return new GuestAnswer(publicUrl + "/embed/" + slug + "/" + token, expires);
+    return new GuestResponse(publicUrl + "/embed/" + slug + "/" + token, expires);
   }
 
   /**
@@ -130,7 +130,7 @@ public final class GuestService {
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public List<GuestEntry> list(Caller caller, String slug) {
-    ContentSummary unused = owned(caller, slug);
+    ContentSummary unused = requireOwned(caller, slug);
     Map<List<String>, Boolean> active = new HashMap<>();
     return tokens.list(caller.tenant(), slug, clock.millis()).stream()
         .map(
@@ -139,10 +139,10 @@ public final class GuestService {
                     token.hash(),
                     Ids.name(token.role()),
                     token.sites(),
-                    Ids.name(token.madeBy()),
+                    Ids.name(token.createdBy()),
                     token.expiresEpochMillis(),
                     active.computeIfAbsent(
-                        List.of(token.role(), token.madeBy()),
+                        List.of(token.role(), token.createdBy()),
                         key -> findGuest(token).isPresent())))
         .toList();
   }
@@ -153,7 +153,7 @@ public final class GuestService {
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public void remove(Caller caller, String slug, String id) {
-    ContentSummary unused = owned(caller, slug);
+    ContentSummary unused = requireOwned(caller, slug);
     if (!id.matches("[0-9a-f]{64}") || !tokens.delete(caller.tenant(), slug, id)) {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
@@ -169,7 +169,7 @@ public final class GuestService {
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public void removeAll(Caller caller, String slug) {
-    ContentSummary unused = owned(caller, slug);
+    ContentSummary unused = requireOwned(caller, slug);
     tokens.deleteAll(caller.tenant(), slug);
     audit.record(caller, "delete", "Guests on " + slug, AuditLog.OK);
   }
@@ -193,12 +193,13 @@ public final class GuestService {
                         ErrorCode.UNAUTHENTICATED,
                         "The link to this embedded dashboard has expired or was revoked.",
                         "Reload the page, or contact the operator of this site."));
-    String own = "/api/v1/dashboards/" + guest.slug();
-    boolean reads =
-        path.equals(own)
+    String dashboardPath = "/api/v1/dashboards/" + guest.slug();
+    boolean allowed =
+        path.equals(dashboardPath)
             ? method.equals("GET")
-            : path.startsWith(own) && PARTS.matcher(path.substring(own.length())).matches();
-    if (!reads) {
+            : path.startsWith(dashboardPath)
+                && ALLOWED_SUBPATHS.matcher(path.substring(dashboardPath.length())).matches();
+    if (!allowed) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "A guest token only grants access to its own dashboard.",
@@ -219,7 +220,7 @@ public final class GuestService {
    */
   private Optional<Caller> findGuest(GuestToken token) {
     return users
-        .find(token.tenant(), token.madeBy())
+        .find(token.tenant(), token.createdBy())
         .filter(
             creator ->
                 creator.admin()
@@ -236,7 +237,7 @@ public final class GuestService {
     return tokens.find(hash(token), clock.millis()).map(GuestToken::sites).orElse(List.of());
   }
 
-  private ContentSummary owned(Caller caller, String slug) {
+  private ContentSummary requireOwned(Caller caller, String slug) {
     ContentSummary dashboard = dashboards.load(caller, slug).stored().summary();
     if (!dashboard.isOwnedBy(caller)) {
       throw new WeirException(
@@ -289,8 +290,8 @@ public final class GuestService {
     }
   }
 
-  private static long lifetimeSeconds(@Nullable Long given) {
-    long seconds = given == null ? LIFETIME.toSeconds() : given;
+  private static long lifetimeSeconds(@Nullable Long requested) {
+    long seconds = requested == null ? LIFETIME.toSeconds() : requested;
     if (seconds < 1 || seconds > LIFETIME_MAX.toSeconds()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,

@@ -7,14 +7,14 @@ import dev.weir.contracts.query.Ids;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentSummary;
-import dev.weir.database.MarkRepository;
+import dev.weir.database.FavoriteAndVisitRepository;
 import dev.weir.database.MarkedContent;
 import dev.weir.database.NotebookComment;
 import dev.weir.database.NotebookCommentRepository;
 import dev.weir.web.api.AttentionItem;
 import dev.weir.web.api.ContentItem;
 import dev.weir.web.api.ContentState;
-import dev.weir.web.api.HomeAnswer;
+import dev.weir.web.api.HomeResponse;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.content.ContentIndex;
@@ -35,7 +35,7 @@ public final class HomeService {
   private static final int ATTENTION_MAX = 20;
   private static final int EXCERPT_MAX = 200;
 
-  private final MarkRepository marks;
+  private final FavoriteAndVisitRepository marks;
   private final ContentIndex content;
   private final ContentHealth health;
   private final CatalogService catalog;
@@ -43,7 +43,7 @@ public final class HomeService {
   private final InstantSource clock;
 
   public HomeService(
-      MarkRepository marks,
+      FavoriteAndVisitRepository marks,
       ContentIndex content,
       ContentHealth health,
       CatalogService catalog,
@@ -58,10 +58,10 @@ public final class HomeService {
   }
 
   /** Returns the caller's recent objects, favorites and attention items. */
-  public HomeAnswer read(Caller caller) {
+  public HomeResponse read(Caller caller) {
     List<MarkedContent> visits = marks.listVisits(caller);
     List<ContentSummary> all = content.list(caller);
-    return new HomeAnswer(
+    return new HomeResponse(
         recent(caller, visits, all),
         favourites(caller),
         Stream.concat(mentions(caller), attention(caller, all).stream())
@@ -77,12 +77,12 @@ public final class HomeService {
    * @throws WeirException BAD_REQUEST if the kind cannot be starred, RESOURCE_NOT_FOUND
    */
   public void addFavourite(Caller caller, String kind, String slug) {
-    ContentKind known = kind(kind);
-    if (find(caller, new MarkedContent(known, slug, 0)).isEmpty()) {
+    ContentKind contentKind = kind(kind);
+    if (find(caller, new MarkedContent(contentKind, slug, 0)).isEmpty()) {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND, "There is no " + kind + " '" + slug + "'.", null);
     }
-    marks.addFavourite(caller, known, slug, clock.millis());
+    marks.addFavorite(caller, contentKind, slug, clock.millis());
   }
 
   /**
@@ -91,7 +91,7 @@ public final class HomeService {
    * @throws WeirException BAD_REQUEST if the kind cannot be starred
    */
   public void removeFavourite(Caller caller, String kind, String slug) {
-    marks.removeFavourite(caller, kind(kind), slug);
+    marks.removeFavorite(caller, kind(kind), slug);
   }
 
   private List<ContentItem> recent(
@@ -118,7 +118,7 @@ public final class HomeService {
   }
 
   private List<ContentItem> favourites(Caller caller) {
-    return marks.listFavourites(caller).stream()
+    return marks.listFavorites(caller).stream()
         .flatMap(mark -> find(caller, mark).stream())
         .sorted(Comparator.comparing(item -> item.title().toLowerCase(Locale.ROOT)))
         .toList();

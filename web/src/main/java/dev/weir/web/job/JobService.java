@@ -8,7 +8,7 @@ import dev.weir.queue.Job;
 import dev.weir.queue.JobFilter;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.JobState;
-import dev.weir.web.api.JobAnswer;
+import dev.weir.web.api.JobResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +30,11 @@ public final class JobService {
    *
    * @param state the state to filter by; null for all states
    */
-  public List<JobAnswer> list(Caller caller, @Nullable JobState state, int limit) {
+  public List<JobResponse> list(Caller caller, @Nullable JobState state, int limit) {
     String principal = caller.admin() ? null : caller.id();
     OutputGuard.Check check = guard.forViewer(caller);
     return queue.list(new JobFilter(caller.tenant(), principal, state, limit)).stream()
-        .map(job -> JobAnswer.of(job, JobOutputs.error(job, check)))
+        .map(job -> JobResponse.of(job, JobOutputs.error(job, check)))
         .toList();
   }
 
@@ -43,8 +43,8 @@ public final class JobService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND if it does not exist or belongs to another user
    */
-  public JobAnswer read(Caller caller, String id) {
-    return answer(caller, require(caller, id));
+  public JobResponse read(Caller caller, String id) {
+    return toResponse(caller, require(caller, id));
   }
 
   /**
@@ -52,9 +52,9 @@ public final class JobService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
-  public JobAnswer cancel(Caller caller, String id) {
+  public JobResponse cancel(Caller caller, String id) {
     Job job = require(caller, id);
-    return answer(caller, queue.cancel(job.id()).orElse(job));
+    return toResponse(caller, queue.cancel(job.id()).orElse(job));
   }
 
   /**
@@ -62,7 +62,7 @@ public final class JobService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND, or BAD_REQUEST if the job is in another state
    */
-  public JobAnswer retry(Caller caller, String id) {
+  public JobResponse retry(Caller caller, String id) {
     Job job = require(caller, id);
     if (job.state() != JobState.FAILED && job.state() != JobState.CANCELLED) {
       throw new WeirException(
@@ -70,11 +70,11 @@ public final class JobService {
           "The job " + id + " is " + job.state() + ".",
           "Only FAILED or CANCELLED jobs can be retried.");
     }
-    return answer(caller, queue.retry(job.id()).orElse(job));
+    return toResponse(caller, queue.retry(job.id()).orElse(job));
   }
 
-  private JobAnswer answer(Caller caller, Job job) {
-    return JobAnswer.of(job, JobOutputs.error(job, guard.forViewer(caller)));
+  private JobResponse toResponse(Caller caller, Job job) {
+    return JobResponse.of(job, JobOutputs.error(job, guard.forViewer(caller)));
   }
 
   /**

@@ -6,8 +6,8 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.database.DerivationRepository;
 import dev.weir.database.StoredDerivation;
-import dev.weir.web.api.LineageAnswer;
 import dev.weir.web.api.LineageColumn;
+import dev.weir.web.api.LineageResponse;
 import dev.weir.web.api.LineageStep;
 import dev.weir.web.catalog.CatalogService;
 import java.util.ArrayList;
@@ -26,10 +26,10 @@ public final class LineageService {
 
   private final CatalogService catalog;
   private final DerivationRepository derivations;
-  private final UseCollector uses;
+  private final TableUseCollector uses;
 
   public LineageService(
-      CatalogService catalog, DerivationRepository derivations, UseCollector uses) {
+      CatalogService catalog, DerivationRepository derivations, TableUseCollector uses) {
     this.catalog = catalog;
     this.derivations = derivations;
     this.uses = uses;
@@ -43,7 +43,7 @@ public final class LineageService {
    * @throws WeirException TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND, or BAD_REQUEST if the depth is out
    *     of range
    */
-  public LineageAnswer read(Caller caller, String namespace, String name, int depth) {
+  public LineageResponse read(Caller caller, String namespace, String name, int depth) {
     if (depth < 1 || depth > DEPTH_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -57,7 +57,7 @@ public final class LineageService {
     Walk down = new Walk(caller, visible, false);
     up.follow(table, depth);
     down.follow(table, depth);
-    return new LineageAnswer(table, up.steps, down.steps, up.complete && down.complete);
+    return new LineageResponse(table, up.steps, down.steps, up.complete && down.complete);
   }
 
   /** A breadth-first traversal in one direction. */
@@ -76,10 +76,10 @@ public final class LineageService {
 
     void follow(String table, int depth) {
       Set<String> seen = new HashSet<>(Set.of(table));
-      List<String> front = List.of(table);
-      for (int distance = 1; !front.isEmpty(); distance++) {
+      List<String> frontier = List.of(table);
+      for (int distance = 1; !frontier.isEmpty(); distance++) {
         List<String> next = new ArrayList<>();
-        List<StoredDerivation> found = list(front);
+        List<StoredDerivation> found = list(frontier);
         complete &= found.size() <= STEPS_MAX;
         for (StoredDerivation each : found) {
           String other = up ? each.source() : each.target();
@@ -94,7 +94,7 @@ public final class LineageService {
             }
           }
         }
-        front = next;
+        frontier = next;
       }
     }
 
@@ -104,17 +104,17 @@ public final class LineageService {
           : derivations.listTargets(caller.tenant(), tables, STEPS_MAX + 1);
     }
 
-    private LineageStep step(StoredDerivation made, int distance) {
-      boolean found = made.principal().isEmpty();
-      boolean own = caller.isAdminOr(made.principal());
+    private LineageStep step(StoredDerivation derivation, int distance) {
+      boolean found = derivation.principal().isEmpty();
+      boolean own = caller.isAdminOr(derivation.principal());
       return new LineageStep(
-          made.target(),
-          made.source(),
+          derivation.target(),
+          derivation.source(),
           distance,
-          columns(made.columns()),
-          found ? null : Ids.name(made.principal()),
-          found ? null : made.epochMillis(),
-          found || !own ? null : made.statement());
+          columns(derivation.columns()),
+          found ? null : Ids.name(derivation.principal()),
+          found ? null : derivation.epochMillis(),
+          found || !own ? null : derivation.statement());
     }
   }
 

@@ -7,7 +7,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
 import dev.weir.web.catalog.TableService;
-import dev.weir.web.lineage.Dependents.Dependent;
+import dev.weir.web.lineage.DependencyFinder.Dependent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,11 +22,11 @@ public final class RemovalService {
   private static final int NAMES_MAX = 20;
 
   private final TableService tables;
-  private final Dependents dependents;
+  private final DependencyFinder dependents;
 
   public RemovalService(TableService tables, ContentRepository content, QueryGateway gateway) {
     this.tables = tables;
-    this.dependents = new Dependents(content, gateway);
+    this.dependents = new DependencyFinder(content, gateway);
   }
 
   /**
@@ -40,20 +40,20 @@ public final class RemovalService {
    */
   public void drop(
       Caller caller, String namespace, String name, @Nullable String column, boolean force) {
-    TableService.Droppable wanted = tables.findDroppable(caller, namespace, name, column);
+    TableService.Droppable target = tables.findDroppable(caller, namespace, name, column);
     if (!force) {
-      List<Dependent> users = dependents.list(caller, wanted.table(), wanted.column());
+      List<Dependent> users = dependents.list(caller, target.table(), target.column());
       if (!users.isEmpty()) {
         throw new WeirException(
             ErrorCode.IN_USE,
-            (wanted.column() == null ? wanted.table() : "Column " + wanted.column())
+            (target.column() == null ? target.table() : "Column " + target.column())
                 + " is used by "
                 + names(caller, users)
                 + ".",
             "Update those objects first, or drop it anyway with force=true.");
       }
     }
-    tables.drop(caller, wanted);
+    tables.drop(caller, target);
   }
 
   private static String names(Caller caller, List<Dependent> users) {

@@ -18,7 +18,7 @@ public final class LiveClient implements AutoCloseable {
   private final Supplier<Caller> identity;
   private final ThreadPoolExecutor worker;
   private final AtomicInteger waitingBytes = new AtomicInteger();
-  private volatile long heardNanos = System.nanoTime();
+  private volatile long lastActivityNanos = System.nanoTime();
 
   /**
    * Creates the client.
@@ -55,13 +55,13 @@ public final class LiveClient implements AutoCloseable {
   }
 
   /** Records that a message was received. */
-  public void heard() {
-    heardNanos = System.nanoTime();
+  public void recordActivity() {
+    lastActivityNanos = System.nanoTime();
   }
 
   /** Returns the time since the last received message. */
-  public long silentMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - heardNanos);
+  public long idleMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastActivityNanos);
   }
 
   /**

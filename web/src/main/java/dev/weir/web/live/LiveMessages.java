@@ -17,7 +17,7 @@ import dev.weir.web.WeirVersion;
 public final class LiveMessages {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-  private static final String KNOWN =
+  private static final String USAGE_HINT =
       "Send {\"type\": \"ping\", \"id\": 1}, or send {\"type\": \"join\", \"notebook\":"
           + " \"NAME\"} followed by notebook edits as binary messages.";
 
@@ -64,47 +64,47 @@ public final class LiveMessages {
    * @throws WeirException BAD_REQUEST if it is malformed
    */
   public static Request parse(String message) {
-    JsonNode asked = read(message);
-    if (!asked.isObject()) {
-      throw refused("The message is not a JSON object.");
+    JsonNode json = read(message);
+    if (!json.isObject()) {
+      throw badRequest("The message is not a JSON object.");
     }
-    return switch (asked.path("type").asText()) {
+    return switch (json.path("type").asText()) {
       case "ping" -> {
-        JsonNode id = field(asked, "id");
+        JsonNode id = field(json, "id");
         if (!id.isTextual() && !id.isNumber()) {
-          throw refused("The ping's 'id' must be a string or a number.");
+          throw badRequest("The ping's 'id' must be a string or a number.");
         }
         yield new Ping(id);
       }
-      case "join" -> new Join(text(asked, "notebook"));
-      case "presence" -> new Presence(text(asked, "state"));
-      default -> throw refused("The message's 'type' is missing or unknown.");
+      case "join" -> new Join(text(json, "notebook"));
+      case "presence" -> new Presence(text(json, "state"));
+      default -> throw badRequest("The message's 'type' is missing or unknown.");
     };
   }
 
-  private static String text(JsonNode asked, String name) {
-    JsonNode value = field(asked, name);
+  private static String text(JsonNode json, String name) {
+    JsonNode value = field(json, name);
     if (!value.isTextual()) {
-      throw refused("The message's '" + name + "' must be a string.");
+      throw badRequest("The message's '" + name + "' must be a string.");
     }
     return value.asText();
   }
 
-  private static JsonNode field(JsonNode asked, String name) {
-    if (asked.size() > 2) {
-      throw refused("The message has fields other than 'type' and '" + name + "'.");
+  private static JsonNode field(JsonNode json, String name) {
+    if (json.size() > 2) {
+      throw badRequest("The message has fields other than 'type' and '" + name + "'.");
     }
-    return asked.path(name);
+    return json.path(name);
   }
 
   /** Creates the error for a string that exceeds its length limit. */
-  public static WeirException tooLong(int lettersMax) {
-    return refused("The message contains a string longer than " + lettersMax + " characters.");
+  public static WeirException tooLong(int lengthMax) {
+    return badRequest("The message contains a string longer than " + lengthMax + " characters.");
   }
 
   /** Creates the error for a notebook message sent before joining a notebook. */
   public static WeirException notJoined() {
-    return refused("The message requires a notebook, but this connection has not joined one.");
+    return badRequest("The message requires a notebook, but this connection has not joined one.");
   }
 
   /** Builds an error message. */
@@ -122,7 +122,7 @@ public final class LiveMessages {
     try {
       return JSON.readTree(message);
     } catch (JsonProcessingException e) {
-      throw refused("The message is not valid JSON.");
+      throw badRequest("The message is not valid JSON.");
     }
   }
 
@@ -130,7 +130,7 @@ public final class LiveMessages {
     return JSON.createObjectNode().put("type", type);
   }
 
-  private static WeirException refused(String what) {
-    return new WeirException(ErrorCode.BAD_REQUEST, what, KNOWN);
+  private static WeirException badRequest(String message) {
+    return new WeirException(ErrorCode.BAD_REQUEST, message, USAGE_HINT);
   }
 }

@@ -31,7 +31,7 @@ import java.util.Optional;
 final class BackgroundCells {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
-  private static final List<JobState> LISTED =
+  private static final List<JobState> LISTED_STATES =
       List.of(JobState.QUEUED, JobState.RUNNING, JobState.FAILED);
 
   /** Maximum number of a user's jobs examined per state. */
@@ -79,7 +79,7 @@ final class BackgroundCells {
   /** Lists the caller's queued, running and failed background cells, newest first. */
   List<CellProgress> list(Caller caller, Slug slug) {
     OutputGuard.Check check = guard.forViewer(caller);
-    return LISTED.stream()
+    return LISTED_STATES.stream()
         .map(state -> new JobFilter(caller.tenant(), caller.id(), state, JOBS_MAX))
         .flatMap(filter -> jobs.list(filter).stream())
         .filter(job -> job.kind().equals(BackgroundQuery.JOB_KIND))

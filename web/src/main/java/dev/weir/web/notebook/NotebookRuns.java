@@ -11,14 +11,14 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
-import dev.weir.crds.schedule.Timetable;
 import dev.weir.database.ContentKey;
 import dev.weir.database.NotebookResultRepository;
 import dev.weir.database.NotebookRun;
 import dev.weir.database.NotebookRunRepository;
 import dev.weir.web.api.CellRun;
-import dev.weir.web.api.NotebookRunAnswer;
+import dev.weir.web.api.NotebookRunResponse;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -53,7 +53,7 @@ final class NotebookRuns {
    *
    * @throws WeirException RESOURCE_NOT_FOUND if the notebook has not run yet
    */
-  NotebookRunAnswer read(Caller caller, String slug) {
+  NotebookRunResponse read(Caller caller, String slug) {
     NotebookRun run =
         runs.find(caller.tenant(), slug)
             .orElseThrow(
@@ -62,13 +62,13 @@ final class NotebookRuns {
                         ErrorCode.RESOURCE_NOT_FOUND,
                         "The notebook '" + slug + "' has no scheduled or triggered run yet.",
                         "Add a schedule, or open the notebook and run its cells."));
-    return new NotebookRunAnswer(
+    return new NotebookRunResponse(
         run.job(),
         Ids.name(run.owner()),
         run.succeeded(),
         run.startedEpochMillis(),
         run.endedEpochMillis(),
-        seen(guard.forViewer(caller), run.owner(), run.document()));
+        visibleCells(guard.forViewer(caller), run.owner(), run.document()));
   }
 
   /**
@@ -79,10 +79,10 @@ final class NotebookRuns {
     OutputGuard.Check check = guard.forViewer(caller);
     Map<String, CellRun> newest = new LinkedHashMap<>();
     runs.find(caller.tenant(), slug).stream()
-        .flatMap(run -> seen(check, run.owner(), run.document()).stream())
+        .flatMap(run -> visibleCells(check, run.owner(), run.document()).stream())
         .forEach(cell -> newest.put(cell.name(), cell));
     results.list(caller.tenant(), slug).stream()
-        .flatMap(result -> seen(check, result.owner(), result.document()).stream())
+        .flatMap(result -> visibleCells(check, result.owner(), result.document()).stream())
         .forEach(cell -> newest.merge(cell.name(), cell, NotebookRuns::newer));
     return List.copyOf(newest.values());
   }
@@ -91,7 +91,8 @@ final class NotebookRuns {
   List<CellRun> readResult(Caller caller, String slug, String cell) {
     return results.find(caller.tenant(), slug, cell).stream()
         .flatMap(
-            result -> seen(guard.forViewer(caller), result.owner(), result.document()).stream())
+            result ->
+                visibleCells(guard.forViewer(caller), result.owner(), result.document()).stream())
         .toList();
   }
 
@@ -101,7 +102,8 @@ final class NotebookRuns {
         : other;
   }
 
-  private static List<CellRun> seen(OutputGuard.Check check, String producerId, String document) {
+  private static List<CellRun> visibleCells(
+      OutputGuard.Check check, String producerId, String document) {
     return cells(document).stream()
         .filter(cell -> check.allows(cell.status(), producerId))
         .toList();
@@ -134,7 +136,7 @@ final class NotebookRuns {
     JsonNode schedule = resource.at("/spec/schedule");
     if (schedule.isObject()) {
       try {
-        Timetable.of(JSON.treeToValue(schedule, Schedule.class))
+        CronSchedule.of(JSON.treeToValue(schedule, Schedule.class))
             .next(clock.instant())
             .ifPresent(next -> status.put("nextRunTime", text(next)));
       } catch (WeirException e) {

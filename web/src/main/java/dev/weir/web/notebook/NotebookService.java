@@ -10,21 +10,21 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.CellProgress;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.yaml.ResourceWriter;
+import dev.weir.database.AdditionalWrite;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentSummary;
 import dev.weir.database.NotebookCommentRepository;
-import dev.weir.database.StoredBeside;
 import dev.weir.database.StoredContent;
 import dev.weir.web.api.CellRun;
-import dev.weir.web.api.NotebookAnswer;
-import dev.weir.web.api.NotebookRunAnswer;
+import dev.weir.web.api.NotebookResponse;
+import dev.weir.web.api.NotebookRunResponse;
 import dev.weir.web.api.NotebookSummary;
 import dev.weir.web.api.StartedCell;
-import dev.weir.web.api.VersionAnswer;
-import dev.weir.web.collaboration.CellNames;
-import dev.weir.web.collaboration.SharedNotebooks;
-import dev.weir.web.content.ContentShelf;
+import dev.weir.web.api.VersionResponse;
+import dev.weir.web.collaboration.CellRenameDetector;
+import dev.weir.web.collaboration.CollaborationService;
+import dev.weir.web.content.ContentStore;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -32,42 +32,42 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists, reads, stores, deletes and runs notebooks. Thread-safe. */
 public final class NotebookService {
-  private final ContentShelf<Notebook, StoredContent> shelf;
+  private final ContentStore<Notebook, StoredContent> store;
   private final NotebookRuns runs;
-  private final CellRuns cells;
+  private final InteractiveCellRunner cells;
   private final BackgroundCells backgroundCells;
-  private final SharedNotebooks together;
-  private final NotebookComments comments;
+  private final CollaborationService collaboration;
+  private final NotebookCommentService comments;
 
   NotebookService(
-      ContentShelf<Notebook, StoredContent> shelf,
+      ContentStore<Notebook, StoredContent> store,
       NotebookRuns runs,
-      CellRuns cells,
+      InteractiveCellRunner cells,
       BackgroundCells backgroundCells,
-      SharedNotebooks together,
-      NotebookComments comments) {
-    this.shelf = shelf;
+      CollaborationService collaboration,
+      NotebookCommentService comments) {
+    this.store = store;
     this.runs = runs;
     this.cells = cells;
     this.backgroundCells = backgroundCells;
-    this.together = together;
+    this.collaboration = collaboration;
     this.comments = comments;
   }
 
   /** Returns the collaborative editing service. */
-  public SharedNotebooks together() {
-    return together;
+  public CollaborationService collaboration() {
+    return collaboration;
   }
 
   /** Returns the comment service. */
-  public NotebookComments comments() {
+  public NotebookCommentService comments() {
     return comments;
   }
 
   /** Lists the notebooks that the caller may view, sorted by title. */
   public List<NotebookSummary> list(Caller caller) {
-    Set<String> favourites = shelf.listFavourites(caller);
-    return shelf.list(caller).stream()
+    Set<String> favourites = store.listFavourites(caller);
+    return store.list(caller).stream()
         .map(summary -> summary(caller, summary, favourites))
         .toList();
   }
@@ -77,13 +77,13 @@ public final class NotebookService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
-  public NotebookAnswer read(Caller caller, String slug) {
-    return answer(caller, shelf.read(caller, slug));
+  public NotebookResponse read(Caller caller, String slug) {
+    return toResponse(caller, store.read(caller, slug));
   }
 
   /** Like {@link #read}, but records neither a visit nor an audit entry. Used by reconcilers. */
-  public NotebookAnswer readWithoutVisit(Caller caller, String slug) {
-    return answer(caller, shelf.readWithoutVisit(caller, slug));
+  public NotebookResponse readWithoutVisit(Caller caller, String slug) {
+    return toResponse(caller, store.readWithoutVisit(caller, slug));
   }
 
   /**
@@ -94,14 +94,14 @@ public final class NotebookService {
    * @throws WeirException INVALID_RESOURCE listing all problems, TABLE_NOT_FOUND if every problem
    *     is a missing table, PERMISSION_DENIED, COMMIT_CONFLICT
    */
-  public NotebookAnswer put(Caller caller, String slug, String json, OptionalLong version) {
+  public NotebookResponse put(Caller caller, String slug, String json, OptionalLong version) {
     Slug name = Slug.parse(slug);
-    Notebook next = shelf.parse(name, json);
-    StoredBeside beside =
-        shelf.find(caller, name).map(old -> renamed(old, next)).orElse(StoredBeside.NOTHING);
-    StoredContent stored = shelf.put(caller, name, json, ContentChange.by(caller, version, beside));
-    together.changed(caller.tenant(), stored.key().slug());
-    return answer(caller, stored);
+    Notebook next = store.parse(name, json);
+    AdditionalWrite beside =
+        store.find(caller, name).map(old -> renamed(old, next)).orElse(AdditionalWrite.NONE);
+    StoredContent stored = store.put(caller, name, json, ContentChange.by(caller, version, beside));
+    collaboration.notifyExternalChange(caller.tenant(), stored.key().slug());
+    return toResponse(caller, stored);
   }
 
   /**
@@ -111,7 +111,7 @@ public final class NotebookService {
    * @throws WeirException if {@link #put} would fail
    */
   public void check(Caller caller, String slug, String json) {
-    shelf.check(caller, Slug.parse(slug), json);
+    store.check(caller, Slug.parse(slug), json);
   }
 
   /**
@@ -121,8 +121,8 @@ public final class NotebookService {
    */
   public void delete(Caller caller, String slug) {
     Slug name = Slug.parse(slug);
-    shelf.delete(caller, name);
-    together.changed(caller.tenant(), name.text());
+    store.delete(caller, name);
+    collaboration.notifyExternalChange(caller.tenant(), name.text());
   }
 
   /**
@@ -131,8 +131,8 @@ public final class NotebookService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
-  public List<VersionAnswer> listVersions(Caller caller, String slug) {
-    return shelf.listVersions(caller, Slug.parse(slug));
+  public List<VersionResponse> listVersions(Caller caller, String slug) {
+    return store.listVersions(caller, Slug.parse(slug));
   }
 
   /**
@@ -141,7 +141,7 @@ public final class NotebookService {
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public JsonNode readVersion(Caller caller, String slug, long version) {
-    return shelf.readVersion(caller, Slug.parse(slug), version);
+    return store.readVersion(caller, Slug.parse(slug), version);
   }
 
   /**
@@ -149,9 +149,9 @@ public final class NotebookService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND if there is none, PERMISSION_DENIED
    */
-  public NotebookRunAnswer readRun(Caller caller, String slug) {
+  public NotebookRunResponse readRun(Caller caller, String slug) {
     Slug name = Slug.parse(slug);
-    shelf.checkReader(caller, name);
+    store.checkReader(caller, name);
     return runs.read(caller, name.text());
   }
 
@@ -163,7 +163,7 @@ public final class NotebookService {
    */
   public List<CellRun> readResults(Caller caller, String slug, @Nullable String cell) {
     Slug name = Slug.parse(slug);
-    shelf.checkReader(caller, name);
+    store.checkReader(caller, name);
     return cell == null
         ? runs.readResults(caller, name.text())
         : runs.readResult(caller, name.text(), cell);
@@ -176,7 +176,7 @@ public final class NotebookService {
    */
   public List<CellProgress> listInBackground(Caller caller, String slug) {
     Slug name = Slug.parse(slug);
-    shelf.checkReader(caller, name);
+    store.checkReader(caller, name);
     return backgroundCells.list(caller, name);
   }
 
@@ -192,16 +192,16 @@ public final class NotebookService {
    */
   public StartedCell run(Caller caller, String slug, String cell, String json, boolean background) {
     Slug name = Slug.parse(slug);
-    Notebook notebook = shelf.parse(name, json);
-    boolean kept =
-        shelf
+    Notebook notebook = store.parse(name, json);
+    boolean editable =
+        store
             .find(caller, name)
-            .filter(stored -> shelf.isEditable(caller, stored, shelf.document(stored)))
+            .filter(stored -> store.isEditable(caller, stored, store.document(stored)))
             .isPresent();
     if (!background) {
-      return cells.start(caller, name, notebook.getSpec(), cell, kept);
+      return cells.start(caller, name, notebook.getSpec(), cell, editable);
     }
-    if (!kept) {
+    if (!editable) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "Running a cell in the background requires permission to edit the notebook, "
@@ -218,28 +218,28 @@ public final class NotebookService {
   }
 
   /** Returns the update that moves comments to renamed cells. */
-  private StoredBeside renamed(StoredContent old, Notebook next) {
+  private AdditionalWrite renamed(StoredContent old, Notebook next) {
     return NotebookCommentRepository.renamed(
         old.key(),
-        CellNames.renamed(
-            shelf.document(old).path("spec"), ResourceWriter.toTree(next).path("spec")));
+        CellRenameDetector.renamed(
+            store.document(old).path("spec"), ResourceWriter.toTree(next).path("spec")));
   }
 
-  private NotebookAnswer answer(Caller caller, StoredContent stored) {
+  private NotebookResponse toResponse(Caller caller, StoredContent stored) {
     String slug = stored.key().slug();
-    ObjectNode document = shelf.document(stored);
+    ObjectNode document = store.document(stored);
     runs.addTo(caller, stored.key(), document);
-    return new NotebookAnswer(
+    return new NotebookResponse(
         slug,
         document,
-        shelf.listFavourites(caller).contains(slug),
+        store.listFavourites(caller).contains(slug),
         stored.version(),
         stored.summary().owner(),
-        shelf.isEditable(caller, stored, document));
+        store.isEditable(caller, stored, document));
   }
 
   private NotebookSummary summary(Caller caller, ContentSummary summary, Set<String> favourites) {
-    String problem = shelf.findProblem(caller, summary.key()).orElse(null);
+    String problem = store.findProblem(caller, summary.key()).orElse(null);
     return new NotebookSummary(
         summary.key().slug(),
         summary.title(),

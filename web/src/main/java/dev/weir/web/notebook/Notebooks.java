@@ -1,7 +1,7 @@
 package dev.weir.web.notebook;
 
 import dev.weir.content.ContentCache;
-import dev.weir.content.notebook.NotebookReports;
+import dev.weir.content.notebook.NotebookChartSource;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.QueryGateway;
@@ -13,11 +13,11 @@ import dev.weir.database.NotebookResultRepository;
 import dev.weir.database.NotebookRunRepository;
 import dev.weir.database.StoredContent;
 import dev.weir.queue.Coordination;
-import dev.weir.queue.NotebookNews;
+import dev.weir.queue.NotebookEvents;
 import dev.weir.queue.Topics;
 import dev.weir.report.rows.ChartSource;
-import dev.weir.web.collaboration.SharedNotebooks;
-import dev.weir.web.content.ContentShelf;
+import dev.weir.web.collaboration.CollaborationService;
+import dev.weir.web.content.ContentStore;
 import java.time.InstantSource;
 
 /** Creates the notebook service and the notebook chart source for reports. */
@@ -26,7 +26,7 @@ public final class Notebooks {
 
   /** Creates the source from which reports load notebook charts. */
   public static ChartSource reports(QueryGateway gateway, ContentCache<StoredContent> cache) {
-    return new NotebookReports(gateway, cache);
+    return new NotebookChartSource(gateway, cache);
   }
 
   /**
@@ -39,33 +39,40 @@ public final class Notebooks {
       QueryGateway gateway,
       String publicUrl,
       ContentCache<StoredContent> cache,
-      ContentShelf.Parts parts,
+      ContentStore.Dependencies dependencies,
       MetadataDatabase database,
       OutputGuard guard,
       Coordination coordination,
       UserDirectory users) {
-    NotebookAssessor assessor = new NotebookAssessor(gateway::describe, publicUrl);
-    NotebookAssessor typed = new NotebookAssessor(new RecentDescriptions(gateway), publicUrl);
+    NotebookValidator validator = new NotebookValidator(gateway::describe, publicUrl);
+    NotebookValidator cachingValidator =
+        new NotebookValidator(new CachingDescriber(gateway), publicUrl);
     Topics topics = coordination.topics();
     NotebookResultRepository results = new NotebookResultRepository(database);
-    ContentShelf<Notebook, StoredContent> shelf =
-        new ContentShelf<>(ContentKind.NOTEBOOK, Notebook.class, assessor::assess, cache, parts);
+    ContentStore<Notebook, StoredContent> store =
+        new ContentStore<>(
+            ContentKind.NOTEBOOK, Notebook.class, validator::validate, cache, dependencies);
     return new NotebookService(
-        shelf,
+        store,
         new NotebookRuns(
             new NotebookRunRepository(database), results, guard, InstantSource.system()),
-        new CellRuns(gateway, results, new NotebookNews(topics)),
+        new InteractiveCellRunner(gateway, results, new NotebookEvents(topics)),
         new BackgroundCells(gateway, coordination.jobs(), guard),
-        new SharedNotebooks(
-            new ContentShelf<>(ContentKind.NOTEBOOK, Notebook.class, typed::assess, cache, parts),
+        new CollaborationService(
+            new ContentStore<>(
+                ContentKind.NOTEBOOK,
+                Notebook.class,
+                cachingValidator::validate,
+                cache,
+                dependencies),
             database,
             topics,
             users),
-        new NotebookComments(
-            shelf,
+        new NotebookCommentService(
+            store,
             new NotebookCommentRepository(database),
             users,
-            new NotebookNews(topics),
+            new NotebookEvents(topics),
             InstantSource.system()));
   }
 }

@@ -1,6 +1,6 @@
 package dev.weir.web.remote;
 
-import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.v1.QueryDoorGrpc;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 /** Tracks the warehouse's gateway pods and caches a gRPC channel to each. Thread-safe. */
 public final class GatewayPods implements AutoCloseable {
   private static final int MESSAGE_BYTES_MAX = 64 << 20;
-  private static final long KNOWN_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long CLOSE_SECONDS = 5;
 
   private final Supplier<List<String>> readyAddresses;
   private final Supplier<List<String>> allAddresses;
   private final Function<String, ManagedChannel> channels;
-  private final PartToken token;
+  private final ComponentToken token;
   private final Map<String, ManagedChannel> open = new HashMap<>();
   private List<String> ready = List.of();
   private List<String> others = List.of();
-  private long knownSince;
+  private long refreshedAtNanos;
 
   /**
    * Creates the tracker.
@@ -41,7 +41,7 @@ public final class GatewayPods implements AutoCloseable {
       Supplier<List<String>> ready,
       Supplier<List<String>> all,
       Function<String, ManagedChannel> channels,
-      PartToken token) {
+      ComponentToken token) {
     this.readyAddresses = ready;
     this.allAddresses = all;
     this.channels = channels;
@@ -50,15 +50,15 @@ public final class GatewayPods implements AutoCloseable {
 
   /** Returns the ready gateways in the caller's order of preference. May be empty. */
   synchronized List<QueryDoorBlockingV2Stub> inOrder(Caller caller) {
-    look();
-    return GatewayChoice.inOrder(caller.tenant(), caller.principal(), ready).stream()
+    refresh();
+    return GatewayRouting.inOrder(caller.tenant(), caller.principal(), ready).stream()
         .map(this::stub)
         .toList();
   }
 
   /** Returns all gateways, including those that are not ready. */
   synchronized List<QueryDoorBlockingV2Stub> all() {
-    look();
+    refresh();
     return Stream.concat(ready.stream(), others.stream()).map(this::stub).toList();
   }
 
@@ -66,22 +66,22 @@ public final class GatewayPods implements AutoCloseable {
    * Returns the gateways that are not ready because they are starting, terminating or unreachable.
    */
   synchronized List<QueryDoorBlockingV2Stub> others() {
-    look();
+    refresh();
     return others.stream().map(this::stub).toList();
   }
 
-  private void look() {
+  private void refresh() {
     long now = System.nanoTime();
-    if (ready.isEmpty() || now - knownSince > KNOWN_NANOS) {
+    if (ready.isEmpty() || now - refreshedAtNanos > REFRESH_NANOS) {
       ready = List.copyOf(readyAddresses.get());
       others = allAddresses.get().stream().filter(one -> !ready.contains(one)).toList();
-      knownSince = now;
-      forgetTheRest();
+      refreshedAtNanos = now;
+      closeStaleChannels();
     }
   }
 
   /** Shuts down channels to gateways that no longer exist. Calls in progress run to completion. */
-  private void forgetTheRest() {
+  private void closeStaleChannels() {
     open.entrySet()
         .removeIf(
             entry -> {
@@ -97,7 +97,7 @@ public final class GatewayPods implements AutoCloseable {
     ManagedChannel channel = open.computeIfAbsent(address, channels);
     return QueryDoorGrpc.newBlockingV2Stub(channel)
         .withMaxInboundMessageSize(MESSAGE_BYTES_MAX)
-        .withInterceptors(token.onCalls());
+        .withInterceptors(token.clientInterceptor());
   }
 
   @Override

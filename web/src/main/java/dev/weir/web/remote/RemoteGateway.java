@@ -33,45 +33,49 @@ public final class RemoteGateway implements QueryGateway {
   private static final long FIND_SECONDS = 2;
 
   private final GatewayPods pods;
-  private final TakingGateway taking;
+  private final GatewayFailover failover;
 
   /**
    * Creates the client.
    *
-   * @param patience how long a query waits for a gateway to accept it
+   * @param acceptTimeout how long a query waits for a gateway to accept it
    */
-  public RemoteGateway(GatewayPods pods, Duration patience) {
+  public RemoteGateway(GatewayPods pods, Duration acceptTimeout) {
     this.pods = pods;
-    this.taking = new TakingGateway(pods, patience);
+    this.failover = new GatewayFailover(pods, acceptTimeout);
   }
 
   @Override
   public QueryHandle submit(QueryRequest request) {
-    return taking.ask(
+    return failover.execute(
         request.caller(),
         GatewayFailures.isReadOnly(request.sql()),
-        door -> handle(door, request.caller(), door.submit(QuestionWriter.question(request))));
+        gateway ->
+            handle(gateway, request.caller(), gateway.submit(QueryRequestEncoder.encode(request))));
   }
 
   @Override
   public QueryHandle run(QueryRequest request) {
-    return taking.ask(
+    return failover.execute(
         request.caller(),
         GatewayFailures.isReadOnly(request.sql()),
-        door -> handle(door, request.caller(), door.run(QuestionWriter.question(request))));
+        gateway ->
+            handle(gateway, request.caller(), gateway.run(QueryRequestEncoder.encode(request))));
   }
 
   private static QueryHandle handle(
       QueryDoorBlockingV2Stub gateway, Caller caller, QueryDocument document) {
-    return new RemoteQuery(gateway, caller, Documents.status(document.getJson()));
+    return new RemoteQuery(gateway, caller, GatewayResponses.status(document.getJson()));
   }
 
   @Override
   public StatementDescription describe(QueryRequest request) {
-    return taking.ask(
+    return failover.execute(
         request.caller(),
         true,
-        door -> Documents.description(door.describe(QuestionWriter.question(request)).getJson()));
+        gateway ->
+            GatewayResponses.description(
+                gateway.describe(QueryRequestEncoder.encode(request)).getJson()));
   }
 
   /**
@@ -81,7 +85,7 @@ public final class RemoteGateway implements QueryGateway {
   @Override
   public Optional<QueryHandle> find(String queryId, Caller caller) {
     QueryName name =
-        QueryName.newBuilder().setCaller(QuestionWriter.caller(caller)).setId(queryId).build();
+        QueryName.newBuilder().setCaller(QueryRequestEncoder.caller(caller)).setId(queryId).build();
     for (QueryDoorBlockingV2Stub gateway : pods.inOrder(caller)) {
       Optional<QueryDocument> known = read(gateway, name);
       if (known.isPresent()) {
@@ -107,14 +111,14 @@ public final class RemoteGateway implements QueryGateway {
       return Optional.of(gateway.read(name));
     } catch (StatusException e) {
       WeirException failure = MetaErrors.fromStatus(e);
-      if (failure.code() == ErrorCode.QUERY_NOT_FOUND || isAway(e)) {
+      if (failure.code() == ErrorCode.QUERY_NOT_FOUND || isUnreachable(e)) {
         return Optional.empty();
       }
       throw failure;
     }
   }
 
-  private static boolean isAway(StatusException e) {
+  private static boolean isUnreachable(StatusException e) {
     Status.Code code = e.getStatus().getCode();
     return code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
   }
@@ -124,15 +128,15 @@ public final class RemoteGateway implements QueryGateway {
   public List<QueryStatus> history(Caller caller, int limit) {
     HistoryRequest request =
         HistoryRequest.newBuilder()
-            .setCaller(QuestionWriter.caller(caller))
+            .setCaller(QueryRequestEncoder.caller(caller))
             .setLimit(limit)
             .build();
     List<QueryStatus> all = new ArrayList<>();
     for (QueryDoorBlockingV2Stub gateway : pods.inOrder(caller)) {
       try {
-        all.addAll(Documents.history(gateway.history(request).getJson()));
+        all.addAll(GatewayResponses.history(gateway.history(request).getJson()));
       } catch (StatusException e) {
-        if (!isAway(e)) {
+        if (!isUnreachable(e)) {
           throw MetaErrors.fromStatus(e);
         }
       }
@@ -145,16 +149,16 @@ public final class RemoteGateway implements QueryGateway {
 
   /** Collects usage from all reachable gateways, skipping older versions that lack this call. */
   @Override
-  public List<TableUseLog> uses(Map<String, Long> known) {
+  public List<TableUseLog> listTableUses(Map<String, Long> known) {
     UsesRequest request = UsesRequest.newBuilder().putAllKnown(known).build();
     List<TableUseLog> all = new ArrayList<>();
     for (QueryDoorBlockingV2Stub gateway : pods.all()) {
       try {
         all.addAll(
-            Documents.uses(
+            GatewayResponses.uses(
                 gateway.withDeadlineAfter(FIND_SECONDS, TimeUnit.SECONDS).uses(request).getJson()));
       } catch (StatusException e) {
-        if (!isAway(e) && e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        if (!isUnreachable(e) && e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
           throw MetaErrors.fromStatus(e);
         }
       }

@@ -26,28 +26,28 @@ final class RemoteQuery implements QueryHandle {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteQuery.class);
 
   /** How long a fetched status is reused, which saves a second call right after a lookup. */
-  private static final long NOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final QueryDoorBlockingV2Stub gateway;
   private final CallerName caller;
   private final String id;
-  private volatile Said last;
+  private volatile CachedStatus last;
 
-  private record Said(QueryStatus status, long nanos) {
-    static Said now(QueryStatus status) {
-      return new Said(status, System.nanoTime());
+  private record CachedStatus(QueryStatus status, long nanos) {
+    static CachedStatus now(QueryStatus status) {
+      return new CachedStatus(status, System.nanoTime());
     }
 
-    boolean isTrueNow() {
-      return status.state().isFinal() || System.nanoTime() - nanos < NOW_NANOS;
+    boolean isFresh() {
+      return status.state().isFinal() || System.nanoTime() - nanos < FRESH_NANOS;
     }
   }
 
   RemoteQuery(QueryDoorBlockingV2Stub gateway, Caller caller, QueryStatus first) {
     this.gateway = gateway;
-    this.caller = QuestionWriter.caller(caller);
+    this.caller = QueryRequestEncoder.caller(caller);
     this.id = first.id();
-    this.last = Said.now(first);
+    this.last = CachedStatus.now(first);
   }
 
   @Override
@@ -57,12 +57,12 @@ final class RemoteQuery implements QueryHandle {
 
   @Override
   public QueryStatus status() {
-    Said said = last;
-    if (said.isTrueNow()) {
-      return said.status();
+    CachedStatus cached = last;
+    if (cached.isFresh()) {
+      return cached.status();
     }
     try {
-      return seen(gateway.read(name()));
+      return update(gateway.read(name()));
     } catch (StatusException e) {
       throw failure(e);
     }
@@ -72,9 +72,9 @@ final class RemoteQuery implements QueryHandle {
     return GatewayFailures.of(e, GatewayFailures.isReadOnly(last.status().sql()));
   }
 
-  private QueryStatus seen(QueryDocument document) {
-    QueryStatus status = Documents.status(document.getJson());
-    last = Said.now(status);
+  private QueryStatus update(QueryDocument document) {
+    QueryStatus status = GatewayResponses.status(document.getJson());
+    last = CachedStatus.now(status);
     return status;
   }
 
@@ -85,15 +85,15 @@ final class RemoteQuery implements QueryHandle {
   @Override
   public QueryStatus await() throws InterruptedException {
     if (!last.status().state().isFinal()) {
-      BlockingClientCall<?, QueryDocument> news = gateway.follow(name());
+      BlockingClientCall<?, QueryDocument> updates = gateway.follow(name());
       try {
-        for (QueryDocument next = news.read(); next != null; next = news.read()) {
-          seen(next);
+        for (QueryDocument next = updates.read(); next != null; next = updates.read()) {
+          update(next);
         }
       } catch (StatusException e) {
         throw failure(e);
       } finally {
-        news.cancel("the caller stopped waiting", null);
+        updates.cancel("the caller stopped waiting", null);
       }
     }
     return status();
@@ -106,25 +106,25 @@ final class RemoteQuery implements QueryHandle {
       listener.accept(now);
       return () -> {};
     }
-    BlockingClientCall<?, QueryDocument> news = gateway.follow(name());
+    BlockingClientCall<?, QueryDocument> updates = gateway.follow(name());
     AtomicBoolean closed = new AtomicBoolean();
-    Thread.ofVirtual().name("query-news").start(() -> tell(news, listener, closed));
+    Thread.ofVirtual().name("query-news").start(() -> forwardUpdates(updates, listener, closed));
     return () -> {
       closed.set(true);
-      news.cancel("the subscription was closed", null);
+      updates.cancel("the subscription was closed", null);
     };
   }
 
   /**
    * Forwards status updates to the listener. If the gateway is lost, reports the query as failed.
    */
-  private void tell(
-      BlockingClientCall<?, QueryDocument> news,
+  private void forwardUpdates(
+      BlockingClientCall<?, QueryDocument> updates,
       Consumer<QueryStatus> listener,
       AtomicBoolean closed) {
     try {
-      for (QueryDocument next = news.read(); next != null; next = news.read()) {
-        listener.accept(seen(next));
+      for (QueryDocument next = updates.read(); next != null; next = updates.read()) {
+        listener.accept(update(next));
       }
     } catch (StatusException e) {
       if (!closed.get()) {

@@ -23,31 +23,32 @@ import java.time.Duration;
 public final class RemoteUploads implements FileUploads {
   private static final int PART_BYTES = 256 << 10;
 
-  private final TakingGateway taking;
+  private final GatewayFailover failover;
 
   /**
    * Creates the client.
    *
-   * @param patience how long an upload waits for a gateway to accept it
+   * @param acceptTimeout how long an upload waits for a gateway to accept it
    */
-  public RemoteUploads(GatewayPods pods, Duration patience) {
-    this.taking = new TakingGateway(pods, patience);
+  public RemoteUploads(GatewayPods pods, Duration acceptTimeout) {
+    this.failover = new GatewayFailover(pods, acceptTimeout);
   }
 
   @Override
   public QueryStatus load(FileUpload upload, InputStream body) throws IOException {
-    return Documents.status(send(head(upload), upload.caller(), body).getQuery().getJson());
+    return GatewayResponses.status(send(head(upload), upload.caller(), body).getQuery().getJson());
   }
 
   @Override
   public FilePreview preview(FileUpload upload, InputStream body) throws IOException {
     LoadHead head = head(upload).toBuilder().setPreview(true).build();
-    return Documents.preview(send(head, upload.caller(), body).getPreview().getJson());
+    return GatewayResponses.preview(send(head, upload.caller(), body).getPreview().getJson());
   }
 
   private LoadAnswer send(LoadHead head, Caller caller, InputStream body) throws IOException {
     LoadPart first = LoadPart.newBuilder().setHead(head).build();
-    return send(body, taking.ask(caller, true, door -> open(door, first)), head.getPreview());
+    return send(
+        body, failover.execute(caller, true, gateway -> open(gateway, first)), head.getPreview());
   }
 
   /**
@@ -55,12 +56,12 @@ public final class RemoteUploads implements FileUploads {
    * for a retry.
    */
   private static BlockingClientCall<LoadPart, LoadAnswer> open(
-      QueryDoorBlockingV2Stub door, LoadPart head) throws StatusException {
-    BlockingClientCall<LoadPart, LoadAnswer> call = door.load();
+      QueryDoorBlockingV2Stub gateway, LoadPart head) throws StatusException {
+    BlockingClientCall<LoadPart, LoadAnswer> call = gateway.load();
     try {
       boolean unused = call.write(head);
       if (call.read() == null) {
-        throw noAnswer();
+        throw missingResponse();
       }
       return call;
     } catch (InterruptedException e) {
@@ -74,26 +75,26 @@ public final class RemoteUploads implements FileUploads {
       InputStream body, BlockingClientCall<LoadPart, LoadAnswer> call, boolean preview)
       throws IOException {
     boolean ended = false;
-    boolean wanted = true;
+    boolean accepting = true;
     try {
       for (byte[] part = body.readNBytes(PART_BYTES);
-          wanted && part.length > 0;
+          accepting && part.length > 0;
           part = body.readNBytes(PART_BYTES)) {
         // Wrapping is safe because each chunk has its own array, which is never modified.
-        wanted =
+        accepting =
             call.write(
                 LoadPart.newBuilder().setContent(UnsafeByteOperations.unsafeWrap(part)).build());
       }
       call.halfClose();
-      LoadAnswer taken = call.read();
+      LoadAnswer response = call.read();
       ended = true;
-      if (taken == null) {
-        throw noAnswer();
+      if (response == null) {
+        throw missingResponse();
       }
-      return taken;
+      return response;
     } catch (StatusException e) {
       // A gateway that has not received the whole file cannot have committed it.
-      throw GatewayFailures.of(e, preview || !wanted);
+      throw GatewayFailures.of(e, preview || !accepting);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the server is stopping");
@@ -104,7 +105,7 @@ public final class RemoteUploads implements FileUploads {
     }
   }
 
-  private static WeirException noAnswer() {
+  private static WeirException missingResponse() {
     return new WeirException(
         ErrorCode.INTERNAL,
         "the gateway ended the upload without a response",
@@ -114,7 +115,7 @@ public final class RemoteUploads implements FileUploads {
   private static LoadHead head(FileUpload upload) {
     LoadHead.Builder head =
         LoadHead.newBuilder()
-            .setCaller(QuestionWriter.caller(upload.caller()))
+            .setCaller(QueryRequestEncoder.caller(upload.caller()))
             .setTable(upload.table())
             .setFileName(upload.fileName())
             .setBytes(upload.bytes());

@@ -14,8 +14,8 @@ import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.report.Report;
+import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
-import dev.weir.crds.schedule.Timetable;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ReportRun;
@@ -26,11 +26,11 @@ import dev.weir.queue.NewJob;
 import dev.weir.report.document.Document;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ReportReader;
-import dev.weir.web.api.JobAnswer;
-import dev.weir.web.api.ReportAnswer;
-import dev.weir.web.api.ReportRunAnswer;
+import dev.weir.web.api.JobResponse;
+import dev.weir.web.api.ReportResponse;
+import dev.weir.web.api.ReportRunResponse;
 import dev.weir.web.api.ReportSummary;
-import dev.weir.web.content.ContentShelf;
+import dev.weir.web.content.ContentStore;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -48,7 +48,7 @@ public final class ReportService {
 
   private static final int RUNS_SHOWN = 50;
 
-  private final ContentShelf<Report, Report> shelf;
+  private final ContentStore<Report, Report> store;
   private final ContentCache<Report> cache;
   private final ReportRunRepository runs;
   private final JobQueue queue;
@@ -58,7 +58,7 @@ public final class ReportService {
   private final InstantSource clock;
 
   ReportService(
-      ContentShelf<Report, Report> shelf,
+      ContentStore<Report, Report> store,
       ContentCache<Report> cache,
       ReportRunRepository runs,
       JobQueue queue,
@@ -66,7 +66,7 @@ public final class ReportService {
       ReportReader reader,
       DocumentWriter writer,
       InstantSource clock) {
-    this.shelf = shelf;
+    this.store = store;
     this.cache = cache;
     this.runs = runs;
     this.queue = queue;
@@ -78,7 +78,7 @@ public final class ReportService {
 
   /** Lists the caller's reports, or all reports for an administrator, sorted by title. */
   public List<ReportSummary> list(Caller caller) {
-    return shelf.list(caller).stream()
+    return store.list(caller).stream()
         .flatMap(summary -> cache.find(caller.tenant(), summary.key().slug()).stream())
         .filter(entry -> isOwn(caller, entry.stored()))
         .map(entry -> summary(caller, entry.stored()))
@@ -86,14 +86,14 @@ public final class ReportService {
   }
 
   private ReportSummary summary(Caller caller, StoredContent stored) {
-    ObjectNode document = shelf.document(stored);
+    ObjectNode document = store.document(stored);
     return new ReportSummary(
         stored.key().slug(),
         stored.summary().title(),
         stored.summary().owner(),
         document.at("/spec/suspend").asBoolean(),
         next(document).map(Instant::toEpochMilli).orElse(null),
-        last(caller, stored.key(), 1).stream().findFirst().map(ReportRunAnswer::of).orElse(null));
+        last(caller, stored.key(), 1).stream().findFirst().map(ReportRunResponse::of).orElse(null));
   }
 
   /**
@@ -101,8 +101,8 @@ public final class ReportService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
-  public ReportAnswer read(Caller caller, String slug) {
-    return answer(caller, find(caller, slug).stored());
+  public ReportResponse read(Caller caller, String slug) {
+    return toResponse(caller, find(caller, slug).stored());
   }
 
   /**
@@ -113,8 +113,8 @@ public final class ReportService {
    * @throws WeirException INVALID_RESOURCE listing all problems, TABLE_NOT_FOUND if every problem
    *     is a missing table, dashboard or notebook, PERMISSION_DENIED, COMMIT_CONFLICT
    */
-  public ReportAnswer put(Caller caller, String slug, String json, OptionalLong version) {
-    return answer(caller, shelf.put(caller, Slug.parse(slug), json, version));
+  public ReportResponse put(Caller caller, String slug, String json, OptionalLong version) {
+    return toResponse(caller, store.put(caller, Slug.parse(slug), json, version));
   }
 
   /**
@@ -123,7 +123,7 @@ public final class ReportService {
    * @throws WeirException if {@link #put} would fail
    */
   public void check(Caller caller, String slug, String json) {
-    shelf.check(caller, Slug.parse(slug), json);
+    store.check(caller, Slug.parse(slug), json);
   }
 
   /**
@@ -132,7 +132,7 @@ public final class ReportService {
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public void delete(Caller caller, String slug) {
-    shelf.delete(caller, Slug.parse(slug));
+    store.delete(caller, Slug.parse(slug));
   }
 
   /**
@@ -140,9 +140,9 @@ public final class ReportService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
-  public JobAnswer run(Caller caller, String slug) {
+  public JobResponse run(Caller caller, String slug) {
     StoredContent stored = find(caller, slug).stored();
-    return JobAnswer.of(
+    return JobResponse.of(
         queue.submit(
             NewJob.of(
                 caller.tenant(),
@@ -207,16 +207,16 @@ public final class ReportService {
                 ContentWriter.notFound(new ContentKey(caller.tenant(), ContentKind.REPORT, text)));
   }
 
-  private ReportAnswer answer(Caller caller, StoredContent stored) {
-    ObjectNode document = shelf.document(stored);
+  private ReportResponse toResponse(Caller caller, StoredContent stored) {
+    ObjectNode document = store.document(stored);
     addTo(caller, stored.key(), document);
-    return new ReportAnswer(
+    return new ReportResponse(
         stored.key().slug(),
         document,
         stored.version(),
         stored.summary().owner(),
-        shelf.isEditable(caller, stored, document),
-        last(caller, stored.key(), RUNS_SHOWN).stream().map(ReportRunAnswer::of).toList());
+        store.isEditable(caller, stored, document),
+        last(caller, stored.key(), RUNS_SHOWN).stream().map(ReportRunResponse::of).toList());
   }
 
   /** Returns the latest runs, hiding messages and alert states that the caller may not see. */
@@ -251,7 +251,7 @@ public final class ReportService {
       return Optional.empty();
     }
     try {
-      return Timetable.of(JSON.treeToValue(schedule, Schedule.class)).next(clock.instant());
+      return CronSchedule.of(JSON.treeToValue(schedule, Schedule.class)).next(clock.instant());
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("failed to parse a stored schedule", e);
     }

@@ -12,7 +12,7 @@ import dev.weir.queue.JobQueue;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportReader;
-import dev.weir.web.content.ContentShelf;
+import dev.weir.web.content.ContentStore;
 import java.time.InstantSource;
 
 /**
@@ -29,7 +29,7 @@ public record Reports(ReportService service, ReportReader reader, DocumentWriter
       QueryGateway gateway,
       ChartSource dashboards,
       ChartSource notebooks,
-      ContentShelf.Parts parts,
+      ContentStore.Dependencies dependencies,
       MetadataDatabase database,
       JobQueue queue,
       OutputGuard guard,
@@ -44,12 +44,13 @@ public record Reports(ReportService service, ReportReader reader, DocumentWriter
             ReportService::report,
             clock,
             recheckMillis);
-    ReportAssessor assessor = new ReportAssessor(gateway, dashboards, notebooks);
-    ContentShelf<Report, Report> shelf =
-        new ContentShelf<>(ContentKind.REPORT, Report.class, assessor::assess, cache, parts);
+    ReportValidator validator = new ReportValidator(gateway, dashboards, notebooks);
+    ContentStore<Report, Report> store =
+        new ContentStore<>(
+            ContentKind.REPORT, Report.class, validator::validate, cache, dependencies);
     return new Reports(
         new ReportService(
-            shelf, cache, new ReportRunRepository(database), queue, guard, reader, writer, clock),
+            store, cache, new ReportRunRepository(database), queue, guard, reader, writer, clock),
         reader,
         writer);
   }

@@ -5,9 +5,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
-import dev.weir.web.api.RoleAnswer;
-import dev.weir.web.api.RoleGrant;
+import dev.weir.web.api.GrantEntry;
 import dev.weir.web.api.RoleRequest;
+import dev.weir.web.api.RoleResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -54,24 +54,24 @@ final class RoleMessages {
     return role.build();
   }
 
-  static RoleAnswer toAnswer(Role role) {
-    return new RoleAnswer(
+  static RoleResponse toResponse(Role role) {
+    return new RoleResponse(
         role.getName(),
         List.copyOf(role.getMembersList()),
-        role.getGrantsList().stream().map(RoleMessages::toAnswer).toList());
+        role.getGrantsList().stream().map(RoleMessages::toResponse).toList());
   }
 
-  private static Grant grant(String path, @Nullable RoleGrant given, List<String> problems) {
+  private static Grant grant(String path, @Nullable GrantEntry requested, List<String> problems) {
     Grant.Builder grant = Grant.newBuilder();
-    if (given == null || given.object() == null || given.object().isBlank()) {
+    if (requested == null || requested.object() == null || requested.object().isBlank()) {
       problems.add(path + ".object is missing");
       return grant.build();
     }
-    grant.setObject(given.object());
-    if (given.privileges() == null || given.privileges().isEmpty()) {
+    grant.setObject(requested.object());
+    if (requested.privileges() == null || requested.privileges().isEmpty()) {
       problems.add(path + ".privileges is missing");
     } else {
-      for (String name : given.privileges()) {
+      for (String name : requested.privileges()) {
         Privilege privilege = PRIVILEGES.get(String.valueOf(name).toUpperCase(Locale.ROOT));
         if (privilege == null) {
           problems.add(path + ".privileges: there is no privilege '" + name + "'");
@@ -80,17 +80,17 @@ final class RoleMessages {
         }
       }
     }
-    if (given.rowFilter() != null) {
-      grant.setRowFilter(given.rowFilter());
+    if (requested.rowFilter() != null) {
+      grant.setRowFilter(requested.rowFilter());
     }
-    if (given.columnMasks() != null) {
-      grant.putAllColumnMasks(given.columnMasks());
+    if (requested.columnMasks() != null) {
+      grant.putAllColumnMasks(requested.columnMasks());
     }
     return grant.build();
   }
 
-  private static RoleGrant toAnswer(Grant grant) {
-    return new RoleGrant(
+  private static GrantEntry toResponse(Grant grant) {
+    return new GrantEntry(
         grant.getObject(),
         grant.getPrivilegesList().stream().map(Enum::name).toList(),
         grant.getRowFilter().isEmpty() ? null : grant.getRowFilter(),

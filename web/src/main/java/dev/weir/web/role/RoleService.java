@@ -7,9 +7,9 @@ import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
-import dev.weir.web.api.RoleAnswer;
 import dev.weir.web.api.RoleRequest;
-import dev.weir.web.catalog.MetaCalls;
+import dev.weir.web.api.RoleResponse;
+import dev.weir.web.catalog.MetaServiceInvoker;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
 public final class RoleService {
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
-  private final MetaCalls meta;
+  private final MetaServiceInvoker meta;
   private final AuditLog audit;
 
-  public RoleService(MetaCalls meta, AuditLog audit) {
+  public RoleService(MetaServiceInvoker meta, AuditLog audit) {
     this.meta = meta;
     this.audit = audit;
   }
 
   /** Lists all roles, sorted by name. */
-  public List<RoleAnswer> list(Caller caller) {
+  public List<RoleResponse> list(Caller caller) {
     checkAdmin(caller);
-    return roles(caller).stream().map(RoleMessages::toAnswer).toList();
+    return roles(caller).stream().map(RoleMessages::toResponse).toList();
   }
 
   /**
@@ -40,12 +40,12 @@ public final class RoleService {
    *
    * @throws WeirException RESOURCE_NOT_FOUND
    */
-  public RoleAnswer read(Caller caller, String name) {
+  public RoleResponse read(Caller caller, String name) {
     checkAdmin(caller);
     return roles(caller).stream()
         .filter(role -> role.getName().equals(name))
         .findFirst()
-        .map(RoleMessages::toAnswer)
+        .map(RoleMessages::toResponse)
         .orElseThrow(() -> notFound(name));
   }
 
@@ -54,7 +54,7 @@ public final class RoleService {
    *
    * @throws WeirException BAD_REQUEST for an invalid name or privilege, or the meta service's error
    */
-  public RoleAnswer put(Caller caller, String name, @Nullable RoleRequest role) {
+  public RoleResponse put(Caller caller, String name, @Nullable RoleRequest role) {
     checkAdmin(caller);
     if (!NAME.matcher(name).matches()) {
       throw new WeirException(
@@ -65,7 +65,7 @@ public final class RoleService {
     Role message = RoleMessages.toMessage(caller.tenant(), name, role);
     Role stored = meta.call(stub -> stub.putRole(message));
     audit.record(caller, "apply", "WarehouseRole " + name, AuditLog.OK);
-    return RoleMessages.toAnswer(stored);
+    return RoleMessages.toResponse(stored);
   }
 
   /**

@@ -21,12 +21,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes a {@link dev.weir.web.api.RowsAnswer}. The gateway's JSON rows are copied without
+ * Serializes a {@link dev.weir.web.api.RowsResponse}. The gateway's JSON rows are copied without
  * parsing, so serving a cached chart costs little more than the copy. Pure functions.
  */
 public final class RowsEncoder {
   /** Maximum response size. Larger results must be paged or fetched as Arrow. */
-  public static final int ANSWER_BYTES_MAX = 64 * 1024 * 1024;
+  public static final int RESPONSE_BYTES_MAX = 64 * 1024 * 1024;
 
   private static final ObjectMapper MAPPER = JsonMappers.STRICT;
   private static final ObjectWriter COLUMNS = MAPPER.writerFor(ResultColumn[].class);
@@ -51,7 +51,7 @@ public final class RowsEncoder {
   public static EncodedRows encode(QueryHandle handle, int rowsMax, @Nullable Long totalRows) {
     QueryStatus status = handle.status();
     QueryStats stats = status.stats();
-    LimitedBytes out = new LimitedBytes(ANSWER_BYTES_MAX);
+    LimitedBytes out = new LimitedBytes(RESPONSE_BYTES_MAX);
     try {
       text(out, "{\"columns\":");
       out.write(COLUMNS.writeValueAsBytes(status.columns().toArray(ResultColumn[]::new)));
@@ -68,7 +68,7 @@ public final class RowsEncoder {
     } catch (LimitedBytes.Overflow e) {
       throw new WeirException(
           ErrorCode.RESULT_TOO_LARGE,
-          "The response is larger than " + ANSWER_BYTES_MAX / (1024 * 1024) + " MB.",
+          "The response is larger than " + RESPONSE_BYTES_MAX / (1024 * 1024) + " MB.",
           "Aggregate in the query or lower the chart's limit.",
           e);
     } catch (JsonProcessingException e) {
@@ -96,9 +96,9 @@ public final class RowsEncoder {
 
   /** An in-memory output stream with a size limit. */
   private static final class LimitedBytes extends java.io.OutputStream {
-    private static final int FIRST = 16 * 1024;
+    private static final int INITIAL_CAPACITY = 16 * 1024;
     private final int limit;
-    private byte[] bytes = new byte[FIRST];
+    private byte[] bytes = new byte[INITIAL_CAPACITY];
     private int length;
 
     LimitedBytes(int limit) {

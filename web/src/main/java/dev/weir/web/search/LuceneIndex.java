@@ -39,7 +39,7 @@ import org.apache.lucene.store.FSDirectory;
  * catalog after a restart. Thread-safe.
  */
 final class LuceneIndex implements SearchIndex {
-  private static final String FOLDER = "weir-search-";
+  private static final String DIRECTORY_PREFIX = "weir-search-";
   private static final String KEY = "key";
   private static final String TENANT = "tenant";
   private static final String OWNER = "owner";
@@ -47,15 +47,15 @@ final class LuceneIndex implements SearchIndex {
   private static final Set<String> SHORT_FIELDS =
       Set.of("kind", "object", "part", "title", "detail", OWNER, "updated");
 
-  private final Path folder;
+  private final Path path;
   private final FSDirectory directory;
   private final IndexWriter writer;
   private final SearcherManager searchers;
   private final Map<String, Map<String, String>> stamps = new ConcurrentHashMap<>();
 
-  private LuceneIndex(Path folder) throws IOException {
-    this.folder = folder;
-    this.directory = FSDirectory.open(folder);
+  private LuceneIndex(Path path) throws IOException {
+    this.path = path;
+    this.directory = FSDirectory.open(path);
     this.writer = new IndexWriter(directory, new IndexWriterConfig(SearchWords.ANALYZER));
     this.searchers = new SearcherManager(writer, null);
   }
@@ -67,7 +67,8 @@ final class LuceneIndex implements SearchIndex {
   static LuceneIndex open() {
     try {
       Path parent = Path.of(System.getProperty("java.io.tmpdir"));
-      try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, FOLDER + "*")) {
+      try (DirectoryStream<Path> others =
+          Files.newDirectoryStream(parent, DIRECTORY_PREFIX + "*")) {
         for (Path other : others) {
           String process = other.getFileName().toString().split("-")[2];
           if (process.matches("\\d+") && ProcessHandle.of(Long.parseLong(process)).isEmpty()) {
@@ -76,14 +77,14 @@ final class LuceneIndex implements SearchIndex {
         }
       }
       return new LuceneIndex(
-          Files.createTempDirectory(FOLDER + ProcessHandle.current().pid() + "-"));
+          Files.createTempDirectory(DIRECTORY_PREFIX + ProcessHandle.current().pid() + "-"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
+  private static void delete(Path path) throws IOException {
+    try (Stream<Path> files = Files.walk(path)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(file);
       }
@@ -145,13 +146,13 @@ final class LuceneIndex implements SearchIndex {
   }
 
   @Override
-  public List<Marked> find(
+  public List<Highlighted> find(
       String tenant, String owner, String text, UnaryOperator<List<Match>> choose) {
     List<String> words = SearchWords.of(text);
     if (words.isEmpty() && owner.isEmpty()) {
       return List.of();
     }
-    SearchMarks marks = new SearchMarks(words);
+    SearchHighlighter highlighter = new SearchHighlighter(words);
     try {
       IndexSearcher searcher = searchers.acquire();
       try {
@@ -162,10 +163,10 @@ final class LuceneIndex implements SearchIndex {
           Document document = stored.document(each.doc, SHORT_FIELDS);
           matches.add(new Match(each.doc, entry(document, ""), each.score));
         }
-        List<Marked> marked = new ArrayList<>();
+        List<Highlighted> marked = new ArrayList<>();
         for (Match match : choose.apply(matches)) {
           Document document = stored.document(match.document());
-          marked.add(marks.mark(entry(document, document.get(SearchWords.BODY))));
+          marked.add(highlighter.highlight(entry(document, document.get(SearchWords.BODY))));
         }
         return marked;
       } finally {
@@ -196,7 +197,7 @@ final class LuceneIndex implements SearchIndex {
       searchers.close();
       writer.rollback();
       directory.close();
-      delete(folder);
+      delete(path);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -216,7 +217,7 @@ final class LuceneIndex implements SearchIndex {
     document.add(new TextField(SearchWords.NAME, SearchWords.name(entry), Store.NO));
     document.add(
         new StringField(LuceneQueries.SLUG, entry.slug().toLowerCase(Locale.ROOT), Store.NO));
-    document.add(new TextField(SearchWords.BODY, SearchWords.plain(entry.body()), Store.NO));
+    document.add(new TextField(SearchWords.BODY, SearchWords.normalize(entry.body()), Store.NO));
     document.add(new StoredField(SearchWords.BODY, entry.body()));
     document.add(new StoredField("kind", entry.kind().name()));
     document.add(new StoredField("object", entry.object()));

@@ -28,20 +28,21 @@ final class LuceneQueries {
 
   private static Query word(String word) {
     return new DisjunctionMaxQuery(
-        SearchWords.ways(word).stream().map(way -> way(word, way)).toList(),
-        SearchWords.OTHER_WAYS);
+        SearchWords.matchRules(word).stream().map(rule -> ruleQuery(word, rule)).toList(),
+        SearchWords.TIE_BREAKER);
   }
 
-  private static Query way(String word, SearchWords.Way way) {
-    Term term = new Term(way.field(), word);
+  private static Query ruleQuery(String word, SearchWords.MatchRule rule) {
+    Term term = new Term(rule.field(), word);
     return new BoostQuery(
-        switch (way.likeness()) {
-          case SAME -> new TermQuery(term);
-          case BEGINS -> new PrefixQuery(term);
-          case CONTAINS -> new WildcardQuery(new Term(way.field(), "*" + word + "*"));
-          case MISSPELT -> new FuzzyQuery(term, SearchWords.typos(word), SearchWords.TYPO_AFTER);
+        switch (rule.type()) {
+          case EXACT -> new TermQuery(term);
+          case PREFIX -> new PrefixQuery(term);
+          case CONTAINS -> new WildcardQuery(new Term(rule.field(), "*" + word + "*"));
+          case FUZZY ->
+              new FuzzyQuery(term, SearchWords.maxEdits(word), SearchWords.FUZZY_PREFIX_LENGTH);
         },
-        way.weight());
+        rule.weight());
   }
 
   /** Matches a substring of a qualified name. Text without a dot matches nothing. */

@@ -31,9 +31,10 @@ public interface SearchIndex extends AutoCloseable {
    * Finds entries that match all words of the text, tolerating typos.
    *
    * @param owner restricts results to this user's objects; empty for no restriction
-   * @param choose selects the results to return from the matches, which are ordered best first
+   * @param selector selects the results to return from the matches, which are ordered best first
    */
-  List<Marked> find(String tenant, String owner, String text, UnaryOperator<List<Match>> choose);
+  List<Highlighted> find(
+      String tenant, String owner, String text, UnaryOperator<List<Match>> selector);
 
   @Override
   void close();
@@ -48,5 +49,5 @@ public interface SearchIndex extends AutoCloseable {
   record Match(int document, SearchEntry entry, float score) {}
 
   /** A match with its title and excerpt highlighted. */
-  record Marked(SearchEntry entry, List<TextPart> title, List<TextPart> excerpt) {}
+  record Highlighted(SearchEntry entry, List<TextPart> title, List<TextPart> excerpt) {}
 }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 public record SearchObject(String key, String stamp, Supplier<List<SearchEntry>> entries) {
 
   /** Creates a tombstone that removes the object from an index. */
-  static SearchObject gone(String key) {
+  static SearchObject deleted(String key) {
     return new SearchObject(key, "", List::of);
   }
 }

@@ -19,22 +19,22 @@ final class SearchRank {
    * Ranks a name.
    *
    * @param name the name, in any case
-   * @param wanted the search text, in lowercase
+   * @param query the search text, in lowercase
    * @return the rank, where lower is better; {@link #NONE} if the name does not match
    */
-  static int of(String name, String wanted) {
+  static int of(String name, String query) {
     String text = name.toLowerCase(Locale.ROOT);
-    if (text.equals(wanted)) {
+    if (text.equals(query)) {
       return EQUAL;
     }
-    if (text.startsWith(wanted)) {
+    if (text.startsWith(query)) {
       return PREFIX;
     }
-    int at = text.indexOf(wanted);
+    int at = text.indexOf(query);
     if (at >= 0) {
-      return startsWord(text, wanted) ? WORD_PREFIX : INSIDE;
+      return startsWord(text, query) ? WORD_PREFIX : INSIDE;
     }
-    for (String word : wanted.split("\\s+")) {
+    for (String word : query.split("\\s+")) {
       if (!text.contains(word)) {
         return NONE;
       }
@@ -42,8 +42,8 @@ final class SearchRank {
     return ALL_WORDS;
   }
 
-  private static boolean startsWord(String text, String wanted) {
-    for (int at = text.indexOf(wanted); at > 0; at = text.indexOf(wanted, at + 1)) {
+  private static boolean startsWord(String text, String query) {
+    for (int at = text.indexOf(query); at > 0; at = text.indexOf(query, at + 1)) {
       if (!Character.isLetterOrDigit(text.charAt(at - 1))) {
         return true;
       }

@@ -7,7 +7,7 @@ import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
-import dev.weir.web.api.CatalogAnswer;
+import dev.weir.web.api.CatalogResponse;
 import dev.weir.web.api.CatalogTable;
 import dev.weir.web.api.HitKind;
 import dev.weir.web.api.SearchHit;
@@ -34,13 +34,13 @@ public final class SearchService implements AutoCloseable {
   private static final int LIMIT_MAX = 100;
 
   /** Rank penalty that sorts charts and cells after whole objects with the same name. */
-  private static final int PART = 5;
+  private static final int PART_PENALTY = 5;
 
   private static final double MONTH_MILLIS = Duration.ofDays(30).toMillis();
 
   private final CatalogService catalog;
   private final ContentIndex content;
-  private final UpdatedIndex own;
+  private final SynchronizingIndex local;
   private final @Nullable SharedIndex shared;
 
   /**
@@ -55,7 +55,7 @@ public final class SearchService implements AutoCloseable {
       @Nullable SearchServer server) {
     this.catalog = catalog;
     this.content = content;
-    this.own = new UpdatedIndex(LuceneIndex.open(), content, repository);
+    this.local = new SynchronizingIndex(LuceneIndex.open(), content, repository);
     this.shared = server == null ? null : new SharedIndex(server, content, repository);
   }
 
@@ -74,23 +74,23 @@ public final class SearchService implements AutoCloseable {
           "Use a number from 1 to " + LIMIT_MAX + ".");
     }
     Visible visible = visible(caller);
-    String asked = text.strip();
-    if (asked.isEmpty()) {
+    String query = text.strip();
+    if (query.isEmpty()) {
       return everything(visible).sorted(BY_NAME).limit(limit).toList();
     }
-    int space = asked.startsWith("@") ? (asked + " ").indexOf(' ') : 0;
-    String owner = space == 0 ? "" : asked.substring(1, space);
-    String words = asked.substring(Math.min(space, asked.length())).strip();
-    UpdatedIndex.Question question =
-        new UpdatedIndex.Question(
+    int space = query.startsWith("@") ? (query + " ").indexOf(' ') : 0;
+    String owner = space == 0 ? "" : query.substring(1, space);
+    String words = query.substring(Math.min(space, query.length())).strip();
+    SynchronizingIndex.Request request =
+        new SynchronizingIndex.Request(
             caller.tenant(),
             visible.catalog(),
             owner,
             words,
             matches -> best(matches, visible, words, limit));
     return Optional.ofNullable(shared)
-        .flatMap(server -> server.find(question))
-        .orElseGet(() -> own.find(question))
+        .flatMap(server -> server.find(request))
+        .orElseGet(() -> local.find(request))
         .stream()
         .map(SearchService::hit)
         .toList();
@@ -108,10 +108,10 @@ public final class SearchService implements AutoCloseable {
           "Only administrators may rebuild the search index.",
           "Ask an administrator of the tenant '" + caller.tenant() + "'.");
     }
-    CatalogAnswer everything = catalog.read(caller);
+    CatalogResponse everything = catalog.read(caller);
     return new SearchRebuild(
         shared == null
-            ? own.rebuild(caller.tenant(), everything)
+            ? local.rebuild(caller.tenant(), everything)
             : shared.rebuild(caller.tenant(), everything));
   }
 
@@ -122,16 +122,16 @@ public final class SearchService implements AutoCloseable {
 
   @Override
   public void close() {
-    own.close();
+    local.close();
     shared().ifPresent(SharedIndex::close);
   }
 
   private static List<SearchIndex.Match> best(
       List<SearchIndex.Match> matches, Visible visible, String words, int limit) {
-    String wanted = words.toLowerCase(Locale.ROOT);
+    String lowercase = words.toLowerCase(Locale.ROOT);
     return matches.stream()
         .filter(match -> visible.has(match.entry()))
-        .map(match -> new Ranked(match, rank(match.entry(), wanted)))
+        .map(match -> new Ranked(match, rank(match.entry(), lowercase)))
         .sorted(BEST_FIRST)
         .limit(limit)
         .map(Ranked::match)
@@ -140,7 +140,7 @@ public final class SearchService implements AutoCloseable {
 
   private record Ranked(SearchIndex.Match match, int rank) {
     /** Combines relevance and recency to order matches whose names do not match. */
-    double worth() {
+    double weightedScore() {
       double months =
           (System.currentTimeMillis() - match.entry().updatedEpochMillis()) / MONTH_MILLIS;
       return rank < SearchRank.NONE ? 0 : match.score() * (1 + 1 / (1 + Math.max(0, months)));
@@ -149,7 +149,7 @@ public final class SearchService implements AutoCloseable {
 
   private static final Comparator<Ranked> BEST_FIRST =
       Comparator.comparingInt(Ranked::rank)
-          .thenComparing(Comparator.comparingDouble(Ranked::worth).reversed())
+          .thenComparing(Comparator.comparingDouble(Ranked::weightedScore).reversed())
           .thenComparing(ranked -> ranked.match().entry().kind())
           .thenComparing(ranked -> ranked.match().entry().title().length())
           .thenComparing(ranked -> ranked.match().entry().title())
@@ -159,19 +159,19 @@ public final class SearchService implements AutoCloseable {
    * Ranks by title or slug. A column's slug counts only for qualified search text; otherwise a
    * table name would match all its columns.
    */
-  private static int rank(SearchEntry entry, String wanted) {
-    int byTitle = SearchRank.of(entry.title(), wanted);
+  private static int rank(SearchEntry entry, String lowercase) {
+    int byTitle = SearchRank.of(entry.title(), lowercase);
     return switch (entry.kind()) {
-      case CHART, CELL -> Math.min(SearchRank.NONE, byTitle + PART);
+      case CHART, CELL -> Math.min(SearchRank.NONE, byTitle + PART_PENALTY);
       case COLUMN ->
-          wanted.indexOf('.') < 0
+          lowercase.indexOf('.') < 0
               ? byTitle
-              : Math.min(byTitle, SearchRank.of(entry.slug(), wanted) + 1);
-      default -> Math.min(byTitle, SearchRank.of(entry.slug(), wanted) + 1);
+              : Math.min(byTitle, SearchRank.of(entry.slug(), lowercase) + 1);
+      default -> Math.min(byTitle, SearchRank.of(entry.slug(), lowercase) + 1);
     };
   }
 
-  private static SearchHit hit(SearchIndex.Marked marked) {
+  private static SearchHit hit(SearchIndex.Highlighted marked) {
     SearchEntry entry = marked.entry();
     return new SearchHit(
         entry.kind(),
@@ -190,7 +190,7 @@ public final class SearchService implements AutoCloseable {
           .thenComparing(SearchHit::slug);
 
   private static Stream<SearchHit> everything(Visible visible) {
-    Stream<SearchHit> made =
+    Stream<SearchHit> contentHits =
         visible.content().values().stream()
             .map(
                 summary ->
@@ -202,7 +202,7 @@ public final class SearchService implements AutoCloseable {
                         summary.title(),
                         summary.folder() == null ? "" : summary.folder()));
     return Stream.concat(
-        made,
+        contentHits,
         visible.tables().entrySet().stream()
             .map(
                 table ->
@@ -215,9 +215,9 @@ public final class SearchService implements AutoCloseable {
   }
 
   private Visible visible(Caller caller) {
-    CatalogAnswer answer = catalog.read(caller);
+    CatalogResponse visibleCatalog = catalog.read(caller);
     Map<String, CatalogTable> tables = new HashMap<>();
-    answer
+    visibleCatalog
         .namespaces()
         .forEach(
             namespace ->
@@ -225,17 +225,17 @@ public final class SearchService implements AutoCloseable {
                     .tables()
                     .forEach(table -> tables.put(namespace.name() + "." + table.name(), table)));
     Map<ContentKey, ContentSummary> all = new HashMap<>();
-    content.held(caller.tenant()).stream()
+    content.cachedLists(caller.tenant()).stream()
         .flatMap(List::stream)
         .filter(summary -> summary.mayRead(caller))
         .forEach(summary -> all.put(summary.key(), summary));
-    return new Visible(caller.tenant(), answer, tables, all);
+    return new Visible(caller.tenant(), visibleCatalog, tables, all);
   }
 
   /** The objects that are visible to a caller. */
   private record Visible(
       String tenant,
-      CatalogAnswer catalog,
+      CatalogResponse catalog,
       Map<String, CatalogTable> tables,
       Map<ContentKey, ContentSummary> content) {
 

@@ -20,31 +20,31 @@ public final class SearchWords {
   public static final String BODY = "body";
 
   /** Number of leading characters that must match exactly in a fuzzy match. */
-  public static final int TYPO_AFTER = 1;
+  public static final int FUZZY_PREFIX_LENGTH = 1;
 
   /**
    * Tie-breaker: a word scores its best match rule plus this fraction of each other matching rule.
    */
-  public static final float OTHER_WAYS = 0.1f;
+  public static final float TIE_BREAKER = 0.1f;
 
   /** Weight of a substring match on a qualified name. */
   public static final float SLUG_WEIGHT = 8;
 
-  /** Splits {@link #plain} text into lowercase words, like OpenSearch's "standard" analyzer. */
+  /** Splits {@link #normalize} text into lowercase words, like OpenSearch's "standard" analyzer. */
   static final Analyzer ANALYZER = new StandardAnalyzer();
 
   private static final int WORDS_MAX = 10;
-  private static final int TYPO_FROM = 4;
-  private static final int TWO_TYPOS_FROM = 8;
+  private static final int ONE_EDIT_LENGTH_MIN = 4;
+  private static final int TWO_EDITS_LENGTH_MIN = 8;
 
   private SearchWords() {}
 
   /** How an indexed word matches a search word. */
-  public enum Likeness {
-    SAME,
-    BEGINS,
+  public enum MatchType {
+    EXACT,
+    PREFIX,
     CONTAINS,
-    MISSPELT
+    FUZZY
   }
 
   /**
@@ -53,32 +53,32 @@ public final class SearchWords {
    * @param field the index field to search
    * @param weight the score boost
    */
-  public record Way(Likeness likeness, String field, float weight) {}
+  public record MatchRule(MatchType type, String field, float weight) {}
 
   /** Returns all match rules that apply to the word. */
-  public static List<Way> ways(String word) {
-    List<Way> ways = new ArrayList<>();
-    ways.add(new Way(Likeness.SAME, NAME, 8));
-    ways.add(new Way(Likeness.BEGINS, NAME, 4));
-    ways.add(new Way(Likeness.CONTAINS, NAME, 2));
-    ways.add(new Way(Likeness.SAME, BODY, 1));
-    ways.add(new Way(Likeness.BEGINS, BODY, 0.5f));
-    if (word.length() >= TYPO_FROM) {
-      ways.add(new Way(Likeness.MISSPELT, NAME, 1.5f));
-      ways.add(new Way(Likeness.MISSPELT, BODY, 0.2f));
+  public static List<MatchRule> matchRules(String word) {
+    List<MatchRule> rules = new ArrayList<>();
+    rules.add(new MatchRule(MatchType.EXACT, NAME, 8));
+    rules.add(new MatchRule(MatchType.PREFIX, NAME, 4));
+    rules.add(new MatchRule(MatchType.CONTAINS, NAME, 2));
+    rules.add(new MatchRule(MatchType.EXACT, BODY, 1));
+    rules.add(new MatchRule(MatchType.PREFIX, BODY, 0.5f));
+    if (word.length() >= ONE_EDIT_LENGTH_MIN) {
+      rules.add(new MatchRule(MatchType.FUZZY, NAME, 1.5f));
+      rules.add(new MatchRule(MatchType.FUZZY, BODY, 0.2f));
     }
-    return ways;
+    return rules;
   }
 
-  /** Returns the maximum edit distance for a {@link Likeness#MISSPELT} match. */
-  public static int typos(String word) {
-    return word.length() >= TWO_TYPOS_FROM ? 2 : 1;
+  /** Returns the maximum edit distance for a {@link MatchType#FUZZY} match. */
+  public static int maxEdits(String word) {
+    return word.length() >= TWO_EDITS_LENGTH_MIN ? 2 : 1;
   }
 
   /** Tokenizes search text, ignoring words beyond the limit. */
   public static List<String> of(String text) {
     List<String> words = new ArrayList<>();
-    try (TokenStream tokens = ANALYZER.tokenStream(NAME, plain(text))) {
+    try (TokenStream tokens = ANALYZER.tokenStream(NAME, normalize(text))) {
       CharTermAttribute term = tokens.addAttribute(CharTermAttribute.class);
       tokens.reset();
       while (tokens.incrementToken() && words.size() < WORDS_MAX) {
@@ -102,21 +102,22 @@ public final class SearchWords {
 
   /** Returns the text to index in an entry's name field. */
   public static String name(SearchEntry entry) {
-    return plain(entry.title() + " " + (entry.part().isEmpty() ? entry.object() : entry.part()));
+    return normalize(
+        entry.title() + " " + (entry.part().isEmpty() ? entry.object() : entry.part()));
   }
 
   /**
    * Removes accents and replaces the separators in names such as {@code late_share} with spaces.
    * Preserves the length, so that offsets remain valid in the original text.
    */
-  public static String plain(String text) {
+  public static String normalize(String text) {
     StringBuilder plain = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {
-      char letter = text.charAt(i);
-      if (letter < 0x80) {
-        plain.append("_.-$/".indexOf(letter) >= 0 ? ' ' : letter);
+      char character = text.charAt(i);
+      if (character < 0x80) {
+        plain.append("_.-$/".indexOf(character) >= 0 ? ' ' : character);
       } else {
-        String parts = Normalizer.normalize(String.valueOf(letter), Normalizer.Form.NFD);
+        String parts = Normalizer.normalize(String.valueOf(character), Normalizer.Form.NFD);
         plain.append(parts.charAt(0));
       }
     }

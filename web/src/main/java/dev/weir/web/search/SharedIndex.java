@@ -3,7 +3,7 @@ package dev.weir.web.search;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.database.ContentRepository;
-import dev.weir.web.api.CatalogAnswer;
+import dev.weir.web.api.CatalogResponse;
 import dev.weir.web.content.ContentIndex;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +20,12 @@ import org.slf4j.event.Level;
  */
 public final class SharedIndex implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SharedIndex.class);
-  private static final long LOOK_SECONDS = 5;
+  private static final long CHECK_INTERVAL_SECONDS = 5;
   private static final String TENANT = "default";
 
   private final SearchServer server;
-  private final UpdatedIndex index;
-  private final ScheduledExecutorService watch =
+  private final SynchronizingIndex index;
+  private final ScheduledExecutorService healthChecker =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("search-watch").factory());
   private volatile State state = new State(false, "The search server has not been checked yet.");
@@ -33,11 +33,11 @@ public final class SharedIndex implements AutoCloseable {
   /**
    * The health of the search server.
    *
-   * @param answers whether searches are sent to the server
+   * @param available whether searches are sent to the server
    * @param detail a human-readable description
    */
-  public record State(boolean answers, String detail) {
-    private static State away(WeirException reason) {
+  public record State(boolean available, String detail) {
+    private static State unavailable(WeirException reason) {
       return new State(
           false,
           reason.getMessage() + " Web servers are using their local indexes until it recovers.");
@@ -46,25 +46,26 @@ public final class SharedIndex implements AutoCloseable {
 
   SharedIndex(SearchServer server, ContentIndex content, ContentRepository repository) {
     this.server = server;
-    this.index = new UpdatedIndex(server, content, repository);
-    watch.scheduleWithFixedDelay(this::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+    this.index = new SynchronizingIndex(server, content, repository);
+    healthChecker.scheduleWithFixedDelay(
+        this::checkHealth, 0, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
 
-  private void look() {
+  private void checkHealth() {
     try {
       String product = server.product();
       server.verifyIndex(TENANT);
-      become(new State(true, product));
+      updateState(new State(true, product));
     } catch (WeirException e) {
-      become(State.away(e));
+      updateState(State.unavailable(e));
     }
   }
 
-  private void become(State now) {
+  private void updateState(State now) {
     if (!now.equals(state)) {
       state = now;
-      LOG.atLevel(now.answers() ? Level.INFO : Level.WARN)
-          .log("search.server answers=" + now.answers() + " detail=" + now.detail());
+      LOG.atLevel(now.available() ? Level.INFO : Level.WARN)
+          .log("search.server answers=" + now.available() + " detail=" + now.detail());
     }
   }
 
@@ -74,33 +75,33 @@ public final class SharedIndex implements AutoCloseable {
   }
 
   /** Searches the shared index. Returns an empty Optional if the server is unavailable. */
-  Optional<List<SearchIndex.Marked>> find(UpdatedIndex.Question question) {
-    if (!state.answers()) {
+  Optional<List<SearchIndex.Highlighted>> find(SynchronizingIndex.Request request) {
+    if (!state.available()) {
       return Optional.empty();
     }
     try {
-      return Optional.of(index.find(question));
+      return Optional.of(index.find(request));
     } catch (WeirException e) {
       if (e.code() != ErrorCode.UNAVAILABLE) {
         throw e;
       }
-      become(State.away(e));
+      updateState(State.unavailable(e));
       return Optional.empty();
     }
   }
 
   /**
-   * See {@link SearchContents#rebuild}.
+   * See {@link SearchIndexSynchronizer#rebuild}.
    *
    * @throws WeirException UNAVAILABLE
    */
-  int rebuild(String tenant, CatalogAnswer everything) {
+  int rebuild(String tenant, CatalogResponse everything) {
     return index.rebuild(tenant, everything);
   }
 
   @Override
   public void close() {
-    watch.shutdownNow();
+    healthChecker.shutdownNow();
     index.close();
   }
 }

@@ -1,6 +1,6 @@
 package dev.weir.web.server;
 
-import dev.weir.web.api.AuditAnswer;
+import dev.weir.web.api.AuditResponse;
 import dev.weir.web.audit.AuditService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
@@ -35,7 +35,7 @@ public class AuditEndpoint {
   @Operation(
       operationId = "listAudit",
       summary = "Lists performed and denied actions, newest first; administrators only")
-  public AuditAnswer list(
+  public AuditResponse list(
       @Context ContainerRequestContext request,
       @Parameter(description = "Maximum number of entries, up to 1000")
           @QueryParam("limit")

@@ -31,9 +31,9 @@ import java.util.Set;
 public class AuthFilter implements ContainerRequestFilter {
   static final String CSRF_HEADER = "X-Weir-Request";
 
-  private static final Set<String> READING =
+  private static final Set<String> SAFE_METHODS =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
-  private static final Set<String> PROBED = Set.of("/metrics", "/healthz");
+  private static final Set<String> PROBE_PATHS = Set.of("/metrics", "/healthz");
 
   // Resolved lazily because filters are created before the components start.
   private final Instance<Authenticator> authenticator;
@@ -70,13 +70,13 @@ public class AuthFilter implements ContainerRequestFilter {
     if (cookie == null || cookie.getValue().isEmpty()) {
       throw BearerToken.missing();
     }
-    if (!READING.contains(request.getMethod())) {
-      checkMadeByApp(request);
+    if (!SAFE_METHODS.contains(request.getMethod())) {
+      checkCsrf(request);
     }
     return sessions.get().find(cookie.getValue());
   }
 
-  static void checkMadeByApp(ContainerRequestContext request) {
+  static void checkCsrf(ContainerRequestContext request) {
     if ("same-origin".equals(request.getHeaderString("Sec-Fetch-Site"))
         || request.getHeaderString(CSRF_HEADER) != null) {
       return;
@@ -92,6 +92,6 @@ public class AuthFilter implements ContainerRequestFilter {
   }
 
   private static boolean isProbe(ContainerRequestContext request, String path) {
-    return PROBED.contains(path) && READING.contains(request.getMethod());
+    return PROBE_PATHS.contains(path) && SAFE_METHODS.contains(request.getMethod());
   }
 }

@@ -32,10 +32,10 @@ final class BearerToken {
     return unauthenticated("The request has no authentication token.");
   }
 
-  private static WeirException unauthenticated(String what) {
+  private static WeirException unauthenticated(String message) {
     return new WeirException(
         ErrorCode.UNAUTHENTICATED,
-        what,
+        message,
         "Send the header 'Authorization: Bearer TOKEN'. Run './weir token' to get a " + "token.");
   }
 }

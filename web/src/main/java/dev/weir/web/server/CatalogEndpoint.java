@@ -1,18 +1,18 @@
 package dev.weir.web.server;
 
-import dev.weir.web.api.CatalogAnswer;
+import dev.weir.web.api.CatalogResponse;
 import dev.weir.web.api.DescriptionRequest;
 import dev.weir.web.api.FileEntry;
-import dev.weir.web.api.LineageAnswer;
-import dev.weir.web.api.RowsAnswer;
+import dev.weir.web.api.LineageResponse;
+import dev.weir.web.api.RowsResponse;
 import dev.weir.web.api.SnapshotEntry;
-import dev.weir.web.api.TableAnswer;
-import dev.weir.web.api.TableReadersAnswer;
+import dev.weir.web.api.TableReadersResponse;
+import dev.weir.web.api.TableResponse;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.catalog.TableService;
 import dev.weir.web.lineage.LineageService;
-import dev.weir.web.lineage.ReaderService;
 import dev.weir.web.lineage.RemovalService;
+import dev.weir.web.lineage.TableReaderService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -44,21 +44,21 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Tag(name = "Catalog")
 public class CatalogEndpoint {
-  private static final String REFUSED =
+  private static final String IN_USE_DESCRIPTION =
       "Fails with IN_USE, naming the dependents, if dashboards, notebooks or reports "
           + "use the table or column, unless force is true.";
 
   private final CatalogService catalog;
   private final TableService tables;
   private final LineageService lineage;
-  private final ReaderService readers;
+  private final TableReaderService readers;
   private final RemovalService removals;
 
   public CatalogEndpoint(
       CatalogService catalog,
       TableService tables,
       LineageService lineage,
-      ReaderService readers,
+      TableReaderService readers,
       RemovalService removals) {
     this.catalog = catalog;
     this.tables = tables;
@@ -70,7 +70,7 @@ public class CatalogEndpoint {
   /** Lists namespaces, tables, views and columns. */
   @GET
   @Operation(operationId = "readCatalog", summary = "Lists namespaces, tables, views and columns")
-  public CatalogAnswer read(@Context ContainerRequestContext request) {
+  public CatalogResponse read(@Context ContainerRequestContext request) {
     return catalog.read(Callers.of(request));
   }
 
@@ -78,7 +78,7 @@ public class CatalogEndpoint {
   @GET
   @Path("/{namespace}/{table}")
   @Operation(operationId = "readTable", summary = "Returns a table or view and records the visit")
-  public TableAnswer readTable(
+  public TableResponse readTable(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
       @PathParam("table") String table) {
@@ -97,7 +97,7 @@ public class CatalogEndpoint {
       description =
           "Omitted fields are unchanged, and an empty string or list clears a field. "
               + "Requires the ALTER privilege. Returns the updated table.")
-  public TableAnswer describeTable(
+  public TableResponse describeTable(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
       @PathParam("table") String table,
@@ -111,7 +111,7 @@ public class CatalogEndpoint {
   @Operation(
       operationId = "dropTable",
       summary = "Drops a table with its rows",
-      description = REFUSED)
+      description = IN_USE_DESCRIPTION)
   public void dropTable(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
@@ -126,7 +126,7 @@ public class CatalogEndpoint {
   @Operation(
       operationId = "dropColumn",
       summary = "Drops a column with its values",
-      description = REFUSED)
+      description = IN_USE_DESCRIPTION)
   public void dropColumn(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
@@ -170,13 +170,13 @@ public class CatalogEndpoint {
   @APIResponse(
       responseCode = "200",
       description = "The sample rows",
-      content = @Content(schema = @Schema(implementation = RowsAnswer.class)))
+      content = @Content(schema = @Schema(implementation = RowsResponse.class)))
   public Response readSample(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
       @PathParam("table") String table,
       @QueryParam("limit") @DefaultValue("100") int limit) {
-    return RowsResponse.of(tables.sample(Callers.of(request), namespace, table, limit));
+    return RowsResponses.of(tables.sample(Callers.of(request), namespace, table, limit));
   }
 
   /** Returns the upstream and downstream lineage of a table. */
@@ -185,7 +185,7 @@ public class CatalogEndpoint {
   @Operation(
       operationId = "readLineage",
       summary = "Returns the upstream and downstream lineage of a table")
-  public LineageAnswer readLineage(
+  public LineageResponse readLineage(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
       @PathParam("table") String table,
@@ -199,7 +199,7 @@ public class CatalogEndpoint {
   @Operation(
       operationId = "readReaders",
       summary = "Returns the users, objects and queries that read a table in the last 30 days")
-  public TableReadersAnswer readReaders(
+  public TableReadersResponse readReaders(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,
       @PathParam("table") String table) {

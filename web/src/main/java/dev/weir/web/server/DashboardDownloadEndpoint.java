@@ -3,7 +3,7 @@ package dev.weir.web.server;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.web.api.DashboardPdfRequest;
-import dev.weir.web.dashboard.DashboardFiles;
+import dev.weir.web.dashboard.DashboardDownloads;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -38,9 +38,9 @@ import org.jspecify.annotations.Nullable;
             mediaType = MediaType.APPLICATION_OCTET_STREAM,
             schema = @Schema(type = SchemaType.STRING, format = "binary")))
 public class DashboardDownloadEndpoint {
-  private final DashboardFiles files;
+  private final DashboardDownloads files;
 
-  public DashboardDownloadEndpoint(DashboardFiles files) {
+  public DashboardDownloadEndpoint(DashboardDownloads files) {
     this.files = files;
   }
 

@@ -2,18 +2,18 @@ package dev.weir.web.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.content.dashboard.ChartDataRequest;
-import dev.weir.web.api.DashboardAnswer;
+import dev.weir.web.api.DashboardResponse;
 import dev.weir.web.api.DashboardSummary;
 import dev.weir.web.api.FilterOptions;
-import dev.weir.web.api.GuestAnswer;
 import dev.weir.web.api.GuestEntry;
 import dev.weir.web.api.GuestRequest;
-import dev.weir.web.api.RowsAnswer;
-import dev.weir.web.api.VersionAnswer;
+import dev.weir.web.api.GuestResponse;
+import dev.weir.web.api.RowsResponse;
+import dev.weir.web.api.VersionResponse;
 import dev.weir.web.dashboard.ChartDataService;
 import dev.weir.web.dashboard.DashboardService;
 import dev.weir.web.dashboard.FilterOptionService;
-import dev.weir.web.dashboard.Thumbnails;
+import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.embed.GuestService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
@@ -54,14 +54,14 @@ public class DashboardEndpoint {
   private final ChartDataService charts;
   private final FilterOptionService options;
   private final GuestService guests;
-  private final Thumbnails thumbnails;
+  private final ThumbnailService thumbnails;
 
   public DashboardEndpoint(
       DashboardService dashboards,
       ChartDataService charts,
       FilterOptionService options,
       GuestService guests,
-      Thumbnails thumbnails) {
+      ThumbnailService thumbnails) {
     this.dashboards = dashboards;
     this.charts = charts;
     this.options = options;
@@ -80,7 +80,7 @@ public class DashboardEndpoint {
   @GET
   @Path("/{slug}")
   @Operation(operationId = "readDashboard", summary = "Returns a dashboard and records the visit")
-  public DashboardAnswer read(
+  public DashboardResponse read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return Callers.isReconciler(request)
         ? dashboards.readWithoutVisit(Callers.of(request), slug)
@@ -98,7 +98,7 @@ public class DashboardEndpoint {
       summary =
           "Validates and stores a dashboard; if it is invalid, lists all problems and "
               + "stores nothing")
-  public DashboardAnswer put(
+  public DashboardResponse put(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
       @HeaderParam("If-Match") @Nullable String version,
@@ -146,7 +146,7 @@ public class DashboardEndpoint {
       summary =
           "Lists the dashboard's versions with author and time, newest first; the last 100 "
               + "are retained")
-  public List<VersionAnswer> versions(
+  public List<VersionResponse> versions(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return dashboards.listVersions(Callers.of(request), slug);
   }
@@ -205,7 +205,7 @@ public class DashboardEndpoint {
       description =
           "The token grants read access to this dashboard only, with the privileges of the "
               + "given role.")
-  public GuestAnswer addGuest(
+  public GuestResponse addGuest(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
       @RequestBody(required = true) GuestRequest guest) {
@@ -253,13 +253,13 @@ public class DashboardEndpoint {
   @APIResponse(
       responseCode = "200",
       description = "The chart's rows",
-      content = @Content(schema = @Schema(implementation = RowsAnswer.class)))
+      content = @Content(schema = @Schema(implementation = RowsResponse.class)))
   public Response chartData(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
       @PathParam("chart") String chart,
       @Nullable ChartDataRequest body) {
-    return RowsResponse.of(charts.read(Callers.of(request), slug, chart, body));
+    return RowsResponses.of(charts.read(Callers.of(request), slug, chart, body));
   }
 
   /** Returns the rows of a chart in an unsaved dashboard. */
@@ -272,7 +272,7 @@ public class DashboardEndpoint {
   @APIResponse(
       responseCode = "200",
       description = "The chart's rows",
-      content = @Content(schema = @Schema(implementation = RowsAnswer.class)))
+      content = @Content(schema = @Schema(implementation = RowsResponse.class)))
   public Response preview(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
@@ -282,7 +282,7 @@ public class DashboardEndpoint {
               description = "The Dashboard resource",
               content = @Content(schema = @Schema(ref = "#/components/schemas/Dashboard")))
           String resource) {
-    return RowsResponse.of(charts.preview(Callers.of(request), slug, resource, chart));
+    return RowsResponses.of(charts.preview(Callers.of(request), slug, resource, chart));
   }
 
   /** Returns the selectable values or range of a filter. */

@@ -2,8 +2,8 @@ package dev.weir.web.server;
 
 import dev.weir.contracts.query.ExportedFile;
 import dev.weir.web.api.ExportRequest;
-import dev.weir.web.api.JobAnswer;
-import dev.weir.web.background.Exports;
+import dev.weir.web.api.JobResponse;
+import dev.weir.web.background.ExportService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -37,9 +37,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 @Tag(name = "Jobs")
 public class ExportEndpoint {
-  private final Exports exports;
+  private final ExportService exports;
 
-  public ExportEndpoint(Exports exports) {
+  public ExportEndpoint(ExportService exports) {
     this.exports = exports;
   }
 
@@ -56,7 +56,7 @@ public class ExportEndpoint {
   @APIResponse(
       responseCode = "202",
       description = "The export job",
-      content = @Content(schema = @Schema(implementation = JobAnswer.class)))
+      content = @Content(schema = @Schema(implementation = JobResponse.class)))
   public Response submit(
       @Context ContainerRequestContext request, @RequestBody(required = true) ExportRequest body) {
     return Response.accepted(exports.submit(Callers.of(request), body)).build();
@@ -76,7 +76,7 @@ public class ExportEndpoint {
               schema = @Schema(type = SchemaType.STRING, format = "binary")))
   public Response download(@Context ContainerRequestContext request, @PathParam("id") String id)
       throws IOException {
-    Exports.Content content = exports.open(Callers.of(request), id);
+    ExportService.Content content = exports.open(Callers.of(request), id);
     ExportedFile file = content.file();
     StreamingOutput copy =
         out -> {

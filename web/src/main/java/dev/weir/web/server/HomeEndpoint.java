@@ -1,7 +1,7 @@
 package dev.weir.web.server;
 
 import dev.weir.database.ContentKind;
-import dev.weir.web.api.HomeAnswer;
+import dev.weir.web.api.HomeResponse;
 import dev.weir.web.api.SearchHit;
 import dev.weir.web.api.SearchRebuild;
 import dev.weir.web.home.HomeService;
@@ -47,7 +47,7 @@ public class HomeEndpoint {
   @Operation(
       operationId = "readHome",
       summary = "Returns your recent objects, favorites and items that need attention")
-  public HomeAnswer readHome(@Context ContainerRequestContext request) {
+  public HomeResponse readHome(@Context ContainerRequestContext request) {
     return home.read(Callers.of(request));
   }
 

@@ -3,7 +3,7 @@ package dev.weir.web.server;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.queue.JobState;
-import dev.weir.web.api.JobAnswer;
+import dev.weir.web.api.JobResponse;
 import dev.weir.web.job.JobService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
@@ -45,7 +45,7 @@ public class JobEndpoint {
       operationId = "listJobs",
       summary = "Lists your jobs, newest first; administrators see all jobs",
       description = "'state' is QUEUED, RUNNING, SUCCEEDED, FAILED or CANCELLED.")
-  public List<JobAnswer> list(
+  public List<JobResponse> list(
       @Context ContainerRequestContext request,
       @QueryParam("state") @Nullable String state,
       @QueryParam("limit") @DefaultValue("100") int limit) {
@@ -77,7 +77,7 @@ public class JobEndpoint {
   @GET
   @Path("/{id}")
   @Operation(operationId = "readJob", summary = "Returns the current status of a job")
-  public JobAnswer read(@Context ContainerRequestContext request, @PathParam("id") String id) {
+  public JobResponse read(@Context ContainerRequestContext request, @PathParam("id") String id) {
     return jobs.read(Callers.of(request), id);
   }
 
@@ -87,7 +87,7 @@ public class JobEndpoint {
   @Operation(
       operationId = "cancelJob",
       summary = "Requests cancellation of a job without waiting for it to stop")
-  public JobAnswer cancel(@Context ContainerRequestContext request, @PathParam("id") String id) {
+  public JobResponse cancel(@Context ContainerRequestContext request, @PathParam("id") String id) {
     return jobs.cancel(Callers.of(request), id);
   }
 
@@ -95,7 +95,7 @@ public class JobEndpoint {
   @POST
   @Path("/{id}/retry")
   @Operation(operationId = "retryJob", summary = "Retries a failed or cancelled job")
-  public JobAnswer retry(@Context ContainerRequestContext request, @PathParam("id") String id) {
+  public JobResponse retry(@Context ContainerRequestContext request, @PathParam("id") String id) {
     return jobs.retry(Callers.of(request), id);
   }
 }

@@ -27,7 +27,11 @@ public class LiveRoutes {
   }
 
   void register(@Observes Router router) {
-    router.route(PATH).order(ORDER).handler(LiveRoutes::requireSocket).failureHandler(this::refuse);
+    router
+        .route(PATH)
+        .order(ORDER)
+        .handler(LiveRoutes::requireSocket)
+        .failureHandler(this::sendError);
   }
 
   private static void requireSocket(RoutingContext context) {
@@ -42,16 +46,16 @@ public class LiveRoutes {
     }
   }
 
-  private void refuse(RoutingContext context) {
-    if (!(context.failure() instanceof WeirException refusal)) {
+  private void sendError(RoutingContext context) {
+    if (!(context.failure() instanceof WeirException failure)) {
       context.next();
       return;
     }
     try {
-      String body = json.writeValueAsString(ErrorBody.of(refusal, null));
+      String body = json.writeValueAsString(ErrorBody.of(failure, null));
       context
           .response()
-          .setStatusCode(refusal.code().httpStatus())
+          .setStatusCode(failure.code().httpStatus())
           .putHeader(HttpHeaders.CONTENT_TYPE, "application/json;charset=UTF-8")
           .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
           .end(body);

@@ -3,15 +3,15 @@ package dev.weir.web.server;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.web.collaboration.SharedNotebooks;
-import dev.weir.web.collaboration.SharedNotebooks.Visit;
+import dev.weir.web.collaboration.CollaborationService;
+import dev.weir.web.collaboration.CollaborationService.EditSession;
 import dev.weir.web.live.LiveClient;
+import dev.weir.web.live.LiveConnectionLimiter;
 import dev.weir.web.live.LiveMessages;
 import dev.weir.web.live.LiveMessages.Join;
 import dev.weir.web.live.LiveMessages.Ping;
 import dev.weir.web.live.LiveMessages.Presence;
 import dev.weir.web.live.LiveMessages.Request;
-import dev.weir.web.live.LiveSeats;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.quarkus.websockets.next.InboundProcessingMode;
 import io.quarkus.websockets.next.OnBinaryMessage;
@@ -44,34 +44,34 @@ public class LiveSocket {
   private static final int TRY_AGAIN_LATER = 1013;
   private static final int PROTOCOL_ERROR = 1002;
   private static final int TOO_LARGE = 1009;
-  private static final int DEFECT = 1011;
+  private static final int INTERNAL_ERROR = 1011;
 
   /** Maximum length of a text message. Only binary notebook edits may be larger. */
-  private static final int LETTERS_MAX = 16_384;
+  private static final int TEXT_LENGTH_MAX = 16_384;
 
   /** User data key for the client's session in the notebook that it has joined. */
-  private static final TypedKey<Visit> VISIT = new TypedKey<>("weir.visit");
+  private static final TypedKey<EditSession> SESSION = new TypedKey<>("weir.visit");
 
-  private final LiveSeats seats;
-  private final SharedNotebooks notebooks;
+  private final LiveConnectionLimiter limiter;
+  private final CollaborationService notebooks;
 
-  LiveSocket(LiveSeats seats, SharedNotebooks notebooks) {
-    this.seats = seats;
+  LiveSocket(LiveConnectionLimiter limiter, CollaborationService notebooks) {
+    this.limiter = limiter;
     this.notebooks = notebooks;
   }
 
   @OnOpen
   @NonBlocking
-  void opened(WebSocketConnection socket) {
+  void onOpen(WebSocketConnection socket) {
     LiveClient client = client(socket);
     enqueue(
         socket,
         () -> {
           // Check the limits again: other connections may have opened since the handshake.
-          seats.take(socket.id(), client.caller());
+          limiter.acquire(socket.id(), client.caller());
           if (socket.isClosed()) {
             // The close handler may already have run, so release the slot here.
-            seats.leave(socket.id());
+            limiter.release(socket.id());
           }
           return LiveMessages.hello(client.caller());
         });
@@ -79,43 +79,43 @@ public class LiveSocket {
 
   @OnTextMessage
   @NonBlocking
-  void told(String message, WebSocketConnection socket) {
-    if (message.length() > LETTERS_MAX) {
-      LiveLine.close(socket, TOO_LARGE, "");
+  void onMessage(String message, WebSocketConnection socket) {
+    if (message.length() > TEXT_LENGTH_MAX) {
+      WebSocketSender.close(socket, TOO_LARGE, "");
       return;
     }
-    client(socket).heard();
-    enqueue(socket, () -> answer(socket, LiveMessages.parse(message)));
+    client(socket).recordActivity();
+    enqueue(socket, () -> handle(socket, LiveMessages.parse(message)));
   }
 
   @OnBinaryMessage
   @NonBlocking
-  void told(Buffer message, WebSocketConnection socket) {
-    client(socket).heard();
+  void onMessage(Buffer message, WebSocketConnection socket) {
+    client(socket).recordActivity();
     Runnable work =
         () ->
             run(
                 socket,
                 () -> {
                   client(socket).recheck();
-                  visit(socket).edit(message.getBytes());
+                  session(socket).edit(message.getBytes());
                   return null;
                 });
-    if (!client(socket).enqueue(work, message.length(), SharedNotebooks.EDIT_BYTES_MAX)) {
-      tooMany(socket);
+    if (!client(socket).enqueue(work, message.length(), CollaborationService.EDIT_BYTES_MAX)) {
+      closeOverloaded(socket);
     }
   }
 
   @OnPongMessage
   @NonBlocking
-  void alive(Buffer data, WebSocketConnection socket) {
-    client(socket).heard();
+  void onPong(Buffer data, WebSocketConnection socket) {
+    client(socket).recordActivity();
   }
 
   @OnClose
   @NonBlocking
-  void closed(WebSocketConnection socket) {
-    seats.leave(socket.id());
+  void onClose(WebSocketConnection socket) {
+    limiter.release(socket.id());
     client(socket).close();
     leave(socket);
   }
@@ -123,7 +123,7 @@ public class LiveSocket {
   /** Closes the connection after a protocol violation, an oversized message or a network error. */
   @OnError
   @NonBlocking
-  void failed(Throwable failure, WebSocketConnection socket) {
+  void onError(Throwable failure, WebSocketConnection socket) {
     LOG.atDebug()
         .addKeyValue("socket", socket.id())
         .setCause(failure)
@@ -135,19 +135,19 @@ public class LiveSocket {
           case IllegalStateException message -> TOO_LARGE;
           default -> PROTOCOL_ERROR;
         };
-    LiveLine.close(socket, code, "");
+    WebSocketSender.close(socket, code, "");
   }
 
-  private @Nullable String answer(WebSocketConnection socket, Request request) {
+  private @Nullable String handle(WebSocketConnection socket, Request request) {
     Caller caller = client(socket).recheck();
     return switch (request) {
       case Ping ping -> ping.pong();
       case Join join -> {
         leave(socket);
-        Visit visit =
+        EditSession session =
             notebooks.join(
-                new SocketVisitor(socket, caller, client(socket)::recheck), join.notebook());
-        socket.userData().put(VISIT, visit);
+                new WebSocketParticipant(socket, caller, client(socket)::recheck), join.notebook());
+        socket.userData().put(SESSION, session);
         if (socket.isClosed()) {
           // The close handler may already have run, so leave the notebook here.
           leave(socket);
@@ -155,38 +155,38 @@ public class LiveSocket {
         yield null;
       }
       case Presence presence -> {
-        if (presence.state().length() > SharedNotebooks.PRESENCE_LETTERS_MAX) {
-          throw LiveMessages.tooLong(SharedNotebooks.PRESENCE_LETTERS_MAX);
+        if (presence.state().length() > CollaborationService.PRESENCE_LENGTH_MAX) {
+          throw LiveMessages.tooLong(CollaborationService.PRESENCE_LENGTH_MAX);
         }
-        visit(socket).tell(presence.state());
+        session(socket).updatePresence(presence.state());
         yield null;
       }
     };
   }
 
-  private static Visit visit(WebSocketConnection socket) {
-    Visit visit = socket.userData().get(VISIT);
-    if (visit == null) {
+  private static EditSession session(WebSocketConnection socket) {
+    EditSession session = socket.userData().get(SESSION);
+    if (session == null) {
       throw LiveMessages.notJoined();
     }
-    return visit;
+    return session;
   }
 
   private static void leave(WebSocketConnection socket) {
-    Visit visit = socket.userData().remove(VISIT);
-    if (visit != null) {
-      visit.close();
+    EditSession session = socket.userData().remove(SESSION);
+    if (session != null) {
+      session.close();
     }
   }
 
   private void enqueue(WebSocketConnection socket, Supplier<@Nullable String> work) {
     if (!client(socket).enqueue(() -> run(socket, work))) {
-      tooMany(socket);
+      closeOverloaded(socket);
     }
   }
 
-  private static void tooMany(WebSocketConnection socket) {
-    LiveLine.close(socket, POLICY_VIOLATION, "too many pending messages");
+  private static void closeOverloaded(WebSocketConnection socket) {
+    WebSocketSender.close(socket, POLICY_VIOLATION, "too many pending messages");
   }
 
   /**
@@ -196,27 +196,28 @@ public class LiveSocket {
    */
   private static void run(WebSocketConnection socket, Supplier<@Nullable String> work) {
     try {
-      String answer = work.get();
-      if (answer != null) {
-        LiveLine.send(socket, answer);
+      String response = work.get();
+      if (response != null) {
+        WebSocketSender.send(socket, response);
       }
     } catch (WeirException failure) {
-      LiveLine.send(socket, LiveMessages.error(failure));
+      WebSocketSender.send(socket, LiveMessages.error(failure));
       switch (failure.code()) {
-        case UNAUTHENTICATED -> LiveLine.close(socket, POLICY_VIOLATION, failure.code().name());
-        case QUEUE_FULL -> LiveLine.close(socket, TRY_AGAIN_LATER, failure.code().name());
+        case UNAUTHENTICATED ->
+            WebSocketSender.close(socket, POLICY_VIOLATION, failure.code().name());
+        case QUEUE_FULL -> WebSocketSender.close(socket, TRY_AGAIN_LATER, failure.code().name());
         default -> {}
       }
-    } catch (RuntimeException defect) {
+    } catch (RuntimeException unexpected) {
       LOG.atError()
           .addKeyValue("socket", socket.id())
-          .setCause(defect)
+          .setCause(unexpected)
           .log("failed to handle WebSocket message");
-      LiveLine.close(socket, DEFECT, ErrorCode.INTERNAL.name());
+      WebSocketSender.close(socket, INTERNAL_ERROR, ErrorCode.INTERNAL.name());
     }
   }
 
   private static LiveClient client(WebSocketConnection socket) {
-    return socket.userData().get(LiveCheck.CLIENT);
+    return socket.userData().get(LiveUpgradeCheck.CLIENT);
   }
 }

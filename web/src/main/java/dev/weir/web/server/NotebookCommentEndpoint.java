@@ -1,10 +1,10 @@
 package dev.weir.web.server;
 
-import dev.weir.web.api.CommentAnswer;
 import dev.weir.web.api.CommentRequest;
-import dev.weir.web.api.PersonAnswer;
+import dev.weir.web.api.CommentResponse;
+import dev.weir.web.api.PersonResponse;
 import dev.weir.web.api.ResolveRequest;
-import dev.weir.web.notebook.NotebookComments;
+import dev.weir.web.notebook.NotebookCommentService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -32,9 +32,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 @Tag(name = "Notebooks")
 public class NotebookCommentEndpoint {
-  private final NotebookComments comments;
+  private final NotebookCommentService comments;
 
-  public NotebookCommentEndpoint(NotebookComments comments) {
+  public NotebookCommentEndpoint(NotebookCommentService comments) {
     this.comments = comments;
   }
 
@@ -44,7 +44,7 @@ public class NotebookCommentEndpoint {
   @Operation(
       operationId = "listNotebookComments",
       summary = "Lists the comments on the notebook's cells, oldest first")
-  public List<CommentAnswer> list(
+  public List<CommentResponse> list(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return comments.list(Callers.of(request), slug);
   }
@@ -57,7 +57,7 @@ public class NotebookCommentEndpoint {
       operationId = "addNotebookComment",
       summary = "Comments on a cell, or replies to a thread and reopens it",
       description = "Any user who may view the notebook may comment. '@ana' mentions the user ana.")
-  public CommentAnswer add(
+  public CommentResponse add(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
       @RequestBody(required = true) CommentRequest comment) {
@@ -98,7 +98,7 @@ public class NotebookCommentEndpoint {
   @Operation(
       operationId = "findNotebookPeople",
       summary = "Finds users who may view the notebook and can be mentioned, by part of their name")
-  public List<PersonAnswer> people(
+  public List<PersonResponse> people(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
       @QueryParam("q") @DefaultValue("") String text) {

@@ -3,11 +3,11 @@ package dev.weir.web.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.CellProgress;
 import dev.weir.web.api.CellRun;
-import dev.weir.web.api.NotebookAnswer;
-import dev.weir.web.api.NotebookRunAnswer;
+import dev.weir.web.api.NotebookResponse;
+import dev.weir.web.api.NotebookRunResponse;
 import dev.weir.web.api.NotebookSummary;
 import dev.weir.web.api.StartedCell;
-import dev.weir.web.api.VersionAnswer;
+import dev.weir.web.api.VersionResponse;
 import dev.weir.web.notebook.NotebookService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
@@ -58,7 +58,7 @@ public class NotebookEndpoint {
   @GET
   @Path("/{slug}")
   @Operation(operationId = "readNotebook", summary = "Returns a notebook and records the visit")
-  public NotebookAnswer read(
+  public NotebookResponse read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return Callers.isReconciler(request)
         ? notebooks.readWithoutVisit(Callers.of(request), slug)
@@ -73,7 +73,7 @@ public class NotebookEndpoint {
       summary =
           "Returns the notebook's last scheduled or triggered run, with the results that "
               + "you may see")
-  public NotebookRunAnswer readRun(
+  public NotebookRunResponse readRun(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return notebooks.readRun(Callers.of(request), slug);
   }
@@ -138,7 +138,7 @@ public class NotebookEndpoint {
       summary =
           "Validates and stores a notebook; if it is invalid, lists all problems and stores"
               + " nothing")
-  public NotebookAnswer put(
+  public NotebookResponse put(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
       @HeaderParam("If-Match") @Nullable String version,
@@ -179,7 +179,7 @@ public class NotebookEndpoint {
       description =
           "Changes saved within five minutes form one version. The last 100 versions are "
               + "retained.")
-  public List<VersionAnswer> versions(
+  public List<VersionResponse> versions(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return notebooks.listVersions(Callers.of(request), slug);
   }

@@ -63,7 +63,7 @@ public class OpenApiShape implements OASFilter {
       }
     }
     removeAccess(document.getComponents());
-    KnownValues.addTo(schemas);
+    SchemaConstraints.addTo(schemas);
     ResourceSchemas.addTo(document.getComponents());
     document
         .getComponents()

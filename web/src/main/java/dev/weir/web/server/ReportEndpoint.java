@@ -1,7 +1,7 @@
 package dev.weir.web.server;
 
-import dev.weir.web.api.JobAnswer;
-import dev.weir.web.api.ReportAnswer;
+import dev.weir.web.api.JobResponse;
+import dev.weir.web.api.ReportResponse;
 import dev.weir.web.api.ReportSummary;
 import dev.weir.web.report.ReportService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -57,7 +57,7 @@ public class ReportEndpoint {
   @GET
   @Path("/{slug}")
   @Operation(operationId = "readReport", summary = "Returns a report with its recent runs")
-  public ReportAnswer read(
+  public ReportResponse read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return reports.read(Callers.of(request), slug);
   }
@@ -71,7 +71,7 @@ public class ReportEndpoint {
       summary =
           "Validates and stores a report; if it is invalid, lists all problems and stores "
               + "nothing")
-  public ReportAnswer put(
+  public ReportResponse put(
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
       @HeaderParam("If-Match") @Nullable String version,
@@ -114,7 +114,7 @@ public class ReportEndpoint {
   @Operation(
       operationId = "runReport",
       summary = "Sends a report now, regardless of its schedule and condition")
-  public JobAnswer run(@Context ContainerRequestContext request, @PathParam("slug") String slug) {
+  public JobResponse run(@Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return reports.run(Callers.of(request), slug);
   }
 

@@ -21,17 +21,17 @@ public class RequestDrain {
   // Runs before all other routes.
   private static final int ORDER = -30_000;
 
-  private final Duration patience;
+  private final Duration timeout;
   private int running;
 
   /**
    * Creates the drain.
    *
-   * @param patience the drain timeout; short by default because a user who stops a standalone
+   * @param timeout the drain timeout; short by default because a user who stops a standalone
    *     process waits for it
    */
-  RequestDrain(@ConfigProperty(name = "weir.web.drain", defaultValue = "5S") Duration patience) {
-    this.patience = patience;
+  RequestDrain(@ConfigProperty(name = "weir.web.drain", defaultValue = "5S") Duration timeout) {
+    this.timeout = timeout;
   }
 
   void register(@Observes Router router) {
@@ -59,7 +59,7 @@ public class RequestDrain {
    * Drains requests while all services are still up. The framework stops the HTTP server afterward.
    */
   synchronized void stop(@Observes ShutdownDelayInitiatedEvent event) {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     try {
       while (running > 0) {
         long left = Duration.ofNanos(deadline - System.nanoTime()).toMillis();
@@ -71,7 +71,7 @@ public class RequestDrain {
         }
         wait(left);
       }
-    } catch (InterruptedException hurry) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

@@ -35,14 +35,14 @@ final class ResourceSchemas {
       components.addSchema(
           kind.text(),
           convert(whole)
-              .addProperty("apiVersion", oneWord(ApiGroup.API_VERSION))
-              .addProperty("kind", oneWord(kind.text()))
+              .addProperty("apiVersion", constant(ApiGroup.API_VERSION))
+              .addProperty("kind", constant(kind.text()))
               .addProperty("spec", OASFactory.createSchema().ref(REFERENCE + spec))
               .required(List.of("apiVersion", "kind", "metadata", "spec")));
     }
   }
 
-  private static Schema oneWord(String word) {
+  private static Schema constant(String word) {
     return OASFactory.createSchema().addType(Schema.SchemaType.STRING).addEnumeration(word);
   }
 

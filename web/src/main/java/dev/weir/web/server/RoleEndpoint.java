@@ -1,7 +1,7 @@
 package dev.weir.web.server;
 
-import dev.weir.web.api.RoleAnswer;
 import dev.weir.web.api.RoleRequest;
+import dev.weir.web.api.RoleResponse;
 import dev.weir.web.role.RoleService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
@@ -36,7 +36,7 @@ public class RoleEndpoint {
   /** Lists all roles, sorted by name. */
   @GET
   @Operation(operationId = "listRoles", summary = "Lists roles, sorted by name")
-  public List<RoleAnswer> list(@Context ContainerRequestContext request) {
+  public List<RoleResponse> list(@Context ContainerRequestContext request) {
     return roles.list(Callers.of(request));
   }
 
@@ -44,7 +44,8 @@ public class RoleEndpoint {
   @GET
   @Path("/{name}")
   @Operation(operationId = "readRole", summary = "Returns a role")
-  public RoleAnswer read(@Context ContainerRequestContext request, @PathParam("name") String name) {
+  public RoleResponse read(
+      @Context ContainerRequestContext request, @PathParam("name") String name) {
     return roles.read(Callers.of(request), name);
   }
 
@@ -53,7 +54,7 @@ public class RoleEndpoint {
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{name}")
   @Operation(operationId = "putRole", summary = "Creates or replaces a role")
-  public RoleAnswer put(
+  public RoleResponse put(
       @Context ContainerRequestContext request,
       @PathParam("name") String name,
       @RequestBody(required = true) RoleRequest role) {

@@ -1,7 +1,7 @@
 package dev.weir.web.server;
 
-import dev.weir.web.api.SavedQueryAnswer;
 import dev.weir.web.api.SavedQueryRequest;
+import dev.weir.web.api.SavedQueryResponse;
 import dev.weir.web.console.ConsoleService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
@@ -39,7 +39,7 @@ public class SavedQueryEndpoint {
   @Operation(
       operationId = "listSavedQueries",
       summary = "Lists your saved queries and all shared queries, most recently changed first")
-  public List<SavedQueryAnswer> list(@Context ContainerRequestContext request) {
+  public List<SavedQueryResponse> list(@Context ContainerRequestContext request) {
     return console.listQueries(Callers.of(request));
   }
 
@@ -47,7 +47,7 @@ public class SavedQueryEndpoint {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @Operation(operationId = "addSavedQuery", summary = "Saves a new query")
-  public SavedQueryAnswer add(
+  public SavedQueryResponse add(
       @Context ContainerRequestContext request,
       @RequestBody(required = true) SavedQueryRequest query) {
     return console.addQuery(Callers.of(request), query);
@@ -57,7 +57,7 @@ public class SavedQueryEndpoint {
   @GET
   @Path("/{id}")
   @Operation(operationId = "readSavedQuery", summary = "Returns a saved query")
-  public SavedQueryAnswer read(
+  public SavedQueryResponse read(
       @Context ContainerRequestContext request, @PathParam("id") String id) {
     return console.readQuery(Callers.of(request), id);
   }
@@ -67,7 +67,7 @@ public class SavedQueryEndpoint {
   @Consumes(MediaType.APPLICATION_JSON)
   @Path("/{id}")
   @Operation(operationId = "putSavedQuery", summary = "Updates a saved query")
-  public SavedQueryAnswer put(
+  public SavedQueryResponse put(
       @Context ContainerRequestContext request,
       @PathParam("id") String id,
       @RequestBody(required = true) SavedQueryRequest query) {

@@ -3,8 +3,8 @@ package dev.weir.web.server;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.query.Caller;
 import dev.weir.web.WeirVersion;
-import dev.weir.web.api.SessionAnswer;
 import dev.weir.web.api.SessionRequest;
+import dev.weir.web.api.SessionResponse;
 import dev.weir.web.session.OpenedSession;
 import dev.weir.web.session.SessionService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -54,7 +54,7 @@ public class SessionEndpoint {
   @APIResponse(
       responseCode = "200",
       description = "The signed-in user",
-      content = @Content(schema = @Schema(implementation = SessionAnswer.class)))
+      content = @Content(schema = @Schema(implementation = SessionResponse.class)))
   @APIResponse(
       responseCode = "401",
       description = "The token is unknown, revoked or expired",
@@ -64,7 +64,7 @@ public class SessionEndpoint {
       @Context HttpHeaders headers,
       @RequestBody(required = true) SessionRequest body) {
     OpenedSession opened = sessions.open(body);
-    return Response.ok(answer(opened.caller()))
+    return Response.ok(toResponse(opened.caller()))
         .cookie(SessionCookie.set(opened, SessionCookie.isSecure(uri, headers)))
         .build();
   }
@@ -72,8 +72,8 @@ public class SessionEndpoint {
   /** Returns the user authenticated by cookie or token. */
   @GET
   @Operation(operationId = "readSession", summary = "Returns the signed-in user")
-  public SessionAnswer read(@Context ContainerRequestContext request) {
-    return answer(Callers.of(request));
+  public SessionResponse read(@Context ContainerRequestContext request) {
+    return toResponse(Callers.of(request));
   }
 
   /** Deletes the session on the server and clears the cookie. */
@@ -92,8 +92,8 @@ public class SessionEndpoint {
         .build();
   }
 
-  private static SessionAnswer answer(Caller caller) {
-    return new SessionAnswer(
+  private static SessionResponse toResponse(Caller caller) {
+    return new SessionResponse(
         caller.tenant(),
         caller.principal(),
         caller.displayName(),

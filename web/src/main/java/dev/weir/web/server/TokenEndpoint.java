@@ -1,8 +1,8 @@
 package dev.weir.web.server;
 
-import dev.weir.web.api.NewTokenAnswer;
-import dev.weir.web.api.TokenAnswer;
+import dev.weir.web.api.NewTokenResponse;
 import dev.weir.web.api.TokenRequest;
+import dev.weir.web.api.TokenResponse;
 import dev.weir.web.token.TokenService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
@@ -53,7 +53,7 @@ public class TokenEndpoint {
   @APIResponse(
       responseCode = "201",
       description = "The new token, including its secret",
-      content = @Content(schema = @Schema(implementation = NewTokenAnswer.class)))
+      content = @Content(schema = @Schema(implementation = NewTokenResponse.class)))
   public Response create(
       @Context ContainerRequestContext request, @RequestBody(required = true) TokenRequest token) {
     return Response.status(Response.Status.CREATED)
@@ -67,7 +67,7 @@ public class TokenEndpoint {
   @Operation(
       operationId = "listTokens",
       summary = "Lists your tokens without their secrets; administrators see all tokens")
-  public List<TokenAnswer> list(@Context ContainerRequestContext request) {
+  public List<TokenResponse> list(@Context ContainerRequestContext request) {
     return tokens.list(Callers.of(request));
   }
 

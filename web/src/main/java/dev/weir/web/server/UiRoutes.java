@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Serves the web UI's static files and adds security headers to every response of the process. */
 @Singleton
 public class UiRoutes {
-  private static final String FOLDER = "META-INF/resources";
+  private static final String RESOURCE_ROOT = "META-INF/resources";
 
   /** Matches all paths that do not belong to an API or a probe. */
   private static final String APP_PATHS = "^/(?!(?:api|iceberg|q|health|healthz|metrics)(?:/|$)).*";
@@ -42,7 +42,7 @@ public class UiRoutes {
   private static final String EMBEDDED = "/embed/";
 
   private final Instance<GuestService> guests;
-  private final UiFiles files = new UiFiles(UiRoutes.class.getClassLoader(), FOLDER);
+  private final UiFiles files = new UiFiles(UiRoutes.class.getClassLoader(), RESOURCE_ROOT);
 
   // Resolved lazily because this bean is created before the components start.
   public UiRoutes(Instance<GuestService> guests) {
@@ -51,11 +51,11 @@ public class UiRoutes {
 
   /** Returns whether this build includes the web UI. Without it, UI paths are not served. */
   public static boolean isPackaged() {
-    return UiRoutes.class.getClassLoader().getResource(FOLDER + "/index.html") != null;
+    return UiRoutes.class.getClassLoader().getResource(RESOURCE_ROOT + "/index.html") != null;
   }
 
   void register(@Observes Router router) {
-    router.route().order(ORDER_HEADERS).handler(UiRoutes::secure);
+    router.route().order(ORDER_HEADERS).handler(UiRoutes::addSecurityHeaders);
     router
         .routeWithRegex(APP_PATHS)
         .method(HttpMethod.GET)
@@ -64,7 +64,7 @@ public class UiRoutes {
         .blockingHandler(this::serve, false);
   }
 
-  private static void secure(RoutingContext context) {
+  private static void addSecurityHeaders(RoutingContext context) {
     context
         .response()
         .putHeader("X-Content-Type-Options", "nosniff")

@@ -13,22 +13,22 @@ import dev.weir.web.audit.AuditService;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.catalog.TableService;
-import dev.weir.web.collaboration.SharedNotebooks;
+import dev.weir.web.collaboration.CollaborationService;
 import dev.weir.web.console.ClusterService;
 import dev.weir.web.console.ConsoleService;
 import dev.weir.web.dashboard.ChartDataService;
-import dev.weir.web.dashboard.DashboardFiles;
+import dev.weir.web.dashboard.DashboardDownloads;
 import dev.weir.web.dashboard.DashboardService;
 import dev.weir.web.dashboard.FilterOptionService;
-import dev.weir.web.dashboard.Thumbnails;
+import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.home.HomeService;
 import dev.weir.web.job.JobService;
 import dev.weir.web.lineage.LineageService;
-import dev.weir.web.lineage.ReaderService;
 import dev.weir.web.lineage.RemovalService;
-import dev.weir.web.live.LiveSeats;
-import dev.weir.web.notebook.NotebookComments;
+import dev.weir.web.lineage.TableReaderService;
+import dev.weir.web.live.LiveConnectionLimiter;
+import dev.weir.web.notebook.NotebookCommentService;
 import dev.weir.web.notebook.NotebookService;
 import dev.weir.web.report.ReportService;
 import dev.weir.web.role.RoleService;
@@ -80,13 +80,13 @@ public class WebBeans {
 
   @Produces
   @Singleton
-  Thumbnails thumbnails(WebNode node) {
+  ThumbnailService thumbnails(WebNode node) {
     return node.thumbnails();
   }
 
   @Produces
   @Singleton
-  DashboardFiles dashboardFiles(WebNode node) {
+  DashboardDownloads dashboardFiles(WebNode node) {
     return node.dashboardFiles();
   }
 
@@ -110,13 +110,13 @@ public class WebBeans {
 
   @Produces
   @Singleton
-  SharedNotebooks together(WebNode node) {
-    return node.notebooks().together();
+  CollaborationService collaboration(WebNode node) {
+    return node.notebooks().collaboration();
   }
 
   @Produces
   @Singleton
-  NotebookComments comments(WebNode node) {
+  NotebookCommentService comments(WebNode node) {
     return node.notebooks().comments();
   }
 
@@ -146,7 +146,7 @@ public class WebBeans {
 
   @Produces
   @Singleton
-  ReaderService readers(WebNode node) {
+  TableReaderService readers(WebNode node) {
     return node.readers();
   }
 
@@ -182,8 +182,8 @@ public class WebBeans {
 
   @Produces
   @Singleton
-  LiveSeats liveSeats(LiveConfig config) {
-    return new LiveSeats(config);
+  LiveConnectionLimiter liveConnectionLimiter(LiveConfig config) {
+    return new LiveConnectionLimiter(config);
   }
 
   @Produces

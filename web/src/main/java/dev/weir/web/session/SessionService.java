@@ -91,9 +91,9 @@ public final class SessionService {
   public Caller find(String cookie) {
     SessionSecret secret = SessionSecret.parse(cookie).orElseThrow(SessionService::noSession);
     String hash = secret.hash();
-    Caller known = callers.getIfPresent(hash);
-    if (known != null) {
-      return known;
+    Caller cached = callers.getIfPresent(hash);
+    if (cached != null) {
+      return cached;
     }
     StoredSession stored =
         sessions.find(hash, clock.millis()).orElseThrow(SessionService::noSession);
@@ -132,7 +132,7 @@ public final class SessionService {
     try {
       return authenticator.authenticate(token);
     } catch (WeirException e) {
-      audit.recordUnknown("sign-in", e.code().name());
+      audit.recordAnonymous("sign-in", e.code().name());
       throw e;
     }
   }

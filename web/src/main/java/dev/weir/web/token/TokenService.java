@@ -9,10 +9,10 @@ import dev.weir.contracts.meta.v1.RevokeTokenRequest;
 import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.activity.AuditLog;
-import dev.weir.web.api.NewTokenAnswer;
-import dev.weir.web.api.TokenAnswer;
+import dev.weir.web.api.NewTokenResponse;
 import dev.weir.web.api.TokenRequest;
-import dev.weir.web.catalog.MetaCalls;
+import dev.weir.web.api.TokenResponse;
+import dev.weir.web.catalog.MetaServiceInvoker;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -27,10 +27,10 @@ public final class TokenService {
   private static final Duration LIFETIME = Duration.ofDays(30);
   private static final Duration LIFETIME_MAX = Duration.ofDays(3_650);
 
-  private final MetaCalls meta;
+  private final MetaServiceInvoker meta;
   private final AuditLog audit;
 
-  public TokenService(MetaCalls meta, AuditLog audit) {
+  public TokenService(MetaServiceInvoker meta, AuditLog audit) {
     this.meta = meta;
     this.audit = audit;
   }
@@ -41,7 +41,7 @@ public final class TokenService {
    * @throws WeirException BAD_REQUEST for an invalid lifetime or label, PERMISSION_DENIED if a
    *     non-administrator specifies another user, RESOURCE_NOT_FOUND if the user does not exist
    */
-  public NewTokenAnswer create(Caller caller, @Nullable TokenRequest request) {
+  public NewTokenResponse create(Caller caller, @Nullable TokenRequest request) {
     if (request == null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -67,16 +67,16 @@ public final class TokenService {
             .setLabel(label)
             .setParentTokenId(caller.tokenId())
             .build();
-    CreateTokenResponse made = create(message);
-    audit.record(caller, "create", "Token " + made.getTokenId() + " of " + user, AuditLog.OK);
-    return new NewTokenAnswer(
-        made.getTokenId(),
-        made.getToken(),
+    CreateTokenResponse created = create(message);
+    audit.record(caller, "create", "Token " + created.getTokenId() + " of " + user, AuditLog.OK);
+    return new NewTokenResponse(
+        created.getTokenId(),
+        created.getToken(),
         user,
         label,
-        made.getCreatedEpochMillis(),
-        made.getExpiresEpochMillis(),
-        warnings(message, made));
+        created.getCreatedEpochMillis(),
+        created.getExpiresEpochMillis(),
+        warnings(message, created));
   }
 
   private static List<String> warnings(CreateTokenRequest request, CreateTokenResponse created) {
@@ -102,8 +102,8 @@ public final class TokenService {
     }
   }
 
-  private static long lifetimeSeconds(@Nullable Long given) {
-    long seconds = given == null ? LIFETIME.toSeconds() : given;
+  private static long lifetimeSeconds(@Nullable Long requested) {
+    long seconds = requested == null ? LIFETIME.toSeconds() : requested;
     if (seconds < 1 || seconds > LIFETIME_MAX.toSeconds()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -117,13 +117,13 @@ public final class TokenService {
    * Lists the tokens that the caller may revoke, including expired ones, sorted by user and then
    * newest first.
    */
-  public List<TokenAnswer> list(Caller caller) {
+  public List<TokenResponse> list(Caller caller) {
     return visible(caller)
-        .map(TokenService::answer)
+        .map(TokenService::toResponse)
         .sorted(
-            Comparator.comparing(TokenAnswer::user)
-                .thenComparing(TokenAnswer::createdEpochMillis, Comparator.reverseOrder())
-                .thenComparing(TokenAnswer::id))
+            Comparator.comparing(TokenResponse::user)
+                .thenComparing(TokenResponse::createdEpochMillis, Comparator.reverseOrder())
+                .thenComparing(TokenResponse::id))
         .toList();
   }
 
@@ -160,8 +160,8 @@ public final class TokenService {
         .filter(token -> caller.admin() || token.getPrincipal().equals(caller.principal()));
   }
 
-  private static TokenAnswer answer(TokenInfo token) {
-    return new TokenAnswer(
+  private static TokenResponse toResponse(TokenInfo token) {
+    return new TokenResponse(
         token.getTokenId(),
         token.getPrincipal(),
         token.getLabel(),

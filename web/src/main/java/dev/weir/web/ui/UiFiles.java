@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UiFiles {
   private static final String PAGE = "/index.html";
-  private static final String HASHED_FOLDER = "/assets/";
+  private static final String HASHED_DIRECTORY = "/assets/";
   private static final long FILES_MAX = 1_000;
   private static final Pattern SAFE_PATH = Pattern.compile("(/[A-Za-z0-9_@][A-Za-z0-9._@-]*)+");
   private static final List<Variant> VARIANTS =
@@ -42,18 +42,18 @@ public final class UiFiles {
           Map.entry("webmanifest", "application/manifest+json"));
 
   private final ClassLoader loader;
-  private final String folder;
+  private final String directory;
   private final Cache<String, Optional<UiFile>> files =
       Caffeine.newBuilder().maximumSize(FILES_MAX).build();
 
   /**
    * Creates the loader.
    *
-   * @param folder class path directory, without a trailing slash
+   * @param directory class path directory, without a trailing slash
    */
-  public UiFiles(ClassLoader loader, String folder) {
+  public UiFiles(ClassLoader loader, String directory) {
     this.loader = loader;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   private record Variant(String encoding, String suffix) {}
@@ -73,7 +73,7 @@ public final class UiFiles {
       return file;
     }
     String last = path.substring(path.lastIndexOf('/') + 1);
-    boolean route = !path.startsWith(HASHED_FOLDER) && (wantsPage || last.indexOf('.') < 0);
+    boolean route = !path.startsWith(HASHED_DIRECTORY) && (wantsPage || last.indexOf('.') < 0);
     return route ? load(PAGE, acceptEncoding) : Optional.empty();
   }
 
@@ -96,10 +96,10 @@ public final class UiFiles {
   }
 
   private Optional<UiFile> load(String path, String type, @Nullable Variant variant) {
-    String resource = folder + path + (variant == null ? "" : variant.suffix());
-    Optional<UiFile> known = files.getIfPresent(resource);
-    if (known != null) {
-      return known;
+    String resource = directory + path + (variant == null ? "" : variant.suffix());
+    Optional<UiFile> cached = files.getIfPresent(resource);
+    if (cached != null) {
+      return cached;
     }
     Optional<UiFile> read =
         read(resource)
@@ -110,7 +110,7 @@ public final class UiFiles {
                         type,
                         variant == null ? null : variant.encoding(),
                         entityTag(bytes),
-                        path.startsWith(HASHED_FOLDER),
+                        path.startsWith(HASHED_DIRECTORY),
                         path.equals(PAGE)));
     files.put(resource, read);
     return read;

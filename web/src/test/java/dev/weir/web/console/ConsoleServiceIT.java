@@ -8,9 +8,9 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.web.WebNode;
 import dev.weir.web.api.ConsoleTab;
 import dev.weir.web.api.ConsoleTabRequest;
-import dev.weir.web.api.SavedQueryAnswer;
 import dev.weir.web.api.SavedQueryRequest;
-import dev.weir.web.testing.TestingWarehouse;
+import dev.weir.web.api.SavedQueryResponse;
+import dev.weir.web.testing.TestingWebWarehouse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests saved queries and tabs against a real on-disk database. */
 class ConsoleServiceIT {
   @TempDir Path folder;
-  private final TestingWarehouse warehouse = new TestingWarehouse();
+  private final TestingWebWarehouse warehouse = new TestingWebWarehouse();
   private final Caller bob = warehouse.bob();
   private final Caller eve = warehouse.eve();
   private WebNode node;
@@ -39,7 +39,7 @@ class ConsoleServiceIT {
   @Test
   void shouldShowASavedQueryToOthersOnlyWhenItIsShared() {
     // Given
-    SavedQueryAnswer own =
+    SavedQueryResponse own =
         console().addQuery(bob, new SavedQueryRequest("Late", "SELECT 1", false));
 
     // Then
@@ -52,7 +52,7 @@ class ConsoleServiceIT {
     console().putQuery(bob, own.id(), new SavedQueryRequest("Late", "SELECT 2", true));
 
     // Then
-    SavedQueryAnswer seen = console().readQuery(eve, own.id());
+    SavedQueryResponse seen = console().readQuery(eve, own.id());
     assertThat(seen.sql()).isEqualTo("SELECT 2");
     assertThat(seen.owner()).isEqualTo("bob");
     assertThat(seen.editable()).isFalse();

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.query.Caller;
 import dev.weir.web.WebNode;
-import dev.weir.web.api.DashboardAnswer;
+import dev.weir.web.api.DashboardResponse;
 import dev.weir.web.api.DashboardSummary;
 import dev.weir.web.api.GuestRequest;
 import dev.weir.web.api.RoleRequest;
 import dev.weir.web.dashboard.DashboardService;
 import dev.weir.web.testing.TestingDashboards;
-import dev.weir.web.testing.TestingWarehouse;
+import dev.weir.web.testing.TestingWebWarehouse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -26,7 +26,7 @@ class SharedDashboardIT {
   private static final String PATH = "/api/v1/dashboards/on-time";
 
   @TempDir Path folder;
-  private final TestingWarehouse warehouse = new TestingWarehouse();
+  private final TestingWebWarehouse warehouse = new TestingWebWarehouse();
   private final Caller ada = warehouse.ada();
   private final Caller bob = warehouse.bob();
   private final Caller eve = warehouse.eve();
@@ -68,7 +68,7 @@ class SharedDashboardIT {
     put(ada, dashboard("[\"Update\"]"));
 
     // When
-    DashboardAnswer changed = put(bob, dashboard("[\"Update\"]").replace("On time", "Late"));
+    DashboardResponse changed = put(bob, dashboard("[\"Update\"]").replace("On time", "Late"));
 
     // Then
     assertThat(changed.version()).isEqualTo(2);
@@ -141,7 +141,7 @@ class SharedDashboardIT {
             "\"grants\": [{\"role\": \"readers\", \"privileges\": " + privileges + "}]");
   }
 
-  private DashboardAnswer put(Caller caller, String json) {
+  private DashboardResponse put(Caller caller, String json) {
     String slug = json.contains("\"of-bob\"") ? "of-bob" : "on-time";
     return dashboards().put(caller, slug, json, OptionalLong.empty());
   }

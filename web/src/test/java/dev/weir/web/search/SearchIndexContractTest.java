@@ -126,7 +126,10 @@ public abstract class SearchIndexContractTest {
     index()
         .write(
             tenant,
-            List.of(SearchObject.gone("two"), SearchObject.gone("unknown"), object("three", "1")));
+            List.of(
+                SearchObject.deleted("two"),
+                SearchObject.deleted("unknown"),
+                object("three", "1")));
 
     // Then
     assertThat(index().stamps(tenant)).containsOnlyKeys("one");
@@ -179,7 +182,7 @@ public abstract class SearchIndexContractTest {
     write(entry("a", "<em>Délay</em> & more", body));
 
     // When
-    SearchIndex.Marked marked =
+    SearchIndex.Highlighted marked =
         index().find(tenant, "", "delay cafe", UnaryOperator.identity()).getFirst();
 
     // Then
@@ -212,7 +215,7 @@ public abstract class SearchIndexContractTest {
     List<SearchIndex.Match> matches = new ArrayList<>();
 
     // When
-    List<SearchIndex.Marked> found =
+    List<SearchIndex.Highlighted> found =
         index()
             .find(
                 tenant,

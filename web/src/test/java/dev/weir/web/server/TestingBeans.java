@@ -10,9 +10,9 @@ import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.queue.Coordination;
 import dev.weir.web.WebNode;
-import dev.weir.web.background.Exports;
+import dev.weir.web.background.ExportService;
 import dev.weir.web.catalog.CatalogAccess;
-import dev.weir.web.testing.TestingWarehouse;
+import dev.weir.web.testing.TestingWebWarehouse;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -24,11 +24,11 @@ import java.nio.file.Files;
 public class TestingBeans {
   @Produces
   @Singleton
-  TestingWarehouse warehouse() {
-    return new TestingWarehouse();
+  TestingWebWarehouse warehouse() {
+    return new TestingWebWarehouse();
   }
 
-  void close(@Disposes TestingWarehouse warehouse) {
+  void close(@Disposes TestingWebWarehouse warehouse) {
     warehouse.close();
   }
 
@@ -40,7 +40,7 @@ public class TestingBeans {
 
   @Produces
   @Singleton
-  WebNode.Ports ports(TestingWarehouse warehouse) throws IOException {
+  WebNode.Ports ports(TestingWebWarehouse warehouse) throws IOException {
     return warehouse.ports(Files.createTempDirectory("weir-web"));
   }
 
@@ -70,14 +70,15 @@ public class TestingBeans {
 
   @Produces
   @Singleton
-  QueryGateway gateway(TestingWarehouse warehouse) {
+  QueryGateway gateway(TestingWebWarehouse warehouse) {
     return warehouse.gateway();
   }
 
   @Produces
   @Singleton
-  Exports exports(QueryGateway gateway, Coordination coordination, MetaServiceBlockingStub meta) {
-    return new Exports(
+  ExportService exports(
+      QueryGateway gateway, Coordination coordination, MetaServiceBlockingStub meta) {
+    return new ExportService(
         gateway,
         new OutputGuard(meta),
         coordination::jobs,
@@ -88,19 +89,19 @@ public class TestingBeans {
 
   @Produces
   @Singleton
-  Authenticator authenticator(TestingWarehouse warehouse) {
+  Authenticator authenticator(TestingWebWarehouse warehouse) {
     return warehouse.authenticator();
   }
 
   @Produces
   @Singleton
-  MetaServiceBlockingStub meta(TestingWarehouse warehouse) {
+  MetaServiceBlockingStub meta(TestingWebWarehouse warehouse) {
     return warehouse.meta().stub();
   }
 
   @Produces
   @Singleton
-  CatalogAccess catalog(TestingWarehouse warehouse) {
+  CatalogAccess catalog(TestingWebWarehouse warehouse) {
     return warehouse::catalog;
   }
 }

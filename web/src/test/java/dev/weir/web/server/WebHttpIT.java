@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.web.testing.TestingDashboards;
-import dev.weir.web.testing.TestingWarehouse;
+import dev.weir.web.testing.TestingWebWarehouse;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.io.ByteArrayInputStream;
@@ -65,12 +65,12 @@ class WebHttpIT {
               request(url, token)
                   .header("Content-Type", JSON)
                   .method(method, BodyPublishers.ofString("{}"));
-          HttpResponse<String> answer = client.send(request.build(), BodyHandlers.ofString());
+          HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
 
           // Then
-          assertThat(answer.statusCode()).as(method + " " + url).isEqualTo(401);
-          assertThat(error(answer).path("code").asText()).isEqualTo("UNAUTHENTICATED");
-          assertThat(answer.body()).doesNotContain("wrong");
+          assertThat(response.statusCode()).as(method + " " + url).isEqualTo(401);
+          assertThat(error(response).path("code").asText()).isEqualTo("UNAUTHENTICATED");
+          assertThat(response.body()).doesNotContain("wrong");
         }
       }
     }
@@ -81,7 +81,7 @@ class WebHttpIT {
   void shouldSignInAndOutWithACookieThatScriptsCannotRead() throws Exception {
     // When
     HttpResponse<String> signedIn =
-        post("/api/v1/session", null, "{\"token\": \"" + TestingWarehouse.BOB + "\"}");
+        post("/api/v1/session", null, "{\"token\": \"" + TestingWebWarehouse.BOB + "\"}");
     String header = signedIn.headers().firstValue("Set-Cookie").orElseThrow();
     String cookie = header.substring(0, header.indexOf(';'));
 
@@ -90,7 +90,7 @@ class WebHttpIT {
     assertThat(json(signedIn).path("principal").asText()).isEqualTo("bob");
     assertThat(json(signedIn).path("version").asText()).isNotBlank();
     assertThat(header).contains("HttpOnly", "SameSite=Strict", "Path=/").doesNotContain("Secure");
-    assertThat(header).doesNotContain(TestingWarehouse.BOB);
+    assertThat(header).doesNotContain(TestingWebWarehouse.BOB);
     assertThat(get("/api/v1/session", Map.of("Cookie", cookie)).statusCode()).isEqualTo(200);
 
     // When a modifying request lacks the CSRF headers
@@ -129,7 +129,7 @@ class WebHttpIT {
             "POST",
             "/api/v1/session",
             Map.of("Content-Type", JSON, "X-Forwarded-Proto", "https"),
-            "{\"token\": \"" + TestingWarehouse.BOB + "\"}");
+            "{\"token\": \"" + TestingWebWarehouse.BOB + "\"}");
     assertThat(signedIn.headers().firstValue("Set-Cookie").orElseThrow()).contains("Secure");
   }
 
@@ -140,9 +140,9 @@ class WebHttpIT {
     String body = "{\"filters\": {\"delay\": {\"min\": 7, \"max\": 7}}}";
 
     // When
-    HttpResponse<String> first = post(url, TestingWarehouse.ADA, body);
-    HttpResponse<String> second = post(url, TestingWarehouse.ADA, body);
-    HttpResponse<String> plain = post(url, TestingWarehouse.ADA, "{}");
+    HttpResponse<String> first = post(url, TestingWebWarehouse.ADA, body);
+    HttpResponse<String> second = post(url, TestingWebWarehouse.ADA, body);
+    HttpResponse<String> plain = post(url, TestingWebWarehouse.ADA, "{}");
 
     // Then
     assertThat(first.statusCode()).isEqualTo(200);
@@ -161,16 +161,16 @@ class WebHttpIT {
     String url = "/api/v1/dashboards/on-time/charts/days/data";
 
     // Then
-    assertRefused(post(url, TestingWarehouse.ADA, "{\n  \"filters\": }"), "BAD_REQUEST", 2);
-    assertRefused(post(url, TestingWarehouse.ADA, "{\"filter\": {}}"), "BAD_REQUEST", 1);
-    assertRefused(post(url, TestingWarehouse.ADA, "{\"rowsMax\": \"many\"}"), "BAD_REQUEST", 1);
-    assertRefused(post(url, TestingWarehouse.ADA, "[]"), "BAD_REQUEST", 1);
-    assertThat(error(post(url, TestingWarehouse.ADA, "{\"filter\": {}}")).path("hint").asText())
+    assertRejected(post(url, TestingWebWarehouse.ADA, "{\n  \"filters\": }"), "BAD_REQUEST", 2);
+    assertRejected(post(url, TestingWebWarehouse.ADA, "{\"filter\": {}}"), "BAD_REQUEST", 1);
+    assertRejected(post(url, TestingWebWarehouse.ADA, "{\"rowsMax\": \"many\"}"), "BAD_REQUEST", 1);
+    assertRejected(post(url, TestingWebWarehouse.ADA, "[]"), "BAD_REQUEST", 1);
+    assertThat(error(post(url, TestingWebWarehouse.ADA, "{\"filter\": {}}")).path("hint").asText())
         .contains("filters");
-    assertThat(error(post(url, TestingWarehouse.ADA, "{\"rowsMax\": 0}")).path("code").asText())
+    assertThat(error(post(url, TestingWebWarehouse.ADA, "{\"rowsMax\": 0}")).path("code").asText())
         .isEqualTo("BAD_REQUEST");
     assertThat(
-            error(post(url, TestingWarehouse.ADA, "{\"asOf\": \"yesterday\"}"))
+            error(post(url, TestingWebWarehouse.ADA, "{\"asOf\": \"yesterday\"}"))
                 .path("code")
                 .asText())
         .isEqualTo("BAD_REQUEST");
@@ -194,13 +194,16 @@ class WebHttpIT {
     HttpResponse<String> malformed = put("/api/v1/dashboards/on-time", "{\"kind\": ");
 
     HttpResponse<String> checked =
-        post("/api/v1/dashboards/new/check", TestingWarehouse.ADA, named("new", "New"));
+        post("/api/v1/dashboards/new/check", TestingWebWarehouse.ADA, named("new", "New"));
     HttpResponse<String> refused =
-        post("/api/v1/dashboards/on-time/check", TestingWarehouse.ADA, TestingDashboards.broken());
+        post(
+            "/api/v1/dashboards/on-time/check",
+            TestingWebWarehouse.ADA,
+            TestingDashboards.broken());
 
     // Then
     assertThat(checked.statusCode()).isEqualTo(204);
-    assertThat(get("/api/v1/dashboards/new", bearer(TestingWarehouse.ADA)).statusCode())
+    assertThat(get("/api/v1/dashboards/new", bearer(TestingWebWarehouse.ADA)).statusCode())
         .isEqualTo(404);
     assertThat(error(refused).path("message")).isEqualTo(error(broken).path("message"));
     assertThat(broken.statusCode()).isEqualTo(422);
@@ -219,13 +222,13 @@ class WebHttpIT {
   void shouldRejectStaleVersions() throws Exception {
     // Given
     long version =
-        json(get("/api/v1/dashboards/on-time", bearer(TestingWarehouse.ADA)))
+        json(get("/api/v1/dashboards/on-time", bearer(TestingWebWarehouse.ADA)))
             .path("version")
             .asLong();
     Map<String, String> headers =
         Map.of(
             "Authorization",
-            "Bearer " + TestingWarehouse.ADA,
+            "Bearer " + TestingWebWarehouse.ADA,
             "Content-Type",
             JSON,
             "If-Match",
@@ -247,7 +250,7 @@ class WebHttpIT {
     byte[] huge = new byte[BodyLimitFilter.BODY_BYTES_MAX + 1_000_000];
     Arrays.fill(huge, (byte) ' ');
     HttpRequest.Builder request =
-        request("/api/v1/dashboards/on-time", TestingWarehouse.ADA).header("Content-Type", JSON);
+        request("/api/v1/dashboards/on-time", TestingWebWarehouse.ADA).header("Content-Type", JSON);
 
     // Then
     for (HttpRequest.BodyPublisher body :
@@ -264,19 +267,20 @@ class WebHttpIT {
       }
       assertThat(status).isEqualTo(413);
     }
-    assertThat(get("/api/v1/dashboards", bearer(TestingWarehouse.ADA)).statusCode()).isEqualTo(200);
+    assertThat(get("/api/v1/dashboards", bearer(TestingWebWarehouse.ADA)).statusCode())
+        .isEqualTo(200);
   }
 
   @Test
   void shouldReturnAnErrorBodyForUnknownPaths() throws Exception {
-    HttpResponse<String> unknown = get("/api/v1/nothing", bearer(TestingWarehouse.ADA));
+    HttpResponse<String> unknown = get("/api/v1/nothing", bearer(TestingWebWarehouse.ADA));
     assertThat(unknown.statusCode()).isEqualTo(404);
     assertThat(error(unknown).path("code").asText()).isEqualTo("RESOURCE_NOT_FOUND");
     assertThat(error(unknown).path("hint").asText()).contains("GET /api/v1/openapi ");
-    HttpResponse<String> slug = get("/api/v1/dashboards/gone", bearer(TestingWarehouse.ADA));
+    HttpResponse<String> slug = get("/api/v1/dashboards/gone", bearer(TestingWebWarehouse.ADA));
     assertThat(slug.statusCode()).isEqualTo(404);
     assertThat(error(slug).path("message").asText()).contains("gone");
-    assertThat(send("PATCH", "/api/v1/home", bearer(TestingWarehouse.ADA)).statusCode())
+    assertThat(send("PATCH", "/api/v1/home", bearer(TestingWebWarehouse.ADA)).statusCode())
         .isEqualTo(405);
   }
 
@@ -290,32 +294,34 @@ class WebHttpIT {
         """;
 
     // Then
-    assertThat(send("PUT", "/api/v1/roles/readers", json(TestingWarehouse.BOB), role).statusCode())
+    assertThat(
+            send("PUT", "/api/v1/roles/readers", json(TestingWebWarehouse.BOB), role).statusCode())
         .isEqualTo(403);
     HttpResponse<String> stored =
-        send("PUT", "/api/v1/roles/readers", json(TestingWarehouse.ADA), role);
+        send("PUT", "/api/v1/roles/readers", json(TestingWebWarehouse.ADA), role);
     assertThat(stored.statusCode()).isEqualTo(200);
-    assertThat(json(get("/api/v1/roles/readers", bearer(TestingWarehouse.ADA))))
+    assertThat(json(get("/api/v1/roles/readers", bearer(TestingWebWarehouse.ADA))))
         .isEqualTo(json(stored));
-    assertThat(json(get("/api/v1/roles", bearer(TestingWarehouse.ADA)))).contains(json(stored));
+    assertThat(json(get("/api/v1/roles", bearer(TestingWebWarehouse.ADA)))).contains(json(stored));
     HttpResponse<String> wrong =
         send(
             "PUT",
             "/api/v1/roles/readers",
-            json(TestingWarehouse.ADA),
+            json(TestingWebWarehouse.ADA),
             "{\"members\": [], \"grants\": [{\"object\": \"x\", \"privileges\": [\"READ\"]}]}");
     assertThat(error(wrong).path("message").asText()).contains("READ");
     HttpResponse<String> refused =
         send(
             "PUT",
             "/api/v1/roles/readers",
-            json(TestingWarehouse.ADA),
+            json(TestingWebWarehouse.ADA),
             "{\"members\": [\"nobody\"], \"grants\": []}");
     assertThat(refused.statusCode()).isEqualTo(400);
     assertThat(error(refused).path("hint").asText()).isEqualTo("Create it first.");
-    assertThat(send("DELETE", "/api/v1/roles/readers", bearer(TestingWarehouse.ADA)).statusCode())
+    assertThat(
+            send("DELETE", "/api/v1/roles/readers", bearer(TestingWebWarehouse.ADA)).statusCode())
         .isEqualTo(204);
-    assertThat(get("/api/v1/roles/readers", bearer(TestingWarehouse.ADA)).statusCode())
+    assertThat(get("/api/v1/roles/readers", bearer(TestingWebWarehouse.ADA)).statusCode())
         .isEqualTo(404);
   }
 
@@ -342,7 +348,7 @@ class WebHttpIT {
     assertThat(get("/assets/gone.js", Map.of()).statusCode()).isEqualTo(404);
     assertThat(get("/../application.properties", Map.of()).body()).doesNotContain("quarkus");
     assertThat(
-            get("/api/v1/session", bearer(TestingWarehouse.ADA))
+            get("/api/v1/session", bearer(TestingWebWarehouse.ADA))
                 .headers()
                 .firstValue("X-Content-Type-Options"))
         .hasValue("nosniff");
@@ -362,21 +368,21 @@ class WebHttpIT {
             "/api/v1/catalog/default/flights/files",
             "/api/v1/catalog/default/flights/sample?limit=3",
             "/api/v1/dashboards/on-time/filters/origin/options?q=o")) {
-      HttpResponse<String> answer = get(url, bearer(TestingWarehouse.ADA));
-      assertThat(answer.statusCode()).as(url + " " + answer.body()).isEqualTo(200);
-      assertThat(json(answer).size()).as(url).isPositive();
+      HttpResponse<String> response = get(url, bearer(TestingWebWarehouse.ADA));
+      assertThat(response.statusCode()).as(url + " " + response.body()).isEqualTo(200);
+      assertThat(json(response).size()).as(url).isPositive();
     }
   }
 
-  private void assertRefused(HttpResponse<String> answer, String code, int line)
+  private void assertRejected(HttpResponse<String> response, String code, int line)
       throws IOException {
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
-    assertThat(error(answer).path("code").asText()).isEqualTo(code);
-    assertThat(error(answer).path("line").asInt()).isEqualTo(line);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
+    assertThat(error(response).path("code").asText()).isEqualTo(code);
+    assertThat(error(response).path("line").asInt()).isEqualTo(line);
   }
 
   private HttpResponse<String> put(String url, String body) throws Exception {
-    return send("PUT", url, json(TestingWarehouse.ADA), body);
+    return send("PUT", url, json(TestingWebWarehouse.ADA), body);
   }
 
   private HttpResponse<String> post(String url, String token, String body) throws Exception {
@@ -415,11 +421,11 @@ class WebHttpIT {
     return Map.of("Authorization", "Bearer " + token, "Content-Type", JSON);
   }
 
-  private static JsonNode json(HttpResponse<String> answer) throws IOException {
-    return MAPPER.readTree(answer.body());
+  private static JsonNode json(HttpResponse<String> response) throws IOException {
+    return MAPPER.readTree(response.body());
   }
 
-  private static JsonNode error(HttpResponse<String> answer) throws IOException {
-    return json(answer).path("error");
+  private static JsonNode error(HttpResponse<String> response) throws IOException {
+    return json(response).path("error");
   }
 }

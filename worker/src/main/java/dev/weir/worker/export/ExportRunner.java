@@ -16,11 +16,11 @@ import dev.weir.queue.Job;
 import dev.weir.report.file.FileOptions;
 import dev.weir.report.file.ResultFile;
 import dev.weir.storage.StorageFailures;
-import dev.weir.storage.result.KeptResults;
-import dev.weir.worker.query.QueryOfJob;
+import dev.weir.storage.result.JobResultStore;
+import dev.weir.worker.query.JobQueries;
+import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
-import dev.weir.worker.run.Owners;
 import dev.weir.worker.run.ResumableQuery;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,12 +38,13 @@ public final class ExportRunner implements JobHandler {
   private static final ObjectMapper JSON = JsonMappers.LENIENT_LONGS;
 
   private final QueryGateway gateway;
-  private final Owners owners;
-  private final Supplier<KeptResults> results;
+  private final JobAuthorResolver authors;
+  private final Supplier<JobResultStore> results;
 
-  public ExportRunner(QueryGateway gateway, Owners owners, Supplier<KeptResults> results) {
+  public ExportRunner(
+      QueryGateway gateway, JobAuthorResolver authors, Supplier<JobResultStore> results) {
     this.gateway = gateway;
-    this.owners = owners;
+    this.authors = authors;
     this.results = results;
   }
 
@@ -58,9 +59,9 @@ public final class ExportRunner implements JobHandler {
     try {
       BackgroundExport export = JSON.readValue(job.arguments(), BackgroundExport.class);
       ResumableQuery.Outcome outcome =
-          new ResumableQuery(gateway, QueryOfJob.request(export.query(), owners.load(run), job))
+          new ResumableQuery(gateway, JobQueries.request(export.query(), authors.load(run), job))
               .run(null, query -> await(query, run));
-      QueryStatus status = QueryOfJob.requireSuccess(outcome.status(), run);
+      QueryStatus status = JobQueries.requireSuccess(outcome.status(), run);
       if (status.stats().truncated()) {
         throw new WeirException(
             ErrorCode.RESULT_TOO_LARGE,
@@ -68,7 +69,7 @@ public final class ExportRunner implements JobHandler {
             "Split the export into several queries with WHERE clauses.");
       }
       run.progress(-1, "writing %,d rows".formatted(status.stats().rowsReturned()));
-      long bytes = keep(job.id(), outcome.query(), export.format());
+      long bytes = storeFile(job.id(), outcome.query(), export.format());
       ObjectNode result =
           JSON.valueToTree(
               new ExportedFile(
@@ -76,7 +77,7 @@ public final class ExportRunner implements JobHandler {
                   export.format(),
                   bytes,
                   status.stats().rowsReturned(),
-                  job.createdEpochMillis() + KeptResults.KEPT.toMillis()));
+                  job.createdEpochMillis() + JobResultStore.RETENTION.toMillis()));
       return result.set(ExportedFile.ACCESS_FIELD, JSON.valueToTree(status.access())).toString();
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(
@@ -88,14 +89,14 @@ public final class ExportRunner implements JobHandler {
 
   private static QueryStatus await(QueryHandle query, JobRun run) throws InterruptedException {
     try {
-      return QueryOfJob.await(query, run);
+      return JobQueries.await(query, run);
     } catch (InterruptedException e) {
       query.cancel();
       throw e;
     }
   }
 
-  private long keep(String job, QueryHandle query, ExportFormat format) throws IOException {
+  private long storeFile(String job, QueryHandle query, ExportFormat format) throws IOException {
     try (ResultFile file = ResultFile.create(FileOptions.EXPORT)) {
       switch (format) {
         case CSV -> file.writeCsv(query::writeArrow);
@@ -105,9 +106,9 @@ public final class ExportRunner implements JobHandler {
         }
       }
       long bytes = Files.size(file.path());
-      KeptResults kept = results.get();
-      kept.moveFile(job, file.path());
-      kept.sweep(Instant.now());
+      JobResultStore store = results.get();
+      store.moveFile(job, file.path());
+      store.sweep(Instant.now());
       return bytes;
     }
   }

@@ -8,10 +8,10 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.queue.Job;
-import dev.weir.worker.query.QueryOfJob;
+import dev.weir.worker.query.JobQueries;
+import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
-import dev.weir.worker.run.Owners;
 import dev.weir.worker.run.ResumableQuery;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,11 +26,11 @@ public final class VacuumRunner implements JobHandler {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private final QueryGateway gateway;
-  private final Owners owners;
+  private final JobAuthorResolver authors;
 
-  public VacuumRunner(QueryGateway gateway, Owners owners) {
+  public VacuumRunner(QueryGateway gateway, JobAuthorResolver authors) {
     this.gateway = gateway;
-    this.owners = owners;
+    this.authors = authors;
   }
 
   @Override
@@ -43,10 +43,10 @@ public final class VacuumRunner implements JobHandler {
     Job job = run.job();
     QueryRequest request =
         QueryRequest.of(
-            owners.load(run), "VACUUM WAREHOUSE", new Origin(Origin.Kind.JOB, job.id(), null));
+            authors.load(run), "VACUUM WAREHOUSE", new Origin(Origin.Kind.JOB, job.id(), null));
     ResumableQuery.Outcome outcome =
-        new ResumableQuery(gateway, request).run(null, query -> QueryOfJob.await(query, run));
-    QueryStatus status = QueryOfJob.requireSuccess(outcome.status(), run);
+        new ResumableQuery(gateway, request).run(null, query -> JobQueries.await(query, run));
+    QueryStatus status = JobQueries.requireSuccess(outcome.status(), run);
     try {
       ByteArrayOutputStream rows = new ByteArrayOutputStream();
       outcome.query().writeJsonRows(0, Math.toIntExact(status.stats().rowsReturned()), rows);

@@ -27,10 +27,10 @@ import dev.weir.database.NotebookRunRepository;
 import dev.weir.database.RunDocument;
 import dev.weir.database.StoredContent;
 import dev.weir.queue.Job;
+import dev.weir.worker.run.IdempotentStatements;
+import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
-import dev.weir.worker.run.Owners;
-import dev.weir.worker.run.Repeatable;
 import dev.weir.worker.run.ResumableQuery;
 import java.time.InstantSource;
 import java.util.List;
@@ -50,15 +50,18 @@ public final class NotebookRunner implements JobHandler {
   private final ContentRepository contents;
   private final NotebookRunRepository runs;
   private final QueryGateway gateway;
-  private final Owners owners;
+  private final JobAuthorResolver authors;
   private final InstantSource clock;
 
   public NotebookRunner(
-      MetadataDatabase database, QueryGateway gateway, Owners owners, InstantSource clock) {
+      MetadataDatabase database,
+      QueryGateway gateway,
+      JobAuthorResolver authors,
+      InstantSource clock) {
     this.contents = new ContentRepository(database);
     this.runs = new NotebookRunRepository(database);
     this.gateway = gateway;
-    this.owners = owners;
+    this.authors = authors;
     this.clock = clock;
   }
 
@@ -73,7 +76,7 @@ public final class NotebookRunner implements JobHandler {
     ContentKey key =
         new ContentKey(
             job.tenant(), ContentKind.NOTEBOOK, read(job.arguments()).path("slug").asText());
-    StoredContent stored = contents.find(key).orElseThrow(() -> gone(job));
+    StoredContent stored = contents.find(key).orElseThrow(() -> deleted(job));
     JsonNode resource = read(stored.resource());
     NotebookSpec spec = spec(resource);
     Caller author = author(run, stored);
@@ -102,7 +105,7 @@ public final class NotebookRunner implements JobHandler {
       QueryStatus status = outcome.status();
       boolean succeeded = status.state() == QueryState.SUCCEEDED;
       document.add(
-          new RunDocument.Ran(
+          new RunDocument.ExecutedCell(
               cell.name(), String.valueOf(cell.sql()), statement.reads(), statement.values()),
           status,
           succeeded ? outcome.query() : null);
@@ -138,7 +141,7 @@ public final class NotebookRunner implements JobHandler {
    */
   private Caller author(JobRun run, StoredContent notebook) {
     try {
-      return owners.load(run, notebook.summary(), null);
+      return authors.load(run, notebook.summary(), null);
     } catch (WeirException e) {
       if (e.code() == ErrorCode.PERMISSION_DENIED) {
         long now = clock.millis();
@@ -188,7 +191,8 @@ public final class NotebookRunner implements JobHandler {
     Predicate<String> tables = CellStatement.tables(gateway::describe, author, spec.namespace());
     for (Cell cell : queries(spec)) {
       CellStatement statement = CellStatement.of(spec, cell, tables);
-      if (!Repeatable.is(gateway, statement.request(author, spec, origin(name, cell)))) {
+      if (!IdempotentStatements.isIdempotent(
+          gateway, statement.request(author, spec, origin(name, cell)))) {
         throw new WeirException(
             ErrorCode.COMMIT_STATE_UNKNOWN,
             "The run was interrupted, and it is unknown whether cell \""
@@ -208,7 +212,7 @@ public final class NotebookRunner implements JobHandler {
         : new WeirException(ErrorCode.valueOf(error.code()), cell + error.message(), error.hint());
   }
 
-  private static WeirException gone(Job job) {
+  private static WeirException deleted(Job job) {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND, job.subject() + " was deleted.", "No action is required.");
   }

@@ -12,12 +12,12 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.queue.Job;
 import dev.weir.storage.StorageFailures;
-import dev.weir.storage.result.KeptResults;
-import dev.weir.worker.notebook.CellRun;
-import dev.weir.worker.notebook.CellRuns;
+import dev.weir.storage.result.JobResultStore;
+import dev.weir.worker.notebook.CellJobPublisher;
+import dev.weir.worker.notebook.CellJobRun;
+import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
-import dev.weir.worker.run.Owners;
 import dev.weir.worker.run.ResumableQuery;
 import java.io.IOException;
 import java.time.Instant;
@@ -39,9 +39,9 @@ public final class QueryRunner implements JobHandler {
   private static final ObjectMapper JSON = JsonMappers.LENIENT_LONGS;
 
   private final QueryGateway gateway;
-  private final Owners owners;
-  private final Supplier<KeptResults> results;
-  private final CellRuns cells;
+  private final JobAuthorResolver authors;
+  private final Supplier<JobResultStore> results;
+  private final CellJobPublisher cells;
 
   /**
    * Creates the runner.
@@ -49,9 +49,12 @@ public final class QueryRunner implements JobHandler {
    * @param cells publishes the progress of jobs that run notebook cells
    */
   public QueryRunner(
-      QueryGateway gateway, Owners owners, Supplier<KeptResults> results, CellRuns cells) {
+      QueryGateway gateway,
+      JobAuthorResolver authors,
+      Supplier<JobResultStore> results,
+      CellJobPublisher cells) {
     this.gateway = gateway;
-    this.owners = owners;
+    this.authors = authors;
     this.results = results;
     this.cells = cells;
   }
@@ -63,24 +66,25 @@ public final class QueryRunner implements JobHandler {
 
   @Override
   public @Nullable String run(JobRun run) throws InterruptedException {
-    BackgroundQuery asked = read(run.job().arguments());
-    if (asked.cell() == null) {
-      return run(run, asked, (status, query) -> {});
+    BackgroundQuery submitted = read(run.job().arguments());
+    if (submitted.cell() == null) {
+      return run(run, submitted, (status, query) -> {});
     }
-    try (CellRun shown = cells.show(run, asked.cell())) {
-      return run(shown, asked, shown::keep);
+    try (CellJobRun cellRun = cells.wrap(run, submitted.cell())) {
+      return run(cellRun, submitted, cellRun::storeResult);
     }
   }
 
   /**
    * Runs the query and stores its result.
    *
-   * @param keeper called after the result is written to the object store
+   * @param onStored called after the result is written to the object store
    */
-  private String run(JobRun run, BackgroundQuery asked, BiConsumer<QueryStatus, QueryHandle> keeper)
+  private String run(
+      JobRun run, BackgroundQuery submitted, BiConsumer<QueryStatus, QueryHandle> onStored)
       throws InterruptedException {
     Job job = run.job();
-    QueryRequest request = QueryOfJob.request(asked, owners.load(run), job);
+    QueryRequest request = JobQueries.request(submitted, authors.load(run), job);
     Instant now = Instant.now();
     QueryCheckpoint previous = QueryCheckpoint.parse(job.progress().checkpoint());
     QueryHandle running = previous == null ? null : findRunning(previous, request, now);
@@ -99,16 +103,16 @@ public final class QueryRunner implements JobHandler {
                   if (running == null || !running.id().equals(execution.id())) {
                     checkpoint(run, begun, execution);
                   }
-                  return QueryOfJob.await(execution, run);
+                  return JobQueries.await(execution, run);
                 });
     QueryHandle query = outcome.query();
-    QueryStatus status = QueryOfJob.requireSuccess(outcome.status(), run);
+    QueryStatus status = JobQueries.requireSuccess(outcome.status(), run);
     run.progress(100, "storing the result");
     try {
-      KeptResults kept = results.get();
-      kept.write(job.id(), status.stats().rowsReturned(), query);
-      kept.sweep(Instant.now());
-      keeper.accept(status, query);
+      JobResultStore store = results.get();
+      store.write(job.id(), status.stats().rowsReturned(), query);
+      store.sweep(Instant.now());
+      onStored.accept(status, query);
       return JSON.writeValueAsString(status);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("failed to serialize the query status", e);
@@ -141,10 +145,10 @@ public final class QueryRunner implements JobHandler {
     if (status != null && !status.state().isFinal()) {
       return found;
     }
-    boolean without =
+    boolean withoutEffect =
         status != null && status.error() != null && WITHOUT_EFFECT.contains(status.error().code());
     QueryRequest again = previous.isDeduplicatedAt(now) ? request : request.withWriteId(null);
-    if (!without && !new ResumableQuery(gateway, again).isSafeToResubmit()) {
+    if (!withoutEffect && !new ResumableQuery(gateway, again).isSafeToResubmit()) {
       throw ResumableQuery.unknownOutcome();
     }
     return null;

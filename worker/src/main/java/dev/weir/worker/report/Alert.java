@@ -133,10 +133,10 @@ record Alert(boolean holds, String text) {
 
   private static Alert compare(AlertCondition condition, JsonNode cell, String where) {
     BigDecimal threshold = BigDecimal.valueOf(condition.threshold());
-    BigDecimal figure = number(cell);
-    if (figure != null) {
-      String text = shortened(figure, threshold).stripTrailingZeros().toPlainString();
-      return describe(condition, text, figure.compareTo(threshold));
+    BigDecimal value = number(cell);
+    if (value != null) {
+      String text = shortened(value, threshold).stripTrailingZeros().toPlainString();
+      return describe(condition, text, value.compareTo(threshold));
     }
     return switch (cell.asText()) {
       case "Infinity" -> describe(condition, "Infinity", 1);
@@ -172,14 +172,14 @@ record Alert(boolean holds, String text) {
   /**
    * Rounds the value to four digits, unless that would change its comparison with the threshold.
    */
-  private static BigDecimal shortened(BigDecimal figure, BigDecimal threshold) {
-    int whole = figure.precision() - figure.scale();
+  private static BigDecimal shortened(BigDecimal value, BigDecimal threshold) {
+    int whole = value.precision() - value.scale();
     int decimals = Math.max(0, DIGITS - whole);
-    if (figure.scale() <= decimals) {
-      return figure;
+    if (value.scale() <= decimals) {
+      return value;
     }
-    BigDecimal rounded = figure.setScale(decimals, RoundingMode.HALF_EVEN);
-    return rounded.compareTo(threshold) == figure.compareTo(threshold) ? rounded : figure;
+    BigDecimal rounded = value.setScale(decimals, RoundingMode.HALF_EVEN);
+    return rounded.compareTo(threshold) == value.compareTo(threshold) ? rounded : value;
   }
 
   private static @Nullable BigDecimal number(JsonNode cell) {

@@ -5,7 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
-import dev.weir.worker.run.Owners;
+import dev.weir.worker.run.JobAuthorResolver;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -23,15 +23,15 @@ final class Audience {
   private final Map<String, Caller> users = new HashMap<>();
   private final Set<String> knownNames;
 
-  Audience(Owners owners, Caller author) {
+  Audience(JobAuthorResolver authors, Caller author) {
     this.author = author;
-    this.guard = owners.guard();
-    owners
+    this.guard = authors.guard();
+    authors
         .users()
         .list(author.tenant())
         .forEach(user -> users.merge(fold(user.principal()), user, Caller::limitedBy));
     this.knownNames =
-        owners.users().listKnownNames(author.tenant()).stream()
+        authors.users().listKnownNames(author.tenant()).stream()
             .map(Audience::fold)
             .collect(Collectors.toSet());
   }

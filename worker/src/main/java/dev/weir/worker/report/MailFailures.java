@@ -12,10 +12,10 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
 /** Classifies SMTP failures by their reply codes (RFC 5321, 3463 and 4954). Pure functions. */
 final class MailFailures {
-  private static final String SMALLER =
+  private static final String SIZE_HINT =
       "Show fewer rows or charts, send the report to a bucket, or raise the server's limit"
           + " (message_size_limit in Postfix).";
-  private static final String RETRIED = "Delivery is retried automatically.";
+  private static final String RETRY_HINT = "Delivery is retried automatically.";
   private static final int AUTHENTICATION_REQUIRED = 530;
   private static final int STORAGE_EXCEEDED = 552;
   private static final Pattern TOO_BIG = Pattern.compile("5\\d\\d[ -]5\\.(3\\.4|2\\.3)\\b");
@@ -34,7 +34,7 @@ final class MailFailures {
             bytes,
             host,
             bytesMax),
-        SMALLER);
+        SIZE_HINT);
   }
 
   /**
@@ -53,7 +53,7 @@ final class MailFailures {
       return new WeirException(
           ErrorCode.UNAVAILABLE,
           "Authentication with the mail server " + host + " failed temporarily: " + reason,
-          RETRIED,
+          RETRY_HINT,
           failure);
     }
     if (code / 100 == 2) {
@@ -98,7 +98,7 @@ final class MailFailures {
     return new WeirException(
         ErrorCode.UNAVAILABLE,
         "Could not send email through the mail server " + host + ": " + reason(failure),
-        RETRIED,
+        RETRY_HINT,
         failure);
   }
 
@@ -109,7 +109,7 @@ final class MailFailures {
       return new WeirException(
           ErrorCode.UNAVAILABLE,
           "The mail server temporarily rejected the email to " + to + ": " + reply,
-          RETRIED,
+          RETRY_HINT,
           failure);
     }
     if (MAILBOX_FULL.matcher(reply).lookingAt()) {
@@ -123,7 +123,7 @@ final class MailFailures {
       return new WeirException(
           ErrorCode.RESULT_TOO_LARGE,
           "The email is too large for the mail server " + host + ": " + reply,
-          SMALLER,
+          SIZE_HINT,
           failure);
     }
     if (code == AUTHENTICATION_REQUIRED) {

@@ -97,7 +97,7 @@ final class MailTokens {
   }
 
   private Grant readGrant() {
-    HttpUrl url = HttpUrl.parse(secrets.require(Mails.SECRET, "tokenUrl"));
+    HttpUrl url = HttpUrl.parse(secrets.require(MailSender.SECRET, "tokenUrl"));
     if (url == null || !(url.isHttps() || LOOPBACK.contains(url.host()))) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
@@ -105,7 +105,7 @@ final class MailTokens {
           "Set it to the token endpoint of the identity provider.");
     }
     Map<String, String> form = new LinkedHashMap<>();
-    form.put("client_id", secrets.require(Mails.SECRET, "clientId"));
+    form.put("client_id", secrets.require(MailSender.SECRET, "clientId"));
     Optional<String> refreshToken = find("refreshToken");
     if (refreshToken.isPresent()) {
       form.put("grant_type", REFRESH_TOKEN);
@@ -113,14 +113,14 @@ final class MailTokens {
       find("clientSecret").ifPresent(secret -> form.put("client_secret", secret));
     } else {
       form.put("grant_type", "client_credentials");
-      form.put("client_secret", secrets.require(Mails.SECRET, "clientSecret"));
+      form.put("client_secret", secrets.require(MailSender.SECRET, "clientSecret"));
     }
     find("scope").ifPresent(scope -> form.put("scope", scope));
     return new Grant(url, form);
   }
 
   private Optional<String> find(String key) {
-    return secrets.find(Mails.SECRET, key).filter(value -> !value.isEmpty());
+    return secrets.find(MailSender.SECRET, key).filter(value -> !value.isEmpty());
   }
 
   private JsonNode request(Grant current) {

@@ -33,9 +33,9 @@ import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportRows;
 import dev.weir.storage.ObjectStore;
+import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
-import dev.weir.worker.run.Owners;
 import dev.weir.worker.run.RetryDecision;
 import dev.weir.worker.run.Worker;
 import java.time.InstantSource;
@@ -63,9 +63,9 @@ public final class ReportRunner implements JobHandler {
   private final ContentRepository contents;
   private final ReportRunRepository runs;
   private final QueryGateway gateway;
-  private final Owners owners;
-  private final Parts parts;
-  private final Sender sender;
+  private final JobAuthorResolver authors;
+  private final Dependencies dependencies;
+  private final ReportSender sender;
   private final InstantSource clock;
 
   /**
@@ -75,21 +75,22 @@ public final class ReportRunner implements JobHandler {
    * @param writer writes the results to files
    * @param settings the delivery configuration
    */
-  public record Parts(ReportReader reader, DocumentWriter writer, ReportSettings settings) {}
+  public record Dependencies(
+      ReportReader reader, DocumentWriter writer, ReportDeliveryConfig settings) {}
 
   public ReportRunner(
       MetadataDatabase database,
       QueryGateway gateway,
-      Owners owners,
-      Parts parts,
+      JobAuthorResolver authors,
+      Dependencies dependencies,
       Supplier<ObjectStore> store,
       InstantSource clock) {
     this.contents = new ContentRepository(database);
     this.runs = new ReportRunRepository(database);
     this.gateway = gateway;
-    this.owners = owners;
-    this.parts = parts;
-    this.sender = new Sender(parts.settings(), store);
+    this.authors = authors;
+    this.dependencies = dependencies;
+    this.sender = new ReportSender(dependencies.settings(), store);
     this.clock = clock;
   }
 
@@ -104,32 +105,32 @@ public final class ReportRunner implements JobHandler {
     JsonNode arguments = read(job.arguments());
     ContentKey key =
         new ContentKey(job.tenant(), ContentKind.REPORT, arguments.path("slug").asText());
-    StoredContent stored = contents.find(key).orElseThrow(() -> gone(job));
+    StoredContent stored = contents.find(key).orElseThrow(() -> deleted(job));
     Report report = report(stored.resource());
-    Attempt attempt =
-        new Attempt(
+    AttemptState attempt =
+        new AttemptState(
             run,
             key,
             report,
-            Delivered.read(job.progress().checkpoint(), clock.instant()),
+            DeliveryCheckpoint.read(job.progress().checkpoint(), clock.instant()),
             clock.millis());
     run.checkpoint(attempt.delivered.checkpoint());
     try {
-      Caller author = owners.load(run, stored.summary(), findShown(job.tenant(), report));
+      Caller author = authors.load(run, stored.summary(), findContent(job.tenant(), report));
       attempt.access = OutputAccess.personal(author);
-      attempt.audience = new Audience(owners, author);
+      attempt.audience = new Audience(authors, author);
       AlertCondition condition = report.getSpec().condition();
       if (condition != null) {
         attempt.alert = alert(attempt, condition, author);
-        boolean wanted =
+        boolean shouldSend =
             attempt.alert.holds() && !(condition.onlyOnChange() && wasAlerting(key, job));
-        if (!wanted && !arguments.path("asked").asBoolean()) {
-          keep(attempt, ReportRun.State.QUIET, "not sent: " + attempt.alert.text());
+        if (!shouldSend && !arguments.path("asked").asBoolean()) {
+          recordRun(attempt, ReportRun.State.QUIET, "not sent: " + attempt.alert.text());
           return null;
         }
       }
       int failedCharts = sendAll(attempt, attempt.audience, author);
-      keep(
+      recordRun(
           attempt,
           ReportRun.State.SENT,
           failedCharts == 0 ? "" : "sent; failed charts: " + failedCharts);
@@ -139,17 +140,17 @@ public final class ReportRunner implements JobHandler {
       throw decision;
     } catch (RuntimeException e) {
       ErrorCode code = e instanceof WeirException known ? known.code() : ErrorCode.INTERNAL;
-      fail(attempt, e, Worker.isPassing(code) && job.attempt() < job.attemptsMax());
+      fail(attempt, e, Worker.isTransient(code) && job.attempt() < job.attemptsMax());
       throw e;
     }
   }
 
   /** The mutable state of one attempt. Not thread-safe. */
-  private static final class Attempt {
+  private static final class AttemptState {
     private final JobRun run;
     private final ContentKey key;
     private final Report report;
-    private final Delivered delivered;
+    private final DeliveryCheckpoint delivered;
     private final long started;
     private @Nullable Alert alert;
     private @Nullable OutputAccess alertAccess;
@@ -159,7 +160,8 @@ public final class ReportRunner implements JobHandler {
 
     private @Nullable Audience audience;
 
-    private Attempt(JobRun run, ContentKey key, Report report, Delivered delivered, long started) {
+    private AttemptState(
+        JobRun run, ContentKey key, Report report, DeliveryCheckpoint delivered, long started) {
       this.run = run;
       this.key = key;
       this.report = report;
@@ -177,8 +179,8 @@ public final class ReportRunner implements JobHandler {
       return alert.holds() ? "The condition of this report is met." : "";
     }
 
-    private Sender.Letter letter(String alertText) {
-      return new Sender.Letter(
+    private ReportSender.Envelope envelope(String alertText) {
+      return new ReportSender.Envelope(
           run.job().id(),
           ReportReader.name(report),
           run.job().principal(),
@@ -187,7 +189,7 @@ public final class ReportRunner implements JobHandler {
     }
   }
 
-  private Alert alert(Attempt attempt, AlertCondition condition, Caller author) {
+  private Alert alert(AttemptState attempt, AlertCondition condition, Caller author) {
     ReportSpec spec = attempt.report.getSpec();
     QueryRequest query =
         new QueryRequest(
@@ -211,7 +213,7 @@ public final class ReportRunner implements JobHandler {
    * Returns the dashboard or notebook that the report sends, or null if it has none or it was
    * deleted.
    */
-  private @Nullable ContentSummary findShown(String tenant, Report report) {
+  private @Nullable ContentSummary findContent(String tenant, Report report) {
     ReportContent content = report.getSpec().content();
     ObjectRef shown =
         content.dashboardRef() == null ? content.notebookRef() : content.dashboardRef();
@@ -242,13 +244,13 @@ public final class ReportRunner implements JobHandler {
    * Performs all pending deliveries and returns the highest number of failed charts in any
    * recipient's copy.
    */
-  private int sendAll(Attempt attempt, Audience audience, Caller author)
+  private int sendAll(AttemptState attempt, Audience audience, Caller author)
       throws InterruptedException {
     List<Delivery> all = Delivery.of(attempt.report.getSpec().recipients());
     Map<Caller, ReportRows> rows = new HashMap<>();
     Map<ReportRows, Document> files = new HashMap<>();
-    WeirException passing = null;
-    WeirException lasting = null;
+    WeirException transientFailure = null;
+    WeirException permanentFailure = null;
     List<WeirException> deferred = new ArrayList<>();
     for (Delivery delivery : all) {
       if (attempt.delivered.contains(delivery.key())) {
@@ -262,23 +264,25 @@ public final class ReportRunner implements JobHandler {
         Caller reader = audience.reader(delivery.address());
         ReportRows seen = rows.get(reader);
         if (seen == null) {
-          seen = parts.reader().read(attempt.report, reader, attempt.delivered.asOf());
+          seen = dependencies.reader().read(attempt.report, reader, attempt.delivered.asOf());
           rows.put(reader, seen);
         }
         Document file =
             files.computeIfAbsent(
-                seen, one -> parts.writer().write(one, attempt.report.getSpec().format()));
+                seen, one -> dependencies.writer().write(one, attempt.report.getSpec().format()));
         deliver(attempt, delivery, seen, file).ifPresent(deferred::add);
       } catch (WeirException e) {
-        passing = passing == null && Worker.isPassing(e.code()) ? e : passing;
-        lasting = lasting == null && !Worker.isPassing(e.code()) ? e : lasting;
+        transientFailure =
+            transientFailure == null && Worker.isTransient(e.code()) ? e : transientFailure;
+        permanentFailure =
+            permanentFailure == null && !Worker.isTransient(e.code()) ? e : permanentFailure;
       }
     }
     if (!deferred.isEmpty()) {
       WeirException summary = summarize(deferred.getFirst(), attempt, all.size());
       throw DeliveryRetries.decide(summary, deferred, attempt.delivered.asOf(), clock.instant());
     }
-    WeirException failure = passing == null ? lasting : passing;
+    WeirException failure = transientFailure == null ? permanentFailure : transientFailure;
     if (failure != null) {
       throw summarize(failure, attempt, all.size());
     }
@@ -298,10 +302,10 @@ public final class ReportRunner implements JobHandler {
 
   /** Sends one delivery. Returns a temporary failure and throws any other. */
   private Optional<WeirException> deliver(
-      Attempt attempt, Delivery delivery, ReportRows rows, Document file)
+      AttemptState attempt, Delivery delivery, ReportRows rows, Document file)
       throws InterruptedException {
     try {
-      sender.send(delivery, attempt.letter(attempt.alertText(delivery.address())), rows, file);
+      sender.send(delivery, attempt.envelope(attempt.alertText(delivery.address())), rows, file);
     } catch (WeirException e) {
       if (e.code() == ErrorCode.UNAVAILABLE) {
         return Optional.of(e);
@@ -313,7 +317,8 @@ public final class ReportRunner implements JobHandler {
     return Optional.empty();
   }
 
-  private static WeirException summarize(WeirException failure, Attempt attempt, int recipients) {
+  private static WeirException summarize(
+      WeirException failure, AttemptState attempt, int recipients) {
     int missing = recipients - attempt.delivered.size();
     return recipients == 1
         ? failure
@@ -328,7 +333,7 @@ public final class ReportRunner implements JobHandler {
             failure);
   }
 
-  private void keep(Attempt attempt, ReportRun.State state, String message) {
+  private void recordRun(AttemptState attempt, ReportRun.State state, String message) {
     Alert alert = attempt.alert;
     if (contents.findVersion(attempt.key).isPresent()) {
       runs.put(
@@ -348,7 +353,7 @@ public final class ReportRunner implements JobHandler {
     }
   }
 
-  private void fail(Attempt attempt, RuntimeException failure, boolean retried) {
+  private void fail(AttemptState attempt, RuntimeException failure, boolean retried) {
     boolean known = failure instanceof WeirException;
     String message =
         known
@@ -356,18 +361,19 @@ public final class ReportRunner implements JobHandler {
             : "The report failed with an internal error: "
                 + failure.getClass().getSimpleName()
                 + ".";
-    keep(attempt, ReportRun.State.FAILED, message);
+    recordRun(attempt, ReportRun.State.FAILED, message);
     Job job = attempt.run.job();
-    String given = attempt.report.getSpec().failuresTo();
-    String address = given == null && job.principal().contains("@") ? job.principal() : given;
+    String configured = attempt.report.getSpec().failuresTo();
+    String address =
+        configured == null && job.principal().contains("@") ? job.principal() : configured;
     if (address == null || retried) {
       return;
     }
     try {
       boolean shown = attempt.audience == null || attempt.audience.maySee(address, attempt.access);
-      sender.tellFailure(
+      sender.notifyFailure(
           address,
-          attempt.letter(""),
+          attempt.envelope(""),
           attempt.report.getSpec().title(),
           shown ? message : OutputGuard.HIDDEN_ERROR);
     } catch (WeirException e) {
@@ -378,7 +384,7 @@ public final class ReportRunner implements JobHandler {
     }
   }
 
-  private static WeirException gone(Job job) {
+  private static WeirException deleted(Job job) {
     return new WeirException(
         ErrorCode.RESOURCE_NOT_FOUND, job.subject() + " was deleted.", "No action is required.");
   }

@@ -58,7 +58,7 @@ final class WebhookMessage {
   }
 
   private static String slack(ReportRows report, String note, String link) {
-    List<String> rows = RowLines.of(report);
+    List<String> rows = ChatTableFormatter.of(report);
     // Replace backticks, which would end the code block.
     String table =
         rows.isEmpty() ? "" : "```" + slack(String.join("\n", rows)).replace('`', '\'') + "```\n";
@@ -80,7 +80,7 @@ final class WebhookMessage {
         .put("size", "Medium")
         .put("wrap", true);
     body.addObject().put("type", "TextBlock").put("text", note).put("wrap", true);
-    for (String row : RowLines.of(report)) {
+    for (String row : ChatTableFormatter.of(report)) {
       body.addObject()
           .put("type", "RichTextBlock")
           .put("spacing", "None")

@@ -35,11 +35,11 @@ public final class JobMetrics {
             .labelNames("kind")
             .buckets(.01, .1, 1, 10, 60, 600, 3_600)
             .register(registry);
-    new Depth(queue).register(registry);
+    new QueueDepthCollector(queue).register(registry);
   }
 
   void ended(Job job, JobEnd end, long nanos) {
-    String how =
+    String outcome =
         switch (end) {
           case JobEnd.Succeeded done -> "succeeded";
           case JobEnd.Failed failed -> "failed";
@@ -47,15 +47,15 @@ public final class JobMetrics {
           case JobEnd.Cancelled cancelled -> "cancelled";
           case JobEnd.Released released -> "released";
         };
-    ended.labels(job.kind(), how).inc();
+    ended.labels(job.kind(), outcome).inc();
     seconds.labels(job.kind()).observe(nanos / NANOS_PER_SECOND);
   }
 
   /** Reads the queue depth on each scrape. Reports no samples while the queue is unavailable. */
-  private static final class Depth extends Collector {
+  private static final class QueueDepthCollector extends Collector {
     private final JobQueue queue;
 
-    private Depth(JobQueue queue) {
+    private QueueDepthCollector(JobQueue queue) {
       this.queue = queue;
     }
 

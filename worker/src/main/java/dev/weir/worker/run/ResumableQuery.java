@@ -101,7 +101,7 @@ public final class ResumableQuery {
    * @throws WeirException UNAVAILABLE if no gateway can be reached
    */
   public boolean isSafeToResubmit() {
-    return Repeatable.is(gateway, request)
+    return IdempotentStatements.isIdempotent(gateway, request)
         || (request.writeId() != null && DEDUPLICATED.contains(gateway.describe(request).kind()));
   }
 

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Worker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
-  private static final Duration LOOKED_FOR = Duration.ofSeconds(10);
-  private static final long RENEWED_EVERY_MILLIS = 1_000;
+  private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(10);
+  private static final long RENEW_INTERVAL_MILLIS = 1_000;
   private static final long PAUSE_MILLIS = 1_000;
 
   /**
@@ -40,10 +40,10 @@ public final class Worker implements AutoCloseable {
   private static final int END_ATTEMPTS = 600;
 
   private static final int END_ATTEMPTS_WHEN_CLOSING = 10;
-  private static final Duration STOPPED_WITHIN = Duration.ofSeconds(10);
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
   /** Transient errors, after which a job is retried. */
-  private static final Set<ErrorCode> PASSING =
+  private static final Set<ErrorCode> TRANSIENT_ERRORS =
       Set.of(
           ErrorCode.UNAVAILABLE,
           ErrorCode.QUEUE_FULL,
@@ -56,14 +56,14 @@ public final class Worker implements AutoCloseable {
   private final String name;
   private final JobMetrics metrics;
   private final Runnable dependency;
-  private final Set<Attempt> running = ConcurrentHashMap.newKeySet();
+  private final Set<JobAttempt> running = ConcurrentHashMap.newKeySet();
   private final Set<Thread> waiting = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closing = new CountDownLatch(1);
   private final ScheduledExecutorService renewer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("job-claims").factory());
   private final List<Thread> threads = new ArrayList<>();
-  private volatile boolean queueAnswers = true;
+  private volatile boolean queueAvailable = true;
 
   /**
    * Starts the worker threads.
@@ -101,8 +101,8 @@ public final class Worker implements AutoCloseable {
   }
 
   /** Returns whether an error is transient, so that a retry may succeed. */
-  public static boolean isPassing(ErrorCode code) {
-    return PASSING.contains(code);
+  public static boolean isTransient(ErrorCode code) {
+    return TRANSIENT_ERRORS.contains(code);
   }
 
   private void work() {
@@ -110,9 +110,9 @@ public final class Worker implements AutoCloseable {
       try {
         dependency.run();
         waiting.add(Thread.currentThread());
-        Optional<Claim> claim = queue.claim(handlers.keySet(), name, LOOKED_FOR);
+        Optional<Claim> claim = queue.claim(handlers.keySet(), name, CLAIM_TIMEOUT);
         waiting.remove(Thread.currentThread());
-        queueAnswers = true;
+        queueAvailable = true;
         claim.ifPresent(this::run);
       } catch (InterruptedException e) {
         // Only close() interrupts an idle thread.
@@ -120,12 +120,12 @@ public final class Worker implements AutoCloseable {
       } catch (WeirException e) {
         // During shutdown, the error only means that the thread was interrupted during a call.
         if (closing.getCount() > 0) {
-          if (queueAnswers) {
+          if (queueAvailable) {
             LOG.atWarn()
                 .addKeyValue("reason", e.getMessage())
                 .log("job processing paused because a dependency is unavailable");
           }
-          queueAnswers = false;
+          queueAvailable = false;
           pause();
         }
       } catch (RuntimeException e) {
@@ -146,11 +146,11 @@ public final class Worker implements AutoCloseable {
   private void run(Claim claim) {
     Job job = claim.job();
     long start = System.nanoTime();
-    Attempt attempt = new Attempt(queue, claim);
+    JobAttempt attempt = new JobAttempt(queue, claim);
     running.add(attempt);
     var renewing =
         renewer.scheduleWithFixedDelay(
-            attempt::renew, RENEWED_EVERY_MILLIS, RENEWED_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+            attempt::renew, RENEW_INTERVAL_MILLIS, RENEW_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     JobEnd end;
     try {
       if (closing.getCount() == 0) {
@@ -162,7 +162,7 @@ public final class Worker implements AutoCloseable {
       running.remove(attempt);
     }
     try {
-      if (attempt.standing() != Claim.Standing.LOST && end(claim, end)) {
+      if (attempt.standing() != Claim.RenewalResult.LOST && end(claim, end)) {
         metrics.ended(job, end, System.nanoTime() - start);
         LOG.atInfo()
             .addKeyValue("job", job.id())
@@ -187,7 +187,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  private JobEnd attempt(Attempt attempt) {
+  private JobEnd attempt(JobAttempt attempt) {
     if (!isDependencyAvailable()) {
       // The outage began while this thread waited for a job.
       return new JobEnd.Released();
@@ -199,11 +199,13 @@ public final class Worker implements AutoCloseable {
     } catch (RetryDecision decision) {
       return attempt.isCancelled() ? new JobEnd.Cancelled() : decision.toEnd(attempt.errorAccess());
     } catch (WeirException e) {
-      boolean asked = attempt.isStopped() || attempt.standing() != Claim.Standing.HELD;
-      return asked && e.code() != ErrorCode.COMMIT_STATE_UNKNOWN
+      boolean stopRequested = attempt.isStopped() || attempt.standing() != Claim.RenewalResult.HELD;
+      return stopRequested && e.code() != ErrorCode.COMMIT_STATE_UNKNOWN
           ? interrupted(attempt)
           : new JobEnd.Failed(
-              ErrorBody.of(e, null).error(), PASSING.contains(e.code()), attempt.errorAccess());
+              ErrorBody.of(e, null).error(),
+              TRANSIENT_ERRORS.contains(e.code()),
+              attempt.errorAccess());
     } catch (RuntimeException | Error e) {
       LOG.atError()
           .addKeyValue("job", attempt.job().id())
@@ -223,8 +225,8 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  private static JobEnd interrupted(Attempt attempt) {
-    return attempt.standing() == Claim.Standing.STOPPING
+  private static JobEnd interrupted(JobAttempt attempt) {
+    return attempt.standing() == Claim.RenewalResult.STOPPING
         ? new JobEnd.Cancelled()
         : new JobEnd.Released();
   }
@@ -235,7 +237,7 @@ public final class Worker implements AutoCloseable {
         return queue.end(claim, end);
       } catch (WeirException e) {
         int attemptsMax = closing.getCount() == 0 ? END_ATTEMPTS_WHEN_CLOSING : END_ATTEMPTS;
-        if (i >= attemptsMax || !PASSING.contains(e.code())) {
+        if (i >= attemptsMax || !TRANSIENT_ERRORS.contains(e.code())) {
           throw e;
         }
         pause();
@@ -257,9 +259,9 @@ public final class Worker implements AutoCloseable {
   @Override
   public void close() {
     closing.countDown();
-    running.forEach(Attempt::stop);
+    running.forEach(JobAttempt::stop);
     waiting.forEach(Thread::interrupt);
-    long end = System.nanoTime() + STOPPED_WITHIN.toNanos();
+    long end = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
     for (Thread thread : threads) {
       join(thread, end);
     }

@@ -5,7 +5,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.Locks;
-import dev.weir.worker.maintenance.UpkeepPlanner;
+import dev.weir.worker.maintenance.MaintenancePlanner;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -20,17 +20,17 @@ import org.slf4j.LoggerFactory;
 public final class Scheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
   private static final String LOCK = "scheduler";
-  private static final long EVERY_MILLIS = 1_000;
+  private static final long TICK_MILLIS = 1_000;
 
   /** Number of ticks between checks of table triggers. */
-  private static final int TABLES_EVERY = 5;
+  private static final int TABLE_CHECK_TICKS = 5;
 
   /** Number of ticks between table maintenance checks, which is five minutes. */
-  private static final int UPKEEP_EVERY = 300;
+  private static final int MAINTENANCE_TICKS = 300;
 
   private final Locks locks;
-  private final Ticker ticker;
-  private final UpkeepPlanner upkeep;
+  private final ScheduleTicker ticker;
+  private final MaintenancePlanner maintenance;
   private final InstantSource clock;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread;
@@ -40,47 +40,47 @@ public final class Scheduler implements AutoCloseable {
       MetadataDatabase database,
       Coordination coordination,
       MetaServiceBlockingStub meta,
-      UpkeepPlanner upkeep,
+      MaintenancePlanner maintenance,
       InstantSource clock) {
-    this.upkeep = upkeep;
+    this.maintenance = maintenance;
     this.locks = coordination.locks();
-    this.ticker = new Ticker(database, new SnapshotWatch(meta), coordination.jobs());
+    this.ticker = new ScheduleTicker(database, new SnapshotWatch(meta), coordination.jobs());
     this.clock = clock;
     this.thread = Thread.ofPlatform().daemon().name("scheduler").start(this::run);
   }
 
   private void run() {
-    boolean told = false;
+    boolean logged = false;
     do {
       try {
         Optional<Locks.Held> lock = locks.tryLock(LOCK);
-        told = false;
+        logged = false;
         if (lock.isPresent()) {
           lead(lock.get());
         }
       } catch (WeirException e) {
-        if (!told) {
+        if (!logged) {
           LOG.atWarn()
               .addKeyValue("reason", e.getMessage())
               .log("scheduling paused because a dependency is unavailable");
         }
-        told = true;
+        logged = true;
       } catch (RuntimeException e) {
         LOG.error("unexpected error in scheduler; continuing", e);
       }
-    } while (!isClosedWithin(EVERY_MILLIS));
+    } while (!isClosedWithin(TICK_MILLIS));
   }
 
   private void lead(Locks.Held lock) {
     try (lock) {
       ticker.begin();
-      int looks = 0;
+      int ticks = 0;
       do {
-        ticker.tick(clock.instant(), looks % TABLES_EVERY == 0);
-        if (++looks % UPKEEP_EVERY == 0) {
-          upkeep.look(clock.instant());
+        ticker.tick(clock.instant(), ticks % TABLE_CHECK_TICKS == 0);
+        if (++ticks % MAINTENANCE_TICKS == 0) {
+          maintenance.plan(clock.instant());
         }
-      } while (!isClosedWithin(EVERY_MILLIS) && lock.renew());
+      } while (!isClosedWithin(TICK_MILLIS) && lock.renew());
     }
   }
 

@@ -25,7 +25,7 @@ final class SnapshotWatch {
    * Returns a fingerprint of the current snapshots of a plan's trigger tables, skipping tables
    * without a snapshot. It changes whenever one of the tables does.
    */
-  String look(Plan plan) {
+  String fingerprint(SchedulePlan plan) {
     ResolveRequest.Builder request =
         ResolveRequest.newBuilder()
             .setTenant(plan.key().tenant())

@@ -51,10 +51,10 @@ class AlertTest {
     "EQUAL, 0.300, true",
     "NOT_EQUAL, 0.3, false"
   })
-  void shouldCompareTheValueWithTheThreshold(AlertOperator operator, String figure, boolean holds) {
-    assertThat(alert(operator, "[[" + figure + "]]").holds()).isEqualTo(holds);
+  void shouldCompareTheValueWithTheThreshold(AlertOperator operator, String value, boolean holds) {
+    assertThat(alert(operator, "[[" + value + "]]").holds()).isEqualTo(holds);
     // Decimals are strings in JSON.
-    assertThat(alert(operator, "[[\"" + figure + "\"]]").holds()).isEqualTo(holds);
+    assertThat(alert(operator, "[[\"" + value + "\"]]").holds()).isEqualTo(holds);
   }
 
   @Test
@@ -73,8 +73,8 @@ class AlertTest {
     "1234567.891, 1234568",
     "12.3456, 12.35"
   })
-  void shouldRoundTheValueUnlessThatChangesTheComparison(String figure, String text) {
-    assertThat(alert(AlertOperator.ABOVE, "[[" + figure + "]]").text())
+  void shouldRoundTheValueUnlessThatChangesTheComparison(String value, String text) {
+    assertThat(alert(AlertOperator.ABOVE, "[[" + value + "]]").text())
         .isEqualTo(text + ", above 0.3");
   }
 }

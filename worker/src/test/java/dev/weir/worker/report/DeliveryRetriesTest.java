@@ -81,7 +81,7 @@ class DeliveryRetriesTest {
         });
     service.start();
     try {
-      Webhooks webhooks = new Webhooks(new OutgoingAddresses(List.of("127.0.0.1")));
+      WebhookClient webhooks = new WebhookClient(new WebhookAddressPolicy(List.of("127.0.0.1")));
       String url = "http://127.0.0.1:" + service.getAddress().getPort();
       WeirException failure =
           catchThrowableOfType(

@@ -34,7 +34,7 @@ final class TestingMailServer implements AutoCloseable {
   }
 
   /** Returns the accepted RCPT commands. */
-  List<String> taken() {
+  List<String> acceptedRecipients() {
     return taken;
   }
 
@@ -56,53 +56,53 @@ final class TestingMailServer implements AutoCloseable {
   private void serve() {
     while (!socket.isClosed()) {
       try (Socket client = socket.accept()) {
-        talk(client);
+        handleSession(client);
       } catch (IOException e) {
         // The client did not wait for the QUIT reply, or the server was closed.
       }
     }
   }
 
-  private void talk(Socket client) throws IOException {
+  private void handleSession(Socket client) throws IOException {
     BufferedReader in =
         new BufferedReader(
             new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII));
     OutputStream out = client.getOutputStream();
-    say(out, "220 ready");
+    writeLine(out, "220 ready");
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       String command = line.toUpperCase(Locale.ROOT);
       String verb = command.split(" ", 2)[0];
       if (verb.equals("EHLO")) {
-        say(out, "250-hello\r\n250 " + extension);
+        writeLine(out, "250-hello\r\n250 " + extension);
       } else if (verb.equals("AUTH")) {
         String[] words = line.split(" ", 3);
         logins.add(
             words[1]
                 + " "
                 + new String(Base64.getDecoder().decode(words[2]), StandardCharsets.UTF_8));
-        say(out, replies.getOrDefault(verb, "235 ok"));
+        writeLine(out, replies.getOrDefault(verb, "235 ok"));
       } else if (replies.containsKey(verb)) {
-        say(out, replies.get(verb));
+        writeLine(out, replies.get(verb));
       } else if (command.startsWith("RCPT") && line.contains("gone@")) {
-        say(out, "550 no such user");
+        writeLine(out, "550 no such user");
       } else if (command.startsWith("RCPT") && line.contains("busy@")) {
-        say(out, "450 try again later");
+        writeLine(out, "450 try again later");
       } else if (command.equals("DATA")) {
-        say(out, "354 go on");
+        writeLine(out, "354 go on");
         while (!".".equals(in.readLine())) {
           // Discard the message body.
         }
-        say(out, replies.getOrDefault(".", "250 taken"));
+        writeLine(out, replies.getOrDefault(".", "250 taken"));
       } else {
         if (command.startsWith("RCPT")) {
           taken.add(line);
         }
-        say(out, command.equals("QUIT") ? "221 bye" : "250 ok");
+        writeLine(out, command.equals("QUIT") ? "221 bye" : "250 ok");
       }
     }
   }
 
-  private static void say(OutputStream out, String line) throws IOException {
+  private static void writeLine(OutputStream out, String line) throws IOException {
     out.write((line + "\r\n").getBytes(StandardCharsets.US_ASCII));
     out.flush();
   }

@@ -66,8 +66,8 @@ class WorkerIT {
     };
   }
 
-  private Worker worker(JobMetrics shown, Work work) {
-    return new Worker(queue, List.of(handler(work)), "w", 2, shown);
+  private Worker worker(JobMetrics jobMetrics, Work work) {
+    return new Worker(queue, List.of(handler(work)), "w", 2, jobMetrics);
   }
 
   private String submit() {
@@ -86,10 +86,10 @@ class WorkerIT {
   @Test
   void shouldRunJobsAndRecordTheirOutcomes() throws InterruptedException {
     AtomicInteger tries = new AtomicInteger();
-    JobMetrics shown = new JobMetrics(metrics, queue);
+    JobMetrics jobMetrics = new JobMetrics(metrics, queue);
     try (Worker ignored =
         worker(
-            shown,
+            jobMetrics,
             run -> {
               if (tries.incrementAndGet() == 1) {
                 throw new WeirException(ErrorCode.UNAVAILABLE, "not now");
@@ -150,11 +150,11 @@ class WorkerIT {
   @Test
   void shouldReleaseItsJobsToAnotherWorkerOnShutdown() throws InterruptedException {
     // Given
-    JobMetrics shown = new JobMetrics(metrics, queue);
+    JobMetrics jobMetrics = new JobMetrics(metrics, queue);
     CountDownLatch begun = new CountDownLatch(1);
     Worker first =
         worker(
-            shown,
+            jobMetrics,
             run -> {
               run.checkpoint("half way");
               begun.countDown();
@@ -169,7 +169,8 @@ class WorkerIT {
 
     // Then
     assertThat(queue.find(id).orElseThrow().state()).isEqualTo(JobState.QUEUED);
-    try (Worker ignored = worker(shown, run -> "\"" + run.job().progress().checkpoint() + "\"")) {
+    try (Worker ignored =
+        worker(jobMetrics, run -> "\"" + run.job().progress().checkpoint() + "\"")) {
       Job job = await(id, each -> each.state().isFinal());
       assertThat(job.result()).isEqualTo("\"half way\"");
       assertThat(job.attempt()).isEqualTo(1);

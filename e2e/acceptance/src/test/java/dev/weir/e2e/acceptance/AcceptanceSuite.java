@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An ordered end-to-end scenario through the CLI, REST, Flight SQL and Iceberg REST. It runs
- * unchanged against every {@link Target}. Each new feature adds a step.
+ * unchanged against every {@link AcceptanceTarget}. Each new feature adds a step.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -67,14 +67,14 @@ abstract class AcceptanceSuite {
         throw failure;
       };
 
-  Target target;
-  WebPort admin;
+  AcceptanceTarget target;
+  AcceptanceRestClient admin;
   Path folder;
   private String adminToken;
   private String analystToken;
 
   /** Starts the target, with its files in {@code folder}. */
-  abstract Target start(Path folder) throws IOException;
+  abstract AcceptanceTarget start(Path folder) throws IOException;
 
   @BeforeAll
   void install(@TempDir Path temporary) throws Exception {
@@ -86,7 +86,7 @@ abstract class AcceptanceSuite {
       throw new AssertionError(target.diagnostics(), e);
     }
     adminToken = cli("token").strip();
-    admin = WebPort.at(target.web(), adminToken);
+    admin = AcceptanceRestClient.at(target.web(), adminToken);
   }
 
   @AfterAll
@@ -112,7 +112,7 @@ abstract class AcceptanceSuite {
 
     assertThat(cli("load", "orders", file.toString())).contains("300 rows");
 
-    try (WebPort catalog = WebPort.at(target.catalog(), adminToken)) {
+    try (AcceptanceRestClient catalog = AcceptanceRestClient.at(target.catalog(), adminToken)) {
       assertThat(
               catalog
                   .call("GET", ICEBERG_TABLE, null)
@@ -246,8 +246,8 @@ abstract class AcceptanceSuite {
             .findFirst()
             .orElseThrow();
 
-    try (WebPort ada = WebPort.at(target.web(), analystToken);
-        WebPort catalog = WebPort.at(target.catalog(), analystToken)) {
+    try (AcceptanceRestClient ada = AcceptanceRestClient.at(target.web(), analystToken);
+        AcceptanceRestClient catalog = AcceptanceRestClient.at(target.catalog(), analystToken)) {
       assertThat(ada.sql("SELECT max(amount) FROM orders")).hasToString("[[300]]");
       assertThatThrownBy(() -> ada.sql("DELETE FROM orders"))
           .hasMessageContaining("PERMISSION_DENIED");
@@ -347,7 +347,7 @@ abstract class AcceptanceSuite {
     admin.sql(
         "ALTER TABLE swept SET ('write.metadata.delete-after-commit.enabled' = 'true',"
             + " 'write.metadata.previous-versions-max' = '1')");
-    try (WebPort catalog = WebPort.at(target.catalog(), adminToken)) {
+    try (AcceptanceRestClient catalog = AcceptanceRestClient.at(target.catalog(), adminToken)) {
       String first = catalog.call("GET", table, null).at("/metadata/current-snapshot-id").asText();
       admin.sql("TRUNCATE swept");
       // An Iceberg client expires the first snapshot and leaves its files behind.
@@ -388,7 +388,7 @@ abstract class AcceptanceSuite {
                 .contains(sql, BY_CITY));
     assertThat(admin.state(id)).isEqualTo("SUCCEEDED");
     Eventually.holds(this::assertAuditLog);
-    try (WebPort ada = WebPort.at(target.web(), analystToken)) {
+    try (AcceptanceRestClient ada = AcceptanceRestClient.at(target.web(), analystToken)) {
       Eventually.holds(
           () ->
               assertThat(ada.call("GET", "/api/v1/queries", null).findValuesAsText("sql"))

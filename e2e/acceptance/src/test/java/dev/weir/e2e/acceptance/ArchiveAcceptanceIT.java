@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the acceptance suite on the unpacked release archive. */
 class ArchiveAcceptanceIT extends AcceptanceSuite {
   @Override
-  Target start(Path temporary) throws IOException {
+  AcceptanceTarget start(Path temporary) throws IOException {
     return new ArchiveTarget(temporary);
   }
 

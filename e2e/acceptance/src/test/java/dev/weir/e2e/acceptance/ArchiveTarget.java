@@ -3,7 +3,7 @@ package dev.weir.e2e.acceptance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.testing.TestingPorts;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -11,27 +11,28 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Standalone mode from the unpacked archive, without Java or Node.js on the PATH. */
-final class ArchiveTarget implements Target {
+final class ArchiveTarget implements AcceptanceTarget {
   /** The only system executables that the launcher needs. */
-  private static final List<String> PROGRAMS = List.of("bash", "dirname", "readlink");
+  private static final List<String> EXECUTABLES = List.of("bash", "dirname", "readlink");
 
   private static final int FLIGHT_PORT_OFFSET = 10;
   private static final int LOG_LINES = 60;
 
   private final int port = TestingPorts.findFreeForWeir();
   private final Path home;
-  private final Command weir;
+  private final HostCommand weir;
 
   ArchiveTarget(Path folder) throws IOException {
     Path programs = Files.createDirectory(folder.resolve("bin"));
-    for (String program : PROGRAMS) {
+    for (String program : EXECUTABLES) {
       Files.createSymbolicLink(
           programs.resolve(program),
-          Path.of(Command.of("bash", "-c", "type -P " + program).run("find " + program).strip()));
+          Path.of(
+              HostCommand.of("bash", "-c", "type -P " + program).run("find " + program).strip()));
     }
     this.home = Files.createDirectory(folder.resolve("home"));
     this.weir =
-        Command.of(UnpackedArchive.folder().resolve("weir").toString())
+        HostCommand.of(UnpackedArchive.folder().resolve("weir").toString())
             .in(folder)
             .with("PATH", programs.toString())
             .with("HOME", home.toString())
@@ -56,7 +57,7 @@ final class ArchiveTarget implements Target {
   }
 
   @Override
-  public Command cli() {
+  public HostCommand cli() {
     return weir;
   }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class BackgroundWrites implements AutoCloseable {
   private static final long PAUSE_MILLIS = 300;
 
-  private final WebPort web;
+  private final AcceptanceRestClient web;
   private final String request;
   private final AtomicInteger succeeded = new AtomicInteger();
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -24,7 +24,7 @@ final class BackgroundWrites implements AutoCloseable {
   private volatile boolean stopping;
 
   /** Starts submitting. Closing this object also closes {@code web}. */
-  BackgroundWrites(WebPort web, String sql) {
+  BackgroundWrites(AcceptanceRestClient web, String sql) {
     this.web = web;
     this.request =
         AcceptanceSuite.JSON.createObjectNode().put("sql", sql).put("async", true).toString();

@@ -9,7 +9,7 @@ import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,9 +61,9 @@ class FlightsE2E {
 
     // Then
     await(client, Warehouse.class, "local");
-    operated.figure("flights applied to Warehouse ready", applied);
+    operated.printDuration("flights applied to Warehouse ready", applied);
     Table table = await(client, Table.class, "flights");
-    operated.figure("flights applied to three million rows loaded", applied);
+    operated.printDuration("flights applied to three million rows loaded", applied);
     assertThat(table.getStatus().rows()).isEqualTo(3_000_000);
     assertThat(table.getStatus().loaded()).hasSize(1);
     List<Dashboard> dashboards =
@@ -76,12 +76,12 @@ class FlightsE2E {
         .list()
         .getItems()
         .forEach(notebook -> await(client, Notebook.class, notebook.getMetadata().getName()));
-    try (WebPort web = WebPort.open(client, NAMESPACE, "local")) {
+    try (AcceptanceRestClient web = AcceptanceRestClient.open(client, NAMESPACE, "local")) {
       assertThat(web.sql(TOP_ORIGINS.formatted("flights")).toString())
-          .isEqualTo(ofTheFile(archive, folder));
+          .isEqualTo(queryWithDuckDb(archive, folder));
       assertEveryChartHasRows(web);
     }
-    operated.figure("flights applied to dashboard values verified", applied);
+    operated.printDuration("flights applied to dashboard values verified", applied);
 
     // When
     delete();
@@ -100,7 +100,7 @@ class FlightsE2E {
     new Stack(OperatedCluster.shared(), NAMESPACE, "local").awaitNoPods();
   }
 
-  private static void assertEveryChartHasRows(WebPort web) throws Exception {
+  private static void assertEveryChartHasRows(AcceptanceRestClient web) throws Exception {
     JsonNode list = web.call("GET", "/api/v1/dashboards", null);
     String slug = list.get(0).path("slug").asText();
     JsonNode charts =
@@ -117,8 +117,9 @@ class FlightsE2E {
   }
 
   /** Computes the expected result by querying the source file with DuckDB. */
-  private static String ofTheFile(Path archive, Path folder) throws Exception {
-    Command.of("tar", "-xzf", archive.toString(), "-C", folder.toString()).run("unpack " + archive);
+  private static String queryWithDuckDb(Path archive, Path folder) throws Exception {
+    HostCommand.of("tar", "-xzf", archive.toString(), "-C", folder.toString())
+        .run("unpack " + archive);
     Path file = folder.resolve("package/data/flights-3m.parquet");
     List<String> rows = new ArrayList<>();
     try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
@@ -144,7 +145,7 @@ class FlightsE2E {
       throw new AssertionError(
           client.resources(kind).inNamespace(NAMESPACE).withName(name).get()
               + "\n"
-              + Trouble.of(client, NAMESPACE),
+              + PodDiagnostics.of(client, NAMESPACE),
           late);
     }
   }

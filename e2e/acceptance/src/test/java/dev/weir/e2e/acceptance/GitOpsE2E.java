@@ -134,10 +134,10 @@ class GitOpsE2E {
                 find(Table.class, "sales")))
         .as("resources that Flux reports as healthy")
         .allSatisfy(resource -> assertThat(isReady(resource)).isTrue());
-    operated.figure("commit published to Warehouse ready", published);
+    operated.printDuration("commit published to Warehouse ready", published);
 
     awaitReady(DASHBOARDS, revision);
-    operated.figure("commit published to all resources Ready", published);
+    operated.printDuration("commit published to all resources Ready", published);
     assertThat(titles()).containsExactly("overview");
   }
 
@@ -154,9 +154,9 @@ class GitOpsE2E {
         .inNamespace(NAMESPACE)
         .withName("amounts")
         .waitUntilCondition(GitOpsE2E::isReady, 2, TimeUnit.MINUTES);
-    operated.figure("commit published to Dashboard ready", published);
+    operated.printDuration("commit published to Dashboard ready", published);
     awaitReady(DASHBOARDS, revision);
-    operated.figure("commit published to its Kustomization ready", published);
+    operated.printDuration("commit published to its Kustomization ready", published);
     assertThat(titles()).containsExactly("amounts", "overview");
   }
 
@@ -177,7 +177,7 @@ class GitOpsE2E {
           assertThat(isReady(stored)).isTrue();
         });
     assertThat(titles()).containsExactly("amounts", "overview");
-    operated.figure("manual change to revert by Flux", changed);
+    operated.printDuration("manual change to revert by Flux", changed);
   }
 
   @Test
@@ -224,7 +224,8 @@ class GitOpsE2E {
     double published = operated.seconds();
     Kustomization given =
         flux.awaitFailure(DASHBOARDS, publish("Show the greatest amount, misspelt"));
-    operated.figure("commit with an invalid Dashboard published to error reported", published);
+    operated.printDuration(
+        "commit with an invalid Dashboard published to error reported", published);
 
     // The error comes from the admission webhook on apply, or from the operator's status.
     String words =
@@ -244,7 +245,7 @@ class GitOpsE2E {
     double published = operated.seconds();
     awaitReady(DASHBOARDS, publish("Spell amount"));
 
-    operated.figure("fix published to Kustomization Ready", published);
+    operated.printDuration("fix published to Kustomization Ready", published);
     assertThat(isReady(find(Dashboard.class, "broken"))).isTrue();
     assertThat(titles()).containsExactly("amounts", "broken", "overview");
   }
@@ -262,7 +263,7 @@ class GitOpsE2E {
         .inNamespace(NAMESPACE)
         .withName("amounts")
         .waitUntilCondition(Objects::isNull, 2, TimeUnit.MINUTES);
-    operated.figure("commit published to Dashboard deleted", published);
+    operated.printDuration("commit published to Dashboard deleted", published);
     assertThat(titles()).containsExactly("broken", "overview");
     awaitReady(DASHBOARDS, revision);
   }
@@ -290,7 +291,7 @@ class GitOpsE2E {
     try {
       flux.awaitReady(kustomization, revision);
     } catch (AssertionError late) {
-      throw new AssertionError(Trouble.of(client, NAMESPACE), late);
+      throw new AssertionError(PodDiagnostics.of(client, NAMESPACE), late);
     }
   }
 
@@ -320,7 +321,7 @@ class GitOpsE2E {
 
   /** Returns the titles of the dashboards shown in the web UI. */
   private List<String> titles() throws IOException, InterruptedException {
-    try (WebPort web = stack.web()) {
+    try (AcceptanceRestClient web = stack.web()) {
       return web.call("GET", "/api/v1/dashboards", null).findValuesAsText("title");
     }
   }

@@ -7,8 +7,8 @@ import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseStatus;
 import dev.weir.e2e.cluster.ingress.Contour;
-import dev.weir.e2e.cluster.pki.CertificateAuthority;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.pki.ClusterCa;
+import dev.weir.e2e.cluster.process.HostCommand;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -47,21 +47,21 @@ class IngressE2E {
   private static final String HOST = "weir.example.com";
 
   /** Longer than the default response timeout of proxies, which is 15 s for Envoy. */
-  private static final Duration PATIENCE = Duration.ofSeconds(18);
+  private static final Duration LONG_REQUEST = Duration.ofSeconds(18);
 
   // Low because two cores must handle this load while starting pods, and each call opens a TLS
   // connection.
   private static final int REQUESTS_PER_SECOND = 10;
   private static final int QUERIES_PER_SECOND = 2;
 
-  private final CertificateAuthority authority = new CertificateAuthority("Example CA");
+  private final ClusterCa authority = new ClusterCa("Example CA");
 
   @TempDir static Path folder;
   private OperatedCluster operated;
   private KubernetesClient client;
   private Stack stack;
   private Contour contour;
-  private HostDoor door;
+  private IngressClient ingress;
   private String token;
 
   @BeforeAll
@@ -71,7 +71,7 @@ class IngressE2E {
     stack = new Stack(operated, NAMESPACE, "lake");
     double begun = operated.seconds();
     contour = Contour.install(operated.cluster(), client, operated.binaries());
-    operated.figure("install Contour", begun);
+    operated.printDuration("install Contour", begun);
     putCertificate();
   }
 
@@ -81,7 +81,7 @@ class IngressE2E {
       double begun = operated.seconds();
       contour.uninstall();
       stack.delete();
-      operated.figure("quickstart deletion to cleanup", begun);
+      operated.printDuration("quickstart deletion to cleanup", begun);
     }
   }
 
@@ -98,7 +98,7 @@ class IngressE2E {
   }
 
   private void kubectl(String... arguments) {
-    Command.of(operated.binaries().kubectl().toString())
+    HostCommand.of(operated.binaries().kubectl().toString())
         .and(arguments)
         .with("KUBECONFIG", operated.cluster().kubeconfig().toString())
         .in(CLONE)
@@ -109,11 +109,11 @@ class IngressE2E {
   @Order(10)
   void shouldServeTheQuickstartAtItsHostOverTls() throws Exception {
     double applied = operated.seconds();
-    Readme readme = new Readme(operated);
+    ReadmeCommands readme = new ReadmeCommands(operated);
     List<String> printed = new ArrayList<>();
-    for (String command : Readme.commands()) {
-      printed.add(readme.type(command));
-      operated.figure("command completed: " + command, applied);
+    for (String command : ReadmeCommands.commands()) {
+      printed.add(readme.run(command));
+      operated.printDuration("command completed: " + command, applied);
     }
 
     stack.awaitReady();
@@ -122,10 +122,12 @@ class IngressE2E {
     assertThat(printed).anyMatch(text -> text.contains("42"));
     assertThat(printed.getLast().strip()).isEqualTo(token);
     contour.awaitReady();
-    door = HostDoor.trusting(authority.self(), HOST, contour.forwardHttp(), contour.forwardHttps());
+    ingress =
+        IngressClient.trusting(
+            authority.self(), HOST, contour.forwardHttp(), contour.forwardHttps());
 
-    assertThat(door.get("/")).startsWith("HTTP/1.1 200").contains("<title>");
-    operated.figure("kubectl apply to first page over TLS", applied);
+    assertThat(ingress.get("/")).startsWith("HTTP/1.1 200").contains("<title>");
+    operated.printDuration("kubectl apply to first page over TLS", applied);
     WarehouseStatus status =
         client.resources(Warehouse.class).inNamespace(NAMESPACE).withName("lake").get().getStatus();
     assertThat(status.url()).isEqualTo("https://" + HOST);
@@ -135,48 +137,49 @@ class IngressE2E {
   @Test
   @Order(20)
   void shouldPresentACertificateOnlyForItsHostFromATrustedCa() {
-    HostDoor stranger =
-        HostDoor.trusting(
-            new CertificateAuthority("Another CA").self(), HOST, door.httpPort(), door.httpsPort());
+    IngressClient untrusting =
+        IngressClient.trusting(
+            new ClusterCa("Another CA").self(), HOST, ingress.httpPort(), ingress.httpsPort());
 
-    assertThatThrownBy(() -> stranger.get("/"))
+    assertThatThrownBy(() -> untrusting.get("/"))
         .isInstanceOf(SSLHandshakeException.class)
         .hasMessageContaining("certification path");
-    assertThatThrownBy(() -> door.at("other.example.com").get("/")).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> ingress.at("other.example.com").get("/"))
+        .isInstanceOf(IOException.class);
   }
 
   @Test
   @Order(30)
   void shouldRedirectHttpToHttps() throws IOException {
     for (String path : List.of("/", "/d/on-time?x=1", "/api/v1/status", "/iceberg/v1/config")) {
-      assertThat(door.plain(path))
+      assertThat(ingress.plain(path))
           .startsWith("HTTP/1.1 301")
           .containsIgnoringCase("\r\nlocation: https://" + HOST + path + "\r\n");
     }
-    assertThat(door.plain("/api/v1/live")).startsWith("HTTP/1.1 301");
+    assertThat(ingress.plain("/api/v1/live")).startsWith("HTTP/1.1 301");
   }
 
   @Test
   @Order(40)
   void shouldServeOnlyItsOwnHostAndAuthenticatedCallers() throws IOException {
-    assertThat(door.at("other.example.com").plain("/")).startsWith("HTTP/1.1 404");
+    assertThat(ingress.at("other.example.com").plain("/")).startsWith("HTTP/1.1 404");
     for (String path : List.of("/api/v1/status", "/iceberg/v1/config")) {
-      assertThat(door.get(path)).as(path).startsWith("HTTP/1.1 401");
-      assertThat(door.get(path, "invalid-token")).as(path).startsWith("HTTP/1.1 401");
+      assertThat(ingress.get(path)).as(path).startsWith("HTTP/1.1 401");
+      assertThat(ingress.get(path, "invalid-token")).as(path).startsWith("HTTP/1.1 401");
     }
-    assertThat(door.get("/api/v1/status", token)).startsWith("HTTP/1.1 200");
+    assertThat(ingress.get("/api/v1/status", token)).startsWith("HTTP/1.1 200");
   }
 
   @Test
   @Order(50)
   void shouldServeTheCatalogToOtherTools() throws Exception {
-    try (WebPort web = stack.web()) {
+    try (AcceptanceRestClient web = stack.web()) {
       web.sql("CREATE TABLE harbours (name VARCHAR, depth INTEGER, PRIMARY KEY (name))");
       web.sql("INSERT INTO harbours VALUES ('Hamburg', 15), ('Rotterdam', 24)");
     }
 
-    assertThat(door.get("/iceberg/v1/config", token)).startsWith("HTTP/1.1 200");
-    assertThat(door.get("/iceberg/v1/namespaces/default/tables/harbours", token))
+    assertThat(ingress.get("/iceberg/v1/config", token)).startsWith("HTTP/1.1 200");
+    assertThat(ingress.get("/iceberg/v1/namespaces/default/tables/harbours", token))
         .startsWith("HTTP/1.1 200")
         .contains("\"metadata-location\"", "\"depth\"");
   }
@@ -192,15 +195,15 @@ class IngressE2E {
     Files.write(certificate, authority.self().certificatePem());
     double begun = operated.seconds();
 
-    Command.of("bash", "web/ui/e2e/run.sh", "e2e/ingress/ingress.e2e.mjs")
+    HostCommand.of("bash", "web/ui/e2e/run.sh", "e2e/ingress/ingress.e2e.mjs")
         .in(CLONE)
         .with("WEIR_URL", "https://" + HOST)
-        .with("WEIR_HTTPS_PORT", Integer.toString(door.httpsPort()))
+        .with("WEIR_HTTPS_PORT", Integer.toString(ingress.httpsPort()))
         .with("WEIR_TOKEN", token)
         .with("WEIR_CA", certificate.toString())
         .follow("use the app in Chromium", System.out::println);
 
-    operated.figure("four page loads in Chromium", begun);
+    operated.printDuration("four page loads in Chromium", begun);
   }
 
   @Test
@@ -209,16 +212,16 @@ class IngressE2E {
     stack.patch(ComputeCluster.class, "default", "{\"spec\":{\"suspend\":true}}");
     stack.awaitPods("compute", 0);
     String id;
-    try (WebPort web = stack.web()) {
+    try (AcceptanceRestClient web = stack.web()) {
       id = web.submit("SELECT sum(depth) FROM harbours");
     }
 
     try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<String> events =
-          thread.submit(() -> door.get("/api/v1/queries/" + id + "/events", token));
+          thread.submit(() -> ingress.get("/api/v1/queries/" + id + "/events", token));
       OperatorPod.Usage then = operated.operator().usage();
-      TimeUnit.MILLISECONDS.sleep(PATIENCE.toMillis());
-      operated.usage("while the cluster is suspended", then);
+      TimeUnit.MILLISECONDS.sleep(LONG_REQUEST.toMillis());
+      operated.printUsage("while the cluster is suspended", then);
       stack.patch(ComputeCluster.class, "default", "{\"spec\":{\"suspend\":false}}");
 
       assertThat(events.get(2, TimeUnit.MINUTES))
@@ -239,14 +242,14 @@ class IngressE2E {
                 REQUESTS_PER_SECOND,
                 number -> {
                   String page = pages.get(number % pages.size());
-                  assertThat(door.get(page, token)).as(page).startsWith("HTTP/1.1 200");
+                  assertThat(ingress.get(page, token)).as(page).startsWith("HTTP/1.1 200");
                 });
         SteadyLoad queries =
             new SteadyLoad(
                 QUERIES_PER_SECOND,
                 number ->
                     assertThat(
-                            door.query(
+                            ingress.query(
                                 "SELECT sum(depth) + %d FROM harbours".formatted(number), token))
                         .contains("[[" + (39 + number) + "]]"))) {
       TimeUnit.SECONDS.sleep(2);
@@ -264,7 +267,7 @@ class IngressE2E {
                         .allMatch(pod -> Readiness.isPodReady(pod) && IngressE2E.isNext(pod)),
             component);
       }
-      operated.figure("upgrade of all components with an operator crash", begun);
+      operated.printDuration("upgrade of all components with an operator crash", begun);
       stack.awaitReady();
       requests.close();
       queries.close();

@@ -3,7 +3,7 @@ package dev.weir.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.testing.TestingPorts;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,20 +44,20 @@ class InstallIT {
   @Test
   void shouldBuildItselfInAFreshClone() throws Exception {
     Path fresh = temp.resolve("fresh clone");
-    Command.of("git", "clone", "--quiet", CLONE.toUri().toString(), fresh.toString())
+    HostCommand.of("git", "clone", "--quiet", CLONE.toUri().toString(), fresh.toString())
         .run("clone the repository");
-    shouldAnswer(
-        Command.of(fresh.resolve("weir").toString())
+    assertServesQueries(
+        HostCommand.of(fresh.resolve("weir").toString())
             .in(temp)
             .with("WEIR_AOT", "off")
             .within(BUILD_LIMIT));
   }
 
-  private void shouldAnswer(Command weir) throws IOException {
+  private void assertServesQueries(HostCommand weir) throws IOException {
     Path resources = Files.createDirectory(temp.resolve("resources"));
     Files.writeString(resources.resolve("people.yaml"), RESOURCES);
     Files.writeString(resources.resolve("people.csv"), "id,name\n1,Ada\n2,Grace\n");
-    Command started =
+    HostCommand started =
         weir.and("up", "--detach", "--port", String.valueOf(TestingPorts.findFreeForWeir()));
     try {
       started.and("-f", resources.toString()).run("start Weir");

@@ -30,7 +30,7 @@ final class Installation {
       new WeirRelease(CLONE, binaries)
           .install(cluster.kubeconfig(), List.of("npmRegistry=" + npmRegistry));
     } catch (WeirException late) {
-      throw new AssertionError(Trouble.of(client, NAMESPACE), late);
+      throw new AssertionError(PodDiagnostics.of(client, NAMESPACE), late);
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.weir.e2e.acceptance;
 
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -17,10 +17,10 @@ record NpmMirror(Path folder, URI address) {
   /** Adds one version of a package and returns the path of its archive. */
   Path add(String name, String version) throws IOException {
     String wanted = name + "@" + version;
-    Command.of("npm", "pack", "--silent", wanted, "--pack-destination", folder.toString())
+    HostCommand.of("npm", "pack", "--silent", wanted, "--pack-destination", folder.toString())
         .run("fetch npm package " + wanted);
     String integrity =
-        Command.of("npm", "view", "--silent", wanted, "dist.integrity")
+        HostCommand.of("npm", "view", "--silent", wanted, "dist.integrity")
             .run("read the package's integrity hash")
             .strip();
     String archive = name + "-" + version + ".tgz";

@@ -8,11 +8,11 @@ import dev.weir.e2e.cluster.TestCluster;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import dev.weir.e2e.cluster.image.ContourImages;
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.local.HostPrerequisites;
 import dev.weir.e2e.cluster.local.LocalCluster;
 import dev.weir.e2e.cluster.local.LocalClusters;
-import dev.weir.e2e.cluster.local.Preconditions;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -78,12 +78,12 @@ final class OperatedCluster {
   }
 
   /** Returns all images that the tests use, so that they are loaded onto the nodes in one step. */
-  private static List<Image> images(ClusterBinaries binaries) {
-    List<Image> ours = new WeirImages(CLONE, binaries, LONG_TESTS).all();
+  private static List<ContainerImage> images(ClusterBinaries binaries) {
+    List<ContainerImage> ours = new WeirImages(CLONE, binaries, LONG_TESTS).all();
     if (!LONG_TESTS) {
       return ours;
     }
-    Image next =
+    ContainerImage next =
         ours.stream()
             .filter(image -> image.reference().equals(WeirImages.SERVER))
             .findFirst()
@@ -97,10 +97,10 @@ final class OperatedCluster {
   /** Returns the shared cluster, starting it on first use. */
   static synchronized OperatedCluster shared() {
     if (shared == null) {
-      List<String> missing = Preconditions.missingForNodes();
+      List<String> missing = HostPrerequisites.missingForNodes();
       assumeTrue(
           missing.isEmpty(), () -> "NOT TESTED: no cluster on this machine; it lacks " + missing);
-      List<String> notBuilt = Preconditions.notBuiltForWeir();
+      List<String> notBuilt = HostPrerequisites.notBuiltForWeir();
       assumeTrue(
           LONG_TESTS || notBuilt.isEmpty(),
           () -> "NOT TESTED: real pods need " + notBuilt + "; ./weir test --all builds them once");
@@ -147,7 +147,8 @@ final class OperatedCluster {
             .stream()
             .filter(Readiness::isPodReady)
             .findFirst()
-            .orElseThrow(() -> new AssertionError(Trouble.of(client, Installation.NAMESPACE))));
+            .orElseThrow(
+                () -> new AssertionError(PodDiagnostics.of(client, Installation.NAMESPACE))));
   }
 
   /** Force-kills the operator and waits for its replacement. */
@@ -171,7 +172,7 @@ final class OperatedCluster {
           .orTimeout(2, TimeUnit.MINUTES)
           .join();
     } catch (CompletionException late) {
-      throw new AssertionError(Trouble.of(client, Installation.NAMESPACE), late);
+      throw new AssertionError(PodDiagnostics.of(client, Installation.NAMESPACE), late);
     }
   }
 
@@ -181,7 +182,7 @@ final class OperatedCluster {
   }
 
   /** Prints the operator's resource usage since {@code then}. */
-  void usage(String when, OperatorPod.Usage then) throws IOException {
+  void printUsage(String when, OperatorPod.Usage then) throws IOException {
     OperatorPod.Usage now = operator().usage();
     System.out.printf(
         Locale.ROOT,
@@ -193,7 +194,7 @@ final class OperatedCluster {
   }
 
   /** Prints the time elapsed since a value of {@link #seconds()}. */
-  void figure(String what, double since) {
+  void printDuration(String what, double since) {
     System.out.printf(Locale.ROOT, "FIGURE %s: %.1f s%n", what, seconds() - since);
   }
 }

@@ -18,11 +18,11 @@ class OperatorImageE2E {
     ClusterBinaries binaries = RunnableImages.binaries();
     UnpackedImage image = RunnableImages.unpack(binaries, WeirImages::operator);
     try {
-      image.writable("tmp/logs");
+      image.createWritableDirectory("tmp/logs");
       String log = "-Xlog:class+load:file=/tmp/logs/classes";
 
       // The operator reports its missing settings and exits.
-      assertThat(image.program(binaries.minio(), Map.of("JDK_JAVA_OPTIONS", log)).succeeds())
+      assertThat(image.command(binaries.minio(), Map.of("JDK_JAVA_OPTIONS", log)).succeeds())
           .isFalse();
 
       assertThat(Files.readAllLines(image.file("tmp/logs/classes")))

@@ -23,7 +23,7 @@ class PodAcceptanceE2E extends AcceptanceSuite {
   private PodTarget pods;
 
   @Override
-  Target start(Path temporary) throws IOException {
+  AcceptanceTarget start(Path temporary) throws IOException {
     pods = new PodTarget(temporary);
     return pods;
   }
@@ -67,9 +67,10 @@ class PodAcceptanceE2E extends AcceptanceSuite {
     admin.sql("INSERT INTO counted VALUES (1, 0)");
     String token = pods.stack().adminToken();
     URI web = target.web();
-    Inserts inserts = new Inserts(() -> WebPort.at(web, token), 0);
+    InsertLoad inserts = new InsertLoad(() -> AcceptanceRestClient.at(web, token), 0);
     BackgroundWrites jobs =
-        new BackgroundWrites(WebPort.at(web, token), "UPDATE counted SET runs = runs + 1");
+        new BackgroundWrites(
+            AcceptanceRestClient.at(web, token), "UPDATE counted SET runs = runs + 1");
     try (inserts;
         jobs) {
       for (String component : COMPONENTS) {
@@ -113,7 +114,9 @@ class PodAcceptanceE2E extends AcceptanceSuite {
   @Tag("long")
   @Order(320)
   void shouldRecoverWhenARetainedWarehouseIsAppliedAgain() throws Exception {
-    pods.kubectl().and("delete", "warehouse", Target.WAREHOUSE).run("delete the Warehouse");
+    pods.kubectl()
+        .and("delete", "warehouse", AcceptanceTarget.WAREHOUSE)
+        .run("delete the Warehouse");
     pods.stack().awaitPods("gateway", 0);
 
     target.apply(resource("warehouse.yaml"));

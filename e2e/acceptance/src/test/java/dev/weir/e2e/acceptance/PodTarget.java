@@ -3,7 +3,7 @@ package dev.weir.e2e.acceptance;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.config.PodEnvironment;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * A target of real pods, managed with kubectl and the release archive's plugin, and accessed
  * through Services.
  */
-final class PodTarget implements Target {
+final class PodTarget implements AcceptanceTarget {
   static final String NAMESPACE = "default";
 
   private static final Duration READY_TIMEOUT = Duration.ofMinutes(10);
@@ -30,12 +30,12 @@ final class PodTarget implements Target {
   private final Stack stack = new Stack(cluster, NAMESPACE, WAREHOUSE);
   private final Set<Path> applied = new LinkedHashSet<>();
   private final Map<String, Integer> forwarded = new ConcurrentHashMap<>();
-  private final Command kubectl;
+  private final HostCommand kubectl;
 
   PodTarget(Path folder) throws IOException {
     Path program = cluster.binaries().kubectl();
     this.kubectl =
-        Command.of(program.toString())
+        HostCommand.of(program.toString())
             .in(folder)
             .within(READY_TIMEOUT.plusMinutes(1))
             .with(
@@ -44,7 +44,7 @@ final class PodTarget implements Target {
             .with("KUBECONFIG", cluster.cluster().kubeconfig().toString());
   }
 
-  Command kubectl() {
+  HostCommand kubectl() {
     return kubectl;
   }
 
@@ -73,7 +73,7 @@ final class PodTarget implements Target {
   }
 
   @Override
-  public Command cli() {
+  public HostCommand cli() {
     return kubectl.and("weir");
   }
 
@@ -147,7 +147,7 @@ final class PodTarget implements Target {
 
   @Override
   public String diagnostics() {
-    return Trouble.of(cluster.client(), NAMESPACE);
+    return PodDiagnostics.of(cluster.client(), NAMESPACE);
   }
 
   /** Deletes the content resources first, because their finalizers need the Warehouse. */

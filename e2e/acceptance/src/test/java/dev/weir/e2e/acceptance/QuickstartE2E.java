@@ -31,14 +31,14 @@ class QuickstartE2E {
     OperatedCluster operated = OperatedCluster.shared();
     KubernetesClient client = operated.client();
     Stack stack = new Stack(operated, NAMESPACE, "lake");
-    Readme readme = new Readme(operated);
+    ReadmeCommands readme = new ReadmeCommands(operated);
     double applied = operated.seconds();
 
     // When
     List<String> printed = new ArrayList<>();
-    for (String command : Readme.commands()) {
-      printed.add(readme.type(command));
-      operated.figure("command completed: " + command, applied);
+    for (String command : ReadmeCommands.commands()) {
+      printed.add(readme.run(command));
+      operated.printDuration("command completed: " + command, applied);
     }
 
     // Then
@@ -50,7 +50,7 @@ class QuickstartE2E {
     client.resource(Serialization.unmarshal(DASHBOARD, Dashboard.class)).serverSideApply();
 
     // Then
-    try (WebPort web = stack.web()) {
+    try (AcceptanceRestClient web = stack.web()) {
       Eventually.holds(
           () -> {
             JsonNode data = web.call("POST", "/api/v1/dashboards/first/charts/answer/data", "{}");

@@ -21,7 +21,7 @@ final class ReportFiles {
 
   private ReportFiles() {}
 
-  static void check(WebPort admin) throws Exception {
+  static void check(AcceptanceRestClient admin) throws Exception {
     String sql =
         "SELECT range, (TIMESTAMPTZ '2026-01-31 20:00:00+00')::DATE AS d, '-1+1' AS t"
             + " FROM range(100001) ORDER BY 1";
@@ -33,7 +33,8 @@ final class ReportFiles {
     assertThat(admin.send("DELETE", PATH, null).statusCode()).isEqualTo(204);
   }
 
-  private static String file(WebPort admin, String format, String sql) throws Exception {
+  private static String file(AcceptanceRestClient admin, String format, String sql)
+      throws Exception {
     assertThat(admin.send("PUT", PATH, REPORT.formatted(format, sql)).statusCode()).isEqualTo(200);
     return new String(admin.download(PATH + "/file"), StandardCharsets.UTF_8);
   }

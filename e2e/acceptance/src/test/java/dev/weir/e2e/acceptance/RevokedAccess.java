@@ -15,7 +15,7 @@ final class RevokedAccess {
     suite.admin.sql("CREATE ROLE exporters");
     suite.admin.sql("GRANT SELECT ON orders TO ROLE exporters");
     String file;
-    try (WebPort eve = createExporter(suite)) {
+    try (AcceptanceRestClient eve = createExporter(suite)) {
       JsonNode job =
           eve.call(
               "POST",
@@ -29,16 +29,16 @@ final class RevokedAccess {
       assertThat(eve.send("GET", file, null).statusCode()).isEqualTo(403);
     }
     suite.admin.sql("DROP USER eve");
-    try (WebPort successor = createExporter(suite)) {
+    try (AcceptanceRestClient successor = createExporter(suite)) {
       assertThat(successor.send("GET", file, null).statusCode()).isEqualTo(404);
       assertThat(successor.call("GET", "/api/v1/queries", null)).isEmpty();
     }
   }
 
-  private static WebPort createExporter(AcceptanceSuite suite) throws Exception {
+  private static AcceptanceRestClient createExporter(AcceptanceSuite suite) throws Exception {
     suite.admin.sql("CREATE USER eve");
     suite.admin.sql("GRANT ROLE exporters TO USER eve");
     JsonNode token = suite.admin.call("POST", "/api/v1/tokens", "{\"user\": \"eve\"}");
-    return WebPort.at(suite.target.web(), token.path("token").asText());
+    return AcceptanceRestClient.at(suite.target.web(), token.path("token").asText());
   }
 }

@@ -7,8 +7,8 @@ import dev.weir.dist.WeirImages;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
-import dev.weir.e2e.cluster.image.Image;
-import dev.weir.e2e.cluster.local.Preconditions;
+import dev.weir.e2e.cluster.image.ContainerImage;
+import dev.weir.e2e.cluster.local.HostPrerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class RunnableImages {
    * Returns the binaries for the images, or skips the test with a reason if images cannot run here.
    */
   static ClusterBinaries binaries() {
-    List<String> missing = Preconditions.missingForNodes();
+    List<String> missing = HostPrerequisites.missingForNodes();
     assumeTrue(
         missing.isEmpty(), () -> "NOT TESTED: no image can be run here; what lacks: " + missing);
     return new ClusterBinaries(
@@ -33,7 +33,7 @@ final class RunnableImages {
   }
 
   /** Unpacks one image. The caller must delete it. */
-  static UnpackedImage unpack(ClusterBinaries binaries, Function<WeirImages, Image> which)
+  static UnpackedImage unpack(ClusterBinaries binaries, Function<WeirImages, ContainerImage> which)
       throws IOException {
     // Avoid /tmp, which is smaller than the image on some machines.
     Path root =

@@ -92,7 +92,7 @@ class ServerImageE2E {
 
   @Test
   void shouldNotWarnAboutAnIncompatibleStartupCache() throws Exception {
-    image.writable("tmp/logs");
+    image.createWritableDirectory("tmp/logs");
     List<String> printed = new ArrayList<>();
     FileTime before = Files.getLastModifiedTime(image.file(JAR));
     try {
@@ -104,7 +104,7 @@ class ServerImageE2E {
               "WEIR_DATA", "/tmp/logs");
 
       // The server reports its missing settings and exits.
-      assertThatThrownBy(() -> image.program(minio, settings).follow("run", printed::add))
+      assertThatThrownBy(() -> image.command(minio, settings).follow("run", printed::add))
           .isInstanceOf(WeirException.class);
     } finally {
       Files.setLastModifiedTime(image.file(JAR), before);

@@ -55,11 +55,11 @@ final class Stack {
   }
 
   String adminToken() {
-    return WebPort.adminToken(client, namespace, warehouse);
+    return AcceptanceRestClient.adminToken(client, namespace, warehouse);
   }
 
-  WebPort web() {
-    return WebPort.open(client, namespace, warehouse);
+  AcceptanceRestClient web() {
+    return AcceptanceRestClient.open(client, namespace, warehouse);
   }
 
   <T extends HasMetadata> void patch(Class<T> kind, String name, String json) {
@@ -73,7 +73,7 @@ final class Stack {
   /** Returns the pod that leads the catalog's Raft group, as reported by the web server. */
   String leader() throws Exception {
     AtomicReference<String> leader = new AtomicReference<>();
-    try (WebPort web = web()) {
+    try (AcceptanceRestClient web = web()) {
       // Retry, because the status may not name a leader yet.
       Eventually.holds(
           () -> {
@@ -87,8 +87,8 @@ final class Stack {
   }
 
   /** Asserts that every acknowledged row exists exactly once. */
-  void assertNothingIsLost(Inserts inserts) throws Exception {
-    try (WebPort web = web()) {
+  void assertNothingIsLost(InsertLoad inserts) throws Exception {
+    try (AcceptanceRestClient web = web()) {
       JsonNode rows = web.sql("SELECT id FROM written ORDER BY id");
       List<Long> there = new ArrayList<>();
       rows.forEach(row -> there.add(row.get(0).asLong()));
@@ -162,7 +162,7 @@ final class Stack {
           .orTimeout(3, TimeUnit.MINUTES)
           .join();
     } catch (CompletionException late) {
-      throw new AssertionError(component + ": " + Trouble.of(client, namespace), late);
+      throw new AssertionError(component + ": " + PodDiagnostics.of(client, namespace), late);
     }
   }
 
@@ -175,7 +175,7 @@ final class Stack {
           .withName(warehouse)
           .waitUntilCondition(Stack::isReady, 150, TimeUnit.SECONDS);
     } catch (RuntimeException late) {
-      throw new AssertionError(Trouble.of(client, namespace), late);
+      throw new AssertionError(PodDiagnostics.of(client, namespace), late);
     }
   }
 

@@ -3,7 +3,7 @@ package dev.weir.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.ComponentTls;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.dashboard.Dashboard;
@@ -50,17 +50,19 @@ class StackE2E {
    * An internal port on which components call each other.
    *
    * @param name the name in the server's certificate
-   * @param answer the expected status of an unknown or unauthenticated call
+   * @param expectedStatus the expected status of an unknown or unauthenticated call
    */
-  private record Door(String component, int port, String name, Status.Code answer) {}
+  private record InternalPort(
+      String component, int port, String name, Status.Code expectedStatus) {}
 
-  private static final List<Door> INTERNAL_PORTS =
+  private static final List<InternalPort> INTERNAL_PORTS =
       List.of(
-          new Door("meta", 7420, "weir-meta.data.svc", Status.Code.UNAUTHENTICATED),
-          new Door(
+          new InternalPort("meta", 7420, "weir-meta.data.svc", Status.Code.UNAUTHENTICATED),
+          new InternalPort(
               "meta", 7430, "weir-meta-0.weir-meta-members.data.svc", Status.Code.UNIMPLEMENTED),
-          new Door("gateway", 7450, "weir-gateway-pods.data.svc", Status.Code.UNIMPLEMENTED),
-          new Door("compute", 7440, "weir-compute.data.svc", Status.Code.UNIMPLEMENTED));
+          new InternalPort(
+              "gateway", 7450, "weir-gateway-pods.data.svc", Status.Code.UNIMPLEMENTED),
+          new InternalPort("compute", 7440, "weir-compute.data.svc", Status.Code.UNIMPLEMENTED));
 
   private static final String PAUSED = "{\"metadata\":{\"annotations\":{\"weir.dev/paused\":%s}}}";
 
@@ -87,9 +89,9 @@ class StackE2E {
     operated.killOperator();
 
     stack.awaitReady();
-    operated.figure("apply to Ready with an operator crash", applied);
+    operated.printDuration("apply to Ready with an operator crash", applied);
 
-    try (WebPort web = stack.web()) {
+    try (AcceptanceRestClient web = stack.web()) {
       web.sql("CREATE TABLE t (id BIGINT, name VARCHAR, PRIMARY KEY (id))");
       web.sql("INSERT INTO t SELECT i, 'n' || i FROM range(1000) r(i)");
       assertThat(web.sql("SELECT count(*), max(name) FROM t").toString())
@@ -100,16 +102,18 @@ class StackE2E {
   @ParameterizedTest
   @Order(12)
   @FieldSource("INTERNAL_PORTS")
-  void shouldRejectClientsWithoutACertificate(Door of) throws Exception {
-    PartTls parts = TestingTls.of(client, NAMES, "operator");
-    ChannelCredentials nobody =
+  void shouldRejectClientsWithoutACertificate(InternalPort port) throws Exception {
+    ComponentTls parts = TestingTls.of(client, NAMES, "operator");
+    ChannelCredentials anonymous =
         TlsChannelCredentials.newBuilder().trustManager(parts.trust()).build();
 
-    try (PartDoor door = PartDoor.open(client, NAMESPACE, of.component(), of.port())) {
+    try (InternalPortProbe probe =
+        InternalPortProbe.open(client, NAMESPACE, port.component(), port.port())) {
       // The port is open and accepts the operator's certificate.
-      assertThat(door.call(PartTls.ofClient(parts), of.name())).isEqualTo(of.answer());
-      assertThat(door.call(nobody, of.name())).isEqualTo(Status.Code.UNAVAILABLE);
-      assertThat(door.call(InsecureChannelCredentials.create(), of.name()))
+      assertThat(probe.call(ComponentTls.channelCredentials(parts), port.name()))
+          .isEqualTo(port.expectedStatus());
+      assertThat(probe.call(anonymous, port.name())).isEqualTo(Status.Code.UNAVAILABLE);
+      assertThat(probe.call(InsecureChannelCredentials.create(), port.name()))
           .isEqualTo(Status.Code.UNAVAILABLE);
     }
   }
@@ -161,7 +165,7 @@ class StackE2E {
         .contains("default")
         .contains("weir-gateway-");
     Set<String> arguments =
-        Arguments.seenDuring(
+        ProcessCommandLines.seenDuring(
             () -> {
               String printed = plugin.run("sql", "-n", NAMESPACE, count);
               assertThat(printed).contains("1000").doesNotContain(stack.adminToken());
@@ -211,7 +215,7 @@ class StackE2E {
     KubectlWeir plugin = KubectlWeir.of(cluster.kubeconfig());
     plugin.run("suspend", "-n", NAMESPACE);
     stack.awaitPods("compute", 0);
-    try (WebPort web = stack.web()) {
+    try (AcceptanceRestClient web = stack.web()) {
       String id = web.submit("SELECT count(*) + 1 FROM t");
       // The query is accepted, but there is no node to run it.
       for (int i = 0; i < 20; i++) {
@@ -223,7 +227,7 @@ class StackE2E {
       plugin.run("resume", "-n", NAMESPACE);
 
       assertThat(web.rows(id).toString()).isEqualTo("[[1001]]");
-      operated.figure("cluster resume to queued query result", woken);
+      operated.printDuration("cluster resume to queued query result", woken);
     }
   }
 
@@ -237,25 +241,25 @@ class StackE2E {
         {"spec":{"replicas":null,"autoscaling":
          {"min":0,"max":4,"targetConcurrentQueries":4,"suspendAfter":"70s"}}}\
         """);
-    try (Queries queries = new Queries(stack::web, 20)) {
+    try (QueryLoad queries = new QueryLoad(stack::web, 20)) {
       double begun = operated.seconds();
       stack.awaitPods("compute", 4);
-      operated.figure("20 concurrent queries to 4 nodes", begun);
+      operated.printDuration("20 concurrent queries to 4 nodes", begun);
       double grown = operated.seconds();
       queries.awaitMore(40);
-      operated.figure("40 queries of 60 million pairs on 4 nodes", grown);
+      operated.printDuration("40 queries of 60 million pairs on 4 nodes", grown);
       queries.close();
       assertThat(queries.failures()).as("queries that failed").isEmpty();
     }
     double over = operated.seconds();
     operated.killOperator();
     stack.awaitPods("compute", 0);
-    operated.figure("last query to zero nodes with an operator crash", over);
+    operated.printDuration("last query to zero nodes with an operator crash", over);
 
-    try (WebPort web = stack.web()) {
+    try (AcceptanceRestClient web = stack.web()) {
       double asked = operated.seconds();
       assertThat(web.sql("SELECT count(*) + 2 FROM t").toString()).isEqualTo("[[1002]]");
-      operated.figure("query on a suspended cluster to result", asked);
+      operated.printDuration("query on a suspended cluster to result", asked);
     }
     stack.patch(
         ComputeCluster.class, "default", "{\"spec\":{\"replicas\":1,\"autoscaling\":null}}");
@@ -265,10 +269,10 @@ class StackE2E {
   @Test
   @Order(40)
   void shouldScaleOutTheCatalogDuringWrites() throws Exception {
-    try (WebPort web = stack.web()) {
+    try (AcceptanceRestClient web = stack.web()) {
       web.sql("CREATE TABLE written (id BIGINT, PRIMARY KEY (id))");
     }
-    try (Inserts inserts = new Inserts(stack::web, 0)) {
+    try (InsertLoad inserts = new InsertLoad(stack::web, 0)) {
       inserts.awaitMore(10);
       double begun = operated.seconds();
 
@@ -276,7 +280,7 @@ class StackE2E {
 
       stack.awaitPods("meta", 3);
       stack.awaitReady();
-      operated.figure("catalog from 1 to 3 members", begun);
+      operated.printDuration("catalog from 1 to 3 members", begun);
       inserts.awaitMore(10);
       assertThat(inserts.failures()).as("statements that failed").isZero();
       inserts.close();
@@ -287,7 +291,7 @@ class StackE2E {
   @Test
   @Order(45)
   void shouldFinishScalingWhenTheOperatorIsKilled() throws Exception {
-    try (Inserts inserts = new Inserts(stack::web, 50_000)) {
+    try (InsertLoad inserts = new InsertLoad(stack::web, 50_000)) {
       inserts.awaitMore(5);
       for (int members : List.of(5, 3)) {
         double begun = operated.seconds();
@@ -299,7 +303,8 @@ class StackE2E {
 
         stack.awaitPods("meta", members);
         stack.awaitReady();
-        operated.figure("catalog scaled to " + members + " members with an operator crash", begun);
+        operated.printDuration(
+            "catalog scaled to " + members + " members with an operator crash", begun);
         inserts.awaitMore(5);
       }
       inserts.close();
@@ -318,7 +323,7 @@ class StackE2E {
   @Test
   @Order(50)
   void shouldContinueWhenTheCatalogLeaderIsKilled() throws Exception {
-    try (Inserts inserts = new Inserts(stack::web, 100_000)) {
+    try (InsertLoad inserts = new InsertLoad(stack::web, 100_000)) {
       inserts.awaitMore(5);
       String leader = stack.leader();
       double killed = operated.seconds();
@@ -326,7 +331,7 @@ class StackE2E {
       client.pods().inNamespace(NAMESPACE).withName(leader).withGracePeriod(0).delete();
 
       inserts.awaitMore(5);
-      operated.figure("catalog leader killed to 5 rows written", killed);
+      operated.printDuration("catalog leader killed to 5 rows written", killed);
       stack.awaitPods("meta", 3);
       stack.awaitReady();
       inserts.close();
@@ -341,10 +346,10 @@ class StackE2E {
   @Test
   @Order(55)
   void shouldRotateTheCaAndAllCertificatesWithoutRestartsOrFailures() throws Exception {
-    PartSecrets secrets = new PartSecrets(client, NAMESPACE, "weir");
-    X509Certificate former = secrets.authority();
+    InternalTlsSecrets secrets = new InternalTlsSecrets(client, NAMESPACE, "weir");
+    X509Certificate former = secrets.ca();
     Map<String, String> pods = stack.pods();
-    try (Inserts inserts = new Inserts(stack::web, 150_000)) {
+    try (InsertLoad inserts = new InsertLoad(stack::web, 150_000)) {
       inserts.awaitMore(5);
       double begun = operated.seconds();
 
@@ -353,22 +358,22 @@ class StackE2E {
           () ->
               assertThat(secrets.trusted("web"))
                   .hasSize(2)
-                  .startsWith(secrets.authority())
+                  .startsWith(secrets.ca())
                   .endsWith(former));
       secrets.awaitInPods();
       secrets.awaitSignedBy(former);
 
       secrets.deleteCertificates();
-      secrets.awaitSignedBy(secrets.authority());
+      secrets.awaitSignedBy(secrets.ca());
       secrets.awaitInPods();
-      operated.figure("rotation of the CA and all certificates", begun);
+      operated.printDuration("rotation of the CA and all certificates", begun);
 
       inserts.awaitMore(5);
       inserts.close();
       assertThat(inserts.failures()).as("statements that failed").isZero();
       stack.assertNothingIsLost(inserts);
     }
-    assertShown(secrets.authority());
+    assertPresentsCertificateFrom(secrets.ca());
     assertThat(stack.pods()).isEqualTo(pods);
   }
 
@@ -376,8 +381,8 @@ class StackE2E {
   @Test
   @Order(57)
   void shouldDistrustOldCertificatesWhenAllSecretsAreDeletedAtOnce() throws Exception {
-    PartSecrets secrets = new PartSecrets(client, NAMESPACE, "weir");
-    X509Certificate former = secrets.authority();
+    InternalTlsSecrets secrets = new InternalTlsSecrets(client, NAMESPACE, "weir");
+    X509Certificate former = secrets.ca();
     Map<String, String> pods = stack.pods();
 
     stack.patch(Warehouse.class, "weir", PAUSED.formatted("\"true\""));
@@ -386,13 +391,13 @@ class StackE2E {
     secrets.deleteAuthority();
     stack.patch(Warehouse.class, "weir", PAUSED.formatted("null"));
 
-    Eventually.holds(() -> assertThat(secrets.authority()).isNotEqualTo(former));
-    secrets.awaitSignedBy(secrets.authority());
+    Eventually.holds(() -> assertThat(secrets.ca()).isNotEqualTo(former));
+    secrets.awaitSignedBy(secrets.ca());
     secrets.awaitInPods();
-    assertThat(secrets.trusted("web")).containsExactly(secrets.authority());
-    assertShown(secrets.authority());
+    assertThat(secrets.trusted("web")).containsExactly(secrets.ca());
+    assertPresentsCertificateFrom(secrets.ca());
     stack.awaitReady();
-    try (WebPort web = stack.web()) {
+    try (AcceptanceRestClient web = stack.web()) {
       assertThat(web.sql("SELECT count(*) FROM t").toString()).isEqualTo("[[1000]]");
     }
     assertThat(stack.pods()).isEqualTo(pods);
@@ -412,13 +417,14 @@ class StackE2E {
   }
 
   /** Asserts that a client that trusts only this CA can connect to every component. */
-  private void assertShown(X509Certificate authority) throws Exception {
-    PartTls caller = TestingTls.trusting(client, NAMES, "operator", authority);
-    for (Door of : INTERNAL_PORTS) {
-      try (PartDoor door = PartDoor.open(client, NAMESPACE, of.component(), of.port())) {
-        assertThat(door.call(PartTls.ofClient(caller), of.name()))
-            .as(of.component())
-            .isEqualTo(of.answer());
+  private void assertPresentsCertificateFrom(X509Certificate ca) throws Exception {
+    ComponentTls caller = TestingTls.trusting(client, NAMES, "operator", ca);
+    for (InternalPort port : INTERNAL_PORTS) {
+      try (InternalPortProbe probe =
+          InternalPortProbe.open(client, NAMESPACE, port.component(), port.port())) {
+        assertThat(probe.call(ComponentTls.channelCredentials(caller), port.name()))
+            .as(port.component())
+            .isEqualTo(port.expectedStatus());
       }
     }
   }
@@ -432,20 +438,20 @@ class StackE2E {
     cluster.powerCut(lost);
 
     // Pods on other nodes, and rescheduled pods, continue to serve reads and writes.
-    try (Inserts inserts = new Inserts(stack::web, 200_000)) {
+    try (InsertLoad inserts = new InsertLoad(stack::web, 200_000)) {
       try {
         inserts.awaitMore(5);
-        operated.figure("power loss to 5 rows written", cut);
+        operated.printDuration("power loss to 5 rows written", cut);
         for (String component : List.of("web", "gateway", "compute")) {
           stack.awaitElsewhere(component, List.of(lost));
         }
-        operated.figure("power loss to web, gateway and compute rescheduled", cut);
+        operated.printDuration("power loss to web, gateway and compute rescheduled", cut);
       } finally {
         cluster.powerOn(lost);
       }
 
       stack.awaitReady();
-      operated.figure("power loss to all pods Ready", cut);
+      operated.printDuration("power loss to all pods Ready", cut);
       inserts.awaitMore(5);
       inserts.close();
       stack.assertNothingIsLost(inserts);
@@ -457,17 +463,17 @@ class StackE2E {
   void shouldReportCatalogQuorumLossAndRecover() throws Exception {
     String kept = stack.node("web");
     List<String> lost = cluster.nodes().stream().filter(node -> !node.equals(kept)).toList();
-    try (Inserts inserts = new Inserts(stack::web, 300_000)) {
+    try (InsertLoad inserts = new InsertLoad(stack::web, 300_000)) {
       inserts.awaitMore(5);
 
       lost.forEach(cluster::powerCut);
-      try (WebPort web = stack.web()) {
+      try (AcceptanceRestClient web = stack.web()) {
         double asked = operated.seconds();
         assertThatThrownBy(() -> web.sql("SELECT count(*) FROM t"))
             .hasMessageContaining(": 503")
             .hasMessageContaining("UNAVAILABLE")
             .hasMessageContaining("a majority of the meta nodes");
-        operated.figure("query without catalog quorum to error", asked);
+        operated.printDuration("query without catalog quorum to error", asked);
         stack.awaitPods("web", 1);
       } finally {
         lost.forEach(cluster::powerOn);
@@ -477,7 +483,7 @@ class StackE2E {
       stack.awaitPods("meta", 3);
       stack.awaitReady();
       inserts.awaitMore(5);
-      operated.figure("catalog quorum restored to 5 rows written", back);
+      operated.printDuration("catalog quorum restored to 5 rows written", back);
       inserts.close();
       stack.assertNothingIsLost(inserts);
     }

@@ -3,7 +3,7 @@ package dev.weir.e2e.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.testing.TestingPorts;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,14 +35,14 @@ class StartUpCacheIT {
       Files.delete(earlier);
     }
     Path data = temp.toRealPath().resolve("data");
-    Command weir =
-        Command.of(CLONE.resolve("weir").toString())
+    HostCommand weir =
+        HostCommand.of(CLONE.resolve("weir").toString())
             .with("WEIR_NO_BUILD", "1")
             .with("WEIR_AOT", "")
             .with("WEIR_DATA", data.toString())
             .with("WEIR_PORT", String.valueOf(TestingPorts.findFreeForWeir()));
-    Command up = weir.and("up", "--detach");
-    Command down = weir.and("down");
+    HostCommand up = weir.and("up", "--detach");
+    HostCommand down = weir.and("down");
     try {
       // When
       up.run("start Weir");

@@ -17,7 +17,7 @@ final class StoredValues {
 
   private StoredValues() {}
 
-  static void check(WebPort admin) throws Exception {
+  static void check(AcceptanceRestClient admin) throws Exception {
     concurrently(
         admin,
         "CREATE TABLE IF NOT EXISTS fees (id INT PRIMARY KEY, fee DECIMAL(8,2), code VARCHAR)");
@@ -39,7 +39,7 @@ final class StoredValues {
     admin.sql("DROP TABLE digits");
   }
 
-  private static void concurrently(WebPort admin, String statement) throws Exception {
+  private static void concurrently(AcceptanceRestClient admin, String statement) throws Exception {
     Callable<Object> run = () -> admin.sql(statement);
     try (ExecutorService pool = Executors.newFixedThreadPool(CLIENTS)) {
       for (Future<Object> result : pool.invokeAll(Collections.nCopies(CLIENTS, run))) {

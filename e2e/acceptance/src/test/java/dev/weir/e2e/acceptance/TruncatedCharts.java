@@ -18,8 +18,8 @@ final class TruncatedCharts {
 
   private TruncatedCharts() {}
 
-  static void verify(WebPort admin) throws IOException, InterruptedException {
-    admin.call("PUT", PATH, DASHBOARD.formatted(Target.WAREHOUSE));
+  static void verify(AcceptanceRestClient admin) throws IOException, InterruptedException {
+    admin.call("PUT", PATH, DASHBOARD.formatted(AcceptanceTarget.WAREHOUSE));
 
     JsonNode data = admin.call("POST", PATH + "/charts/line/data", "{}");
 

@@ -2,9 +2,9 @@ package dev.weir.e2e.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.dist.LaptopArchive;
+import dev.weir.dist.StandaloneArchive;
 import dev.weir.e2e.cluster.build.BuildCache;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,13 +24,13 @@ final class UnpackedArchive {
   static synchronized Path folder() throws IOException {
     if (folder == null) {
       Path parent = Path.of("target", "unpacked archive").toAbsolutePath();
-      Command.of("rm", "-rf", parent.toString()).run("delete the previous archive");
-      Path archive = new LaptopArchive(CLONE, BuildCache.ofUser()).write(parent);
+      HostCommand.of("rm", "-rf", parent.toString()).run("delete the previous archive");
+      Path archive = new StandaloneArchive(CLONE, BuildCache.ofUser()).write(parent);
       Matcher readme = UNPACK.matcher(Files.readString(CLONE.resolve("README.md")));
       assertThat(readme.find()).as("the README's block for the archive").isTrue();
       Path unpacked =
           Path.of(
-              Command.of("bash", "-e", "-c", readme.group(1) + "pwd")
+              HostCommand.of("bash", "-e", "-c", readme.group(1) + "pwd")
                   .in(parent)
                   .run("unpack the archive")
                   .strip());

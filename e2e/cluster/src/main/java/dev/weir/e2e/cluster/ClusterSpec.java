@@ -2,7 +2,7 @@ package dev.weir.e2e.cluster;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  *     require root
  * @param images the images to preload on the nodes, in addition to the base images
  */
-public record ClusterSpec(String name, Path parent, int nodes, List<Image> images) {
+public record ClusterSpec(String name, Path parent, int nodes, List<ContainerImage> images) {
   /** The default number of nodes. */
   public static final int DEFAULT_NODES = 2;
 

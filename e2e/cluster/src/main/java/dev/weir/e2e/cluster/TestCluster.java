@@ -1,6 +1,6 @@
 package dev.weir.e2e.cluster;
 
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ public interface TestCluster extends AutoCloseable {
   KubernetesClient client();
 
   /** Loads an image into every node, so that pods can use it without a registry. */
-  void load(Image image);
+  void load(ContainerImage image);
 
   /**
    * Serves a directory over plain HTTP, like a server outside the cluster, until the cluster is

@@ -11,13 +11,13 @@ import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.InputHash;
 import dev.weir.e2e.cluster.build.Progress;
 import dev.weir.e2e.cluster.image.BaseImages;
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import dev.weir.e2e.cluster.image.Layer;
 import dev.weir.e2e.cluster.local.ClusterStatus;
+import dev.weir.e2e.cluster.local.HostPrerequisites;
 import dev.weir.e2e.cluster.local.LocalCluster;
 import dev.weir.e2e.cluster.local.LocalClusters;
-import dev.weir.e2e.cluster.local.Preconditions;
-import dev.weir.e2e.cluster.process.ProcessRecord;
+import dev.weir.e2e.cluster.process.ClusterProcess;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -56,7 +56,7 @@ class ClusterE2E {
 
   @BeforeAll
   void start() {
-    List<String> missing = Preconditions.missingForNodes();
+    List<String> missing = HostPrerequisites.missingForNodes();
     assumeTrue(
         missing.isEmpty(), () -> "NOT TESTED: no cluster on this machine; it lacks " + missing);
     double begun = progress.seconds();
@@ -84,9 +84,9 @@ class ClusterE2E {
       client.pods().inNamespace(NAMESPACE).resource(pod).create();
     }
     for (String node : cluster.nodes()) {
-      String printed = Workloads.awaitEnd(client, NAMESPACE, "once-on-" + node);
+      String printed = Workloads.awaitCompletion(client, NAMESPACE, "once-on-" + node);
       assertThat(printed).contains("10.96.0.1").contains("openjdk version \"25");
-      progress.say("the pod on " + node + " has resolved a service's name");
+      progress.report("the pod on " + node + " has resolved a service's name");
     }
   }
 
@@ -101,7 +101,7 @@ class ClusterE2E {
               assertThat(e).hasMessageContaining("is already running");
               assertThat(e.hint()).contains("./weir cluster down --name " + name);
             });
-    assertThat(ClusterStatus.of(cluster).isWell()).isTrue();
+    assertThat(ClusterStatus.of(cluster).isHealthy()).isTrue();
   }
 
   @Test
@@ -143,14 +143,16 @@ class ClusterE2E {
             new InputHash().add("1"),
             writer ->
                 writer.file("etc/greeting", 0644, "good day".getBytes(StandardCharsets.UTF_8)));
-    Image image = new BaseImages(binaries).java().over("weir.dev/e2e/greeting:1", layer);
+    ContainerImage image =
+        new BaseImages(binaries).java().withLayer("weir.dev/e2e/greeting:1", layer);
 
     cluster.load(image);
 
     String node = cluster.nodes().getLast();
     Pod pod = Workloads.once("greeting", image.reference(), node, "id -u; cat /etc/greeting");
     client.pods().inNamespace(NAMESPACE).resource(pod).create();
-    assertThat(Workloads.awaitEnd(client, NAMESPACE, "greeting")).isEqualTo("10001\ngood day");
+    assertThat(Workloads.awaitCompletion(client, NAMESPACE, "greeting"))
+        .isEqualTo("10001\ngood day");
   }
 
   @Test
@@ -161,7 +163,7 @@ class ClusterE2E {
       assertThat(second.nodes()).isEmpty();
       other.resource(Workloads.configMap("mine")).inNamespace(NAMESPACE).create();
       assertThat(client.configMaps().inNamespace(NAMESPACE).withName("mine").get()).isNull();
-      assertThat(ClusterStatus.of(second).isWell()).isTrue();
+      assertThat(ClusterStatus.of(second).isHealthy()).isTrue();
     }
     assertThat(folder.resolve(name + "b")).doesNotExist();
   }
@@ -176,7 +178,7 @@ class ClusterE2E {
 
     cluster.powerCut(lost);
 
-    assertThat(ClusterStatus.of(cluster).isWell()).isFalse();
+    assertThat(ClusterStatus.of(cluster).isHealthy()).isFalse();
     Pod second =
         Workloads.awaitReadyPod(
             client, NAMESPACE, pod -> !pod.getSpec().getNodeName().equals(lost));
@@ -186,13 +188,13 @@ class ClusterE2E {
 
     cluster.powerOn(lost);
 
-    assertThat(ClusterStatus.of(cluster).isWell()).isTrue();
+    assertThat(ClusterStatus.of(cluster).isHealthy()).isTrue();
     String again = "again-on-" + lost;
     Pod pod =
         Workloads.once(
             again, BaseImages.JAVA, lost, "getent hosts kubernetes.default.svc.cluster.local");
     client.pods().inNamespace(NAMESPACE).resource(pod).create();
-    assertThat(Workloads.awaitEnd(client, NAMESPACE, again)).contains("10.96.0.1");
+    assertThat(Workloads.awaitCompletion(client, NAMESPACE, again)).contains("10.96.0.1");
   }
 
   @Test
@@ -200,7 +202,7 @@ class ClusterE2E {
   void shouldLeaveNothingBehindEvenAfterACrash() {
     cluster.processes().stream()
         .filter(process -> process.name().equals("kube-apiserver"))
-        .forEach(ProcessRecord::kill);
+        .forEach(ClusterProcess::kill);
     assertThat(HostState.now(name).traces()).as("what there is to remove").isNotEmpty();
 
     clusters.find(name, folder).orElseThrow().close();

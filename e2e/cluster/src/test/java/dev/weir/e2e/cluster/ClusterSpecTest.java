@@ -17,7 +17,7 @@ class ClusterSpecTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "A", "a_b", "-a", "a-", "a/b", "..", "a23456789012345678901"})
   void shouldRejectInvalidNames(String name) {
-    assertRefused(() -> new ClusterSpec(name, PARENT, 1, List.of()), "invalid cluster name");
+    assertRejected(() -> new ClusterSpec(name, PARENT, 1, List.of()), "invalid cluster name");
   }
 
   @ParameterizedTest
@@ -29,14 +29,14 @@ class ClusterSpecTest {
   @ParameterizedTest
   @ValueSource(ints = {-1, 10})
   void shouldRejectUnsupportedNodeCounts(int nodes) {
-    assertRefused(
+    assertRejected(
         () -> new ClusterSpec("lab", PARENT, nodes, List.of()), "unsupported number of nodes");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/run/clusters", "/var/lib/clusters", "/tmp/../var/log"})
   void shouldRejectDirectoriesHiddenFromNodes(String parent) {
-    assertRefused(
+    assertRejected(
         () -> new ClusterSpec("lab", Path.of(parent), 1, List.of()), "cannot create a cluster in");
   }
 
@@ -46,7 +46,7 @@ class ClusterSpecTest {
         .isEqualTo(Path.of("clusters").toAbsolutePath());
   }
 
-  private static void assertRefused(Runnable action, String reason) {
+  private static void assertRejected(Runnable action, String reason) {
     assertThatThrownBy(action::run)
         .hasMessageContaining(reason)
         .isInstanceOfSatisfying(

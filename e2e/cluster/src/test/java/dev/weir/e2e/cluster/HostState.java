@@ -1,6 +1,6 @@
 package dev.weir.e2e.cluster;
 
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -54,7 +54,11 @@ record HostState(List<String> traces, List<String> links, List<String> folders) 
     }
     return new HostState(
         List.copyOf(traces),
-        Command.of("ip", "-brief", "link").run("list network interfaces").lines().sorted().toList(),
+        HostCommand.of("ip", "-brief", "link")
+            .run("list network interfaces")
+            .lines()
+            .sorted()
+            .toList(),
         DEFAULT_FOLDERS.stream().filter(folder -> Files.exists(Path.of(folder))).toList());
   }
 
@@ -70,25 +74,26 @@ record HostState(List<String> traces, List<String> links, List<String> folders) 
               folder,
               new SimpleFileVisitor<>() {
                 @Override
-                public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes is) {
-                  return visitFile(at, is);
+                public FileVisitResult preVisitDirectory(
+                    Path path, BasicFileAttributes attributes) {
+                  return visitFile(path, attributes);
                 }
 
                 @Override
-                public FileVisitResult visitFile(Path at, BasicFileAttributes is) {
-                  if (at.getFileName().toString().contains(name)) {
-                    found.add(at.toString());
+                public FileVisitResult visitFile(Path path, BasicFileAttributes attributes) {
+                  if (path.getFileName().toString().contains(name)) {
+                    found.add(path.toString());
                   }
                   return FileVisitResult.CONTINUE;
                 }
 
                 @Override
-                public FileVisitResult visitFileFailed(Path at, IOException gone) {
+                public FileVisitResult visitFileFailed(Path path, IOException gone) {
                   return FileVisitResult.CONTINUE;
                 }
 
                 @Override
-                public FileVisitResult postVisitDirectory(Path at, @Nullable IOException gone) {
+                public FileVisitResult postVisitDirectory(Path path, @Nullable IOException gone) {
                   return FileVisitResult.CONTINUE;
                 }
               });

@@ -56,7 +56,7 @@ final class Workloads {
   }
 
   /** Waits for a pod to finish and returns its log. */
-  static String awaitEnd(KubernetesClient client, String namespace, String name) {
+  static String awaitCompletion(KubernetesClient client, String namespace, String name) {
     client
         .pods()
         .inNamespace(namespace)
@@ -83,7 +83,7 @@ final class Workloads {
         .endMetadata()
         .withNewSpec()
         .withTerminationGracePeriodSeconds(1L)
-        .withTolerations(leaveSoon("unreachable"), leaveSoon("not-ready"))
+        .withTolerations(shortToleration("unreachable"), shortToleration("not-ready"))
         .addNewContainer()
         .withName("main")
         .withImage(BaseImages.JAVA)
@@ -127,7 +127,7 @@ final class Workloads {
     return Serialization.asYaml(objects.list());
   }
 
-  private static Toleration leaveSoon(String taint) {
+  private static Toleration shortToleration(String taint) {
     return new TolerationBuilder()
         .withKey("node.kubernetes.io/" + taint)
         .withOperator("Exists")

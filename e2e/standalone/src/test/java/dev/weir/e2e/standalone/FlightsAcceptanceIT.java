@@ -3,7 +3,7 @@ package dev.weir.e2e.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.npm.NpmFiles;
+import dev.weir.client.npm.NpmFileCache;
 import dev.weir.client.testing.TestingApi;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -182,6 +182,6 @@ class FlightsAcceptanceIT {
             .map(line -> line.substring(line.indexOf("npm:")).strip())
             .findFirst()
             .orElseThrow();
-    return new NpmFiles(NpmFiles.defaultCache()).fetch(source.replaceAll("[\"']", ""));
+    return new NpmFileCache(NpmFileCache.defaultCache()).fetch(source.replaceAll("[\"']", ""));
   }
 }

@@ -1,6 +1,6 @@
 package dev.weir.e2e.standalone;
 
-import dev.weir.client.npm.NpmFiles;
+import dev.weir.client.npm.NpmFileCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,7 +24,8 @@ final class PythonEnvironment {
     byte[] digest =
         MessageDigest.getInstance("SHA-256").digest(requirements.getBytes(StandardCharsets.UTF_8));
     Path folder =
-        NpmFiles.defaultCache().resolveSibling("venv-" + HexFormat.of().formatHex(digest, 0, 6));
+        NpmFileCache.defaultCache()
+            .resolveSibling("venv-" + HexFormat.of().formatHex(digest, 0, 6));
     Path python = folder.resolve("env").resolve("bin").resolve("python");
     Path complete = folder.resolve("complete");
     if (!Files.exists(complete)) {

@@ -125,7 +125,7 @@ class RestartIT {
     int linesBefore = Files.readAllLines(log).size();
 
     // When
-    stopWhileOthersAreThere(weir);
+    stopWithOpenConnections(weir);
 
     // Then
     assertThat(weir.run("status").exitCode()).isEqualTo(1);
@@ -139,10 +139,10 @@ class RestartIT {
     // Then
     assertThat(weir.succeed("status").out()).contains("meta", "ready", "Flight SQL");
     assertThat(api.rows("SELECT count(*) FROM flights").toString()).isEqualTo("[[3000000]]");
-    assertKnownWithoutItsRows(api, query);
+    assertInHistoryWithoutResult(api, query);
   }
 
-  private static void stopWhileOthersAreThere(RunningWeir weir) throws Exception {
+  private static void stopWithOpenConnections(RunningWeir weir) throws Exception {
     try (HttpClient client = HttpClient.newHttpClient();
         Socket request = new Socket("127.0.0.1", weir.process().httpPort())) {
       // Given an open WebSocket and a half-sent request
@@ -185,7 +185,7 @@ class RestartIT {
    * Asserts that a query remains in the history after a restart, while its result is reported as
    * expired.
    */
-  private static void assertKnownWithoutItsRows(TestingApi api, String id) {
+  private static void assertInHistoryWithoutResult(TestingApi api, String id) {
     JsonNode status = TestingApi.json(api.get("/api/v1/queries/" + id));
     assertThat(status.path("state").asText()).isEqualTo("SUCCEEDED");
     assertThat(status.path("sql").asText()).isEqualTo("SELECT 'before' AS word");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.testing.TestingPorts;
-import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.DataDirectory;
 import dev.weir.datadir.ProcessRecord;
 import java.io.IOException;
 import java.net.URI;
@@ -56,7 +56,7 @@ final class RunningWeir implements AutoCloseable {
   }
 
   String token() {
-    return DataFolder.at(data).adminToken().orElseThrow();
+    return DataDirectory.at(data).adminToken().orElseThrow();
   }
 
   /** Returns a REST client authenticated as the administrator. */
@@ -65,7 +65,7 @@ final class RunningWeir implements AutoCloseable {
   }
 
   ProcessRecord process() {
-    return ProcessRecord.read(DataFolder.at(data)).orElseThrow();
+    return ProcessRecord.read(DataDirectory.at(data)).orElseThrow();
   }
 
   /** Starts Weir in the background and waits until it and the applied resources are ready. */
@@ -81,7 +81,7 @@ final class RunningWeir implements AutoCloseable {
     assertThat(outcome.exitCode())
         .as(
             "%s%nout: %s%nerr: %s%nlog: %s",
-            Arrays.toString(args), outcome.out(), outcome.err(), logEnd())
+            Arrays.toString(args), outcome.out(), outcome.err(), logTail())
         .isZero();
     return outcome;
   }
@@ -104,7 +104,7 @@ final class RunningWeir implements AutoCloseable {
       builder.environment().put("WEIR_DATA", data.toString());
       builder.environment().put("WEIR_PORT", String.valueOf(port));
       builder.environment().put("WEIR_URL", url());
-      DataFolder.at(data)
+      DataDirectory.at(data)
           .adminToken()
           .ifPresent(token -> builder.environment().put("WEIR_TOKEN", token));
       Process process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
@@ -134,7 +134,7 @@ final class RunningWeir implements AutoCloseable {
     process.onExit().join();
   }
 
-  private String logEnd() {
+  private String logTail() {
     try {
       List<String> lines = Files.readAllLines(data.resolve("logs").resolve("weir.log"));
       return String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));

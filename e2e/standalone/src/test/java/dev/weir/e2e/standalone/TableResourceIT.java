@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
-import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.DataDirectory;
 import dev.weir.e2e.standalone.RunningWeir.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +28,7 @@ class TableResourceIT {
    * Removes the Table, because a failed Table would make the next test's {@code ./weir apply} fail.
    */
   @AfterEach
-  void forget(RunningWeir weir) {
+  void deleteTable(RunningWeir weir) {
     weir.succeed("delete", "table", "parts");
     weir.api().succeed("DROP TABLE parts");
   }
@@ -38,7 +38,7 @@ class TableResourceIT {
     // Given
     byte[] people = "Ada;London\nGrace;New York\n".getBytes(StandardCharsets.UTF_8);
     Path incoming =
-        Files.createDirectories(DataFolder.at(weir.data()).objects().resolve("incoming"));
+        Files.createDirectories(DataDirectory.at(weir.data()).objects().resolve("incoming"));
     Files.write(incoming.resolve("people.csv"), people);
     String sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(people));
     String fields =

@@ -2,7 +2,7 @@ package dev.weir.e2e.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.client.npm.NpmFiles;
+import dev.weir.client.npm.NpmFileCache;
 import dev.weir.contracts.testing.TestingPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class TestingTrino implements AutoCloseable {
   }
 
   static TestingTrino start(RunningWeir weir, Path folder) throws Exception {
-    Path program = program(weir);
+    Path program = installation(weir);
     int port = TestingPorts.findFree();
     write(
         folder.resolve("config.properties"),
@@ -49,7 +49,7 @@ final class TestingTrino implements AutoCloseable {
         "iceberg.rest-catalog.security=OAUTH2",
         "iceberg.rest-catalog.oauth2.token=" + weir.token(),
         "fs.hadoop.enabled=true"); // for tables in a local directory; buckets need
-                                   // fs.native-s3.enabled
+    // fs.native-s3.enabled
     Path log = folder.resolve("log.txt");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -107,9 +107,9 @@ final class TestingTrino implements AutoCloseable {
   }
 
   /** Returns the Trino installation directory, which has only the Iceberg plugin. */
-  private static Path program(RunningWeir weir) throws IOException {
+  private static Path installation(RunningWeir weir) throws IOException {
     String name = "trino-server-" + VERSION;
-    Path program = NpmFiles.defaultCache().resolveSibling(name);
+    Path program = NpmFileCache.defaultCache().resolveSibling(name);
     if (!Files.exists(program)) {
       Path work = Files.createTempDirectory(Files.createDirectories(program.getParent()), "trino");
       run(

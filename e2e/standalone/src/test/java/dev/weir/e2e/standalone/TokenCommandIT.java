@@ -24,9 +24,9 @@ class TokenCommandIT {
     assertThat(toni.get("/api/v1/session").body()).contains("\"principal\":\"toni\"");
 
     // An error states its cause and the next step
-    Outcome nobody = weir.run("token", "--user", "nobody");
-    assertThat(nobody.exitCode()).isEqualTo(1);
-    assertThat(nobody.err()).contains("RESOURCE_NOT_FOUND", "'nobody'", "CREATE USER");
+    Outcome unknownUser = weir.run("token", "--user", "nobody");
+    assertThat(unknownUser.exitCode()).isEqualTo(1);
+    assertThat(unknownUser.err()).contains("RESOURCE_NOT_FOUND", "'nobody'", "CREATE USER");
     assertThat(weir.run("token", "--user", "toni", "--expires", "0s").err())
         .contains("BAD_REQUEST", "lifetimeSeconds");
     Outcome unread = weir.run("token", "--user", "toni", "--expires", "soon");

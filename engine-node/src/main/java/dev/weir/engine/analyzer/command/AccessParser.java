@@ -47,7 +47,7 @@ final class AccessParser {
    * Parses {@code GRANT SELECT, INSERT ON t TO ROLE r}, {@code GRANT ROLE r TO USER u} and the
    * corresponding REVOKE statements.
    */
-  static Command change(TokenReader reader) {
+  static Command grantOrRevoke(TokenReader reader) {
     boolean grant = reader.expectOneOf("GRANT", "REVOKE").equals("GRANT");
     if (reader.accept("ROLE")) {
       String role = reader.name("the name of a role");

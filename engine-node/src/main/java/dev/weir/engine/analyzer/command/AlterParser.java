@@ -11,23 +11,23 @@ final class AlterParser {
 
   static Command drop(TokenReader reader) {
     reader.expect("DROP");
-    Token what = reader.peek();
+    Token keyword = reader.peek();
     if (reader.accept("SCHEMA") || reader.accept("NAMESPACE") || reader.accept("DATABASE")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
       Namespace namespace = reader.namespace();
-      refuseCascade(reader);
+      rejectCascade(reader);
       return new TableCommand.DropNamespace(namespace, ifExists);
     }
     if (reader.accept("TABLE") || reader.accept("VIEW")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
       TableIdentifier name = reader.tableName("the name of a table or view");
-      refuseCascade(reader);
-      return new TableCommand.DropRelation(name, what.isWord("VIEW"), ifExists);
+      rejectCascade(reader);
+      return new TableCommand.DropRelation(name, keyword.isWord("VIEW"), ifExists);
     }
     throw CommandParser.notSupported(
         reader,
-        what,
-        "DROP " + TokenReader.upper(what.value()) + " is not supported",
+        keyword,
+        "DROP " + TokenReader.upper(keyword.value()) + " is not supported",
         "DROP supports NAMESPACE, TABLE, VIEW, ROLE and USER.");
   }
 
@@ -37,7 +37,7 @@ final class AlterParser {
     return new TableCommand.Optimize(reader.tableName("the name of the table"));
   }
 
-  private static void refuseCascade(TokenReader reader) {
+  private static void rejectCascade(TokenReader reader) {
     Token token = reader.peek();
     if (token.isWord("CASCADE")) {
       throw CommandParser.notSupported(
@@ -53,7 +53,7 @@ final class AlterParser {
     reader.expect("ALTER");
     boolean view = reader.expectOneOf("TABLE", "VIEW").equals("VIEW");
     TableIdentifier name = reader.tableName("the name of a table or view");
-    Token what = reader.peek();
+    Token keyword = reader.peek();
     if (reader.accept("RENAME", "TO")) {
       return new TableCommand.RenameRelation(name, newName(reader, name), view);
     }
@@ -72,7 +72,7 @@ final class AlterParser {
       reader.accept("COLUMN");
       boolean ifExists = reader.accept("IF", "EXISTS");
       String column = reader.name("the name of a column");
-      refuseCascade(reader);
+      rejectCascade(reader);
       return new TableCommand.DropColumn(name, column, ifExists);
     }
     if (!view && reader.accept("ALTER")) {
@@ -86,8 +86,8 @@ final class AlterParser {
     }
     throw CommandParser.notSupported(
         reader,
-        what,
-        "ALTER " + (view ? "VIEW" : "TABLE") + " … " + what.value() + " is not supported",
+        keyword,
+        "ALTER " + (view ? "VIEW" : "TABLE") + " … " + keyword.value() + " is not supported",
         view
             ? "ALTER VIEW supports only RENAME TO."
             : "ALTER TABLE supports ADD, DROP and RENAME COLUMN, ALTER COLUMN … COMMENT, "

@@ -16,24 +16,24 @@ public final class CommandParser {
 
   private static final String NO_SETTINGS =
       "Sessions cannot change SQL engine settings. Configure limits on the " + "ComputeCluster.";
-  private static final String NO_OUTSIDE =
+  private static final String NO_EXTERNAL_ACCESS =
       "Sessions can only access tables. Load files with ./weir load TABLE FILE.";
   private static final String ONE_STATEMENT =
       "Omit BEGIN and COMMIT: every statement runs in its own transaction and commits "
           + "atomically.";
 
   /** Leading keywords of unsupported statements, each with a hint that names an alternative. */
-  private static final Map<String, String> REFUSED =
+  private static final Map<String, String> UNSUPPORTED_HINTS =
       Map.ofEntries(
-          Map.entry("ATTACH", NO_OUTSIDE),
-          Map.entry("DETACH", NO_OUTSIDE),
-          Map.entry("INSTALL", NO_OUTSIDE),
-          Map.entry("LOAD", NO_OUTSIDE),
-          Map.entry("UPDATE EXTENSIONS", NO_OUTSIDE),
+          Map.entry("ATTACH", NO_EXTERNAL_ACCESS),
+          Map.entry("DETACH", NO_EXTERNAL_ACCESS),
+          Map.entry("INSTALL", NO_EXTERNAL_ACCESS),
+          Map.entry("LOAD", NO_EXTERNAL_ACCESS),
+          Map.entry("UPDATE EXTENSIONS", NO_EXTERNAL_ACCESS),
           Map.entry("PRAGMA", NO_SETTINGS),
           Map.entry("RESET", NO_SETTINGS),
           Map.entry("EXPORT", "Query the rows with SELECT and save the result."),
-          Map.entry("IMPORT", NO_OUTSIDE),
+          Map.entry("IMPORT", NO_EXTERNAL_ACCESS),
           Map.entry("CALL", "Call table functions with SELECT * FROM function(…)."),
           Map.entry(
               "CHECKPOINT", "No checkpoint is needed: every successful statement is durable."),
@@ -96,12 +96,12 @@ public final class CommandParser {
       case "OPTIMIZE" -> AlterParser.optimize(reader);
       case "SHOW" -> ShowParser.show(reader);
       case "DESCRIBE", "DESC" -> ShowParser.describe(reader);
-      case "GRANT", "REVOKE" -> AccessParser.change(reader);
+      case "GRANT", "REVOKE" -> AccessParser.grantOrRevoke(reader);
       case "SET" -> set(reader);
       case "USE" -> use(reader);
       case "TEST" -> ConnectionParser.test(reader);
       default -> {
-        String hint = REFUSED.get(head);
+        String hint = UNSUPPORTED_HINTS.get(head);
         if (hint != null) {
           throw notSupported(reader, first, head + " is not supported", hint);
         }

@@ -36,7 +36,7 @@ public interface CommandRunner {
    * Returns whether the command can run for a batch of parameter rows in a single commit, with the
    * same effect as running it once per row.
    */
-  boolean takesRows(Command command);
+  boolean supportsBatch(Command command);
 
   /**
    * Runs the command atomically: it either commits or has no effect.
@@ -72,10 +72,10 @@ public interface CommandRunner {
     /**
      * Reports lineage before a table is written or a view is created.
      *
-     * @param made lineage of the table or view being written
+     * @param target lineage of the table or view being written
      * @param views lineage of the views that the command reads
      */
-    default void makes(Derivation made, List<Derivation> views) {}
+    default void reportLineage(Derivation target, List<Derivation> views) {}
 
     /** Reports that the command only repeats a stored definition, so that it is not audited. */
     default void unchanged() {}

@@ -23,7 +23,7 @@ final class CreateParser {
   static Command create(TokenReader reader) {
     reader.expect("CREATE");
     boolean orReplace = reader.accept("OR", "REPLACE");
-    Token what = reader.peek();
+    Token keyword = reader.peek();
     if (reader.accept("SCHEMA") || reader.accept("NAMESPACE") || reader.accept("DATABASE")) {
       boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
       return new TableCommand.CreateNamespace(reader.namespace(), ifNotExists);
@@ -36,8 +36,8 @@ final class CreateParser {
     }
     throw CommandParser.notSupported(
         reader,
-        what,
-        "CREATE " + TokenReader.upper(what.value()) + " is not supported",
+        keyword,
+        "CREATE " + TokenReader.upper(keyword.value()) + " is not supported",
         "CREATE supports NAMESPACE, TABLE, VIEW, ROLE, USER and CONNECTION.");
   }
 
@@ -150,16 +150,16 @@ final class CreateParser {
 
     void primaryKey(TokenReader reader) {
       Token at = reader.peek();
-      keyOnce(reader, at);
+      checkNoPrimaryKey(reader, at);
       primaryKey = reader.nameList("the name of a column");
     }
 
     void keyColumn(TokenReader reader, Token at, String column) {
-      keyOnce(reader, at);
+      checkNoPrimaryKey(reader, at);
       primaryKey = List.of(column);
     }
 
-    private void keyOnce(TokenReader reader, Token at) {
+    private void checkNoPrimaryKey(TokenReader reader, Token at) {
       if (!primaryKey.isEmpty()) {
         throw reader.error(
             at,
@@ -187,17 +187,17 @@ final class CreateParser {
     }
 
     private void partitioning(TokenReader reader) {
-      boolean brackets = reader.accept('(');
+      boolean parenthesized = reader.accept('(');
       do {
         partitioning.add(PartitionParser.read(reader));
       } while (reader.accept(','));
-      if (brackets) {
+      if (parenthesized) {
         reader.expect(')');
       }
     }
 
     private void sortOrder(TokenReader reader) {
-      boolean brackets = reader.accept('(');
+      boolean parenthesized = reader.accept('(');
       do {
         String name = reader.name("the name of a column");
         boolean descending = reader.accept("DESC");
@@ -206,7 +206,7 @@ final class CreateParser {
         }
         sortOrder.add(new SortColumn(name, descending));
       } while (reader.accept(','));
-      if (brackets) {
+      if (parenthesized) {
         reader.expect(')');
       }
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses INSERT, COPY, DELETE, UPDATE and TRUNCATE. Stateless. */
 final class DataParser {
-  private static final Set<String> QUERY_HEADS =
+  private static final Set<String> QUERY_KEYWORDS =
       Set.of("SELECT", "VALUES", "FROM", "WITH", "TABLE", "PIVOT", "UNPIVOT");
 
   private DataParser() {}
@@ -43,7 +43,7 @@ final class DataParser {
       throw reader.unexpected("VALUES or a query");
     }
     SqlSlice slice =
-        reader.sliceUntil("VALUES or a query", token -> isTail(token) || isConflict(reader));
+        reader.sliceUntil("VALUES or a query", token -> isReturning(token) || isConflict(reader));
     Conflict conflict = orIgnore ? new Conflict(query.start(), List.of(), List.of(), null) : null;
     Token on = reader.peek();
     if (reader.accept("ON", "CONFLICT")) {
@@ -55,7 +55,7 @@ final class DataParser {
       }
       conflict = conflict(reader);
     }
-    refuseTail(reader);
+    rejectReturning(reader);
     return new DataCommand.Insert(table, alias, columns, orReplace, slice, conflict);
   }
 
@@ -90,19 +90,19 @@ final class DataParser {
     reader.expect("SET");
     List<Assignment> assignments = assignments(reader);
     SqlSlice where =
-        reader.accept("WHERE") ? reader.sliceUntil("a condition", DataParser::isTail) : null;
+        reader.accept("WHERE") ? reader.sliceUntil("a condition", DataParser::isReturning) : null;
     return new Conflict(target.start(), key, assignments, where);
   }
 
   private static boolean startsQuery(Token token) {
-    return token.kind() == Kind.WORD && QUERY_HEADS.contains(TokenReader.upper(token.value()));
+    return token.kind() == Kind.WORD && QUERY_KEYWORDS.contains(TokenReader.upper(token.value()));
   }
 
-  private static boolean isTail(Token token) {
+  private static boolean isReturning(Token token) {
     return token.isWord("RETURNING");
   }
 
-  private static void refuseTail(TokenReader reader) {
+  private static void rejectReturning(TokenReader reader) {
     if (reader.peek().isWord("RETURNING")) {
       throw CommandParser.notSupported(
           reader,
@@ -169,7 +169,7 @@ final class DataParser {
     reader.expect("FROM");
     TableIdentifier table = reader.tableName("the name of the table");
     String alias = alias(reader);
-    refuseUsing(reader);
+    rejectUsing(reader);
     return new DataCommand.Delete(table, alias, where(reader));
   }
 
@@ -236,7 +236,7 @@ final class DataParser {
     return token.isName() && !clause ? reader.next().value() : null;
   }
 
-  private static void refuseUsing(TokenReader reader) {
+  private static void rejectUsing(TokenReader reader) {
     if (reader.peek().isWord("USING")) {
       throw CommandParser.notSupported(
           reader,
@@ -249,9 +249,9 @@ final class DataParser {
   private static @Nullable SqlSlice where(TokenReader reader) {
     SqlSlice where = null;
     if (reader.accept("WHERE")) {
-      where = reader.sliceUntil("a condition", DataParser::isTail);
+      where = reader.sliceUntil("a condition", DataParser::isReturning);
     }
-    refuseTail(reader);
+    rejectReturning(reader);
     return where;
   }
 

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses SHOW and DESCRIBE. Stateless. */
 final class ShowParser {
-  private static final Set<String> QUERY_HEADS =
+  private static final Set<String> QUERY_KEYWORDS =
       Set.of("SELECT", "VALUES", "FROM", "WITH", "PIVOT", "UNPIVOT");
 
   private ShowParser() {}
 
   static Command show(TokenReader reader) {
     reader.expect("SHOW");
-    Token what = reader.peek();
+    Token keyword = reader.peek();
     if (reader.accept("ALL", "TABLES")) {
       return new ShowCommand.ShowTables(null, true, like(reader));
     }
@@ -43,13 +43,13 @@ final class ShowParser {
       case "FILES", "PARTITIONS" -> {
         reader.expectOneOf("FROM", "IN");
         yield new ShowCommand.ShowFiles(
-            reader.tableName("the name of a table"), what.isWord("PARTITIONS"));
+            reader.tableName("the name of a table"), keyword.isWord("PARTITIONS"));
       }
       default ->
           throw CommandParser.notSupported(
               reader,
-              what,
-              "SHOW " + TokenReader.upper(what.value()) + " is not supported",
+              keyword,
+              "SHOW " + TokenReader.upper(keyword.value()) + " is not supported",
               "SHOW supports TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
                   + "FROM, FILES FROM, PARTITIONS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
                   + " and CONNECTIONS.");
@@ -73,7 +73,7 @@ final class ShowParser {
     Token first = reader.peek();
     if (first.isSymbol('(')
         || (first.kind() == Token.Kind.WORD
-            && QUERY_HEADS.contains(TokenReader.upper(first.value())))) {
+            && QUERY_KEYWORDS.contains(TokenReader.upper(first.value())))) {
       return new ShowCommand.DescribeQuery(reader.sliceToEnd("a query"));
     }
     reader.accept("TABLE");

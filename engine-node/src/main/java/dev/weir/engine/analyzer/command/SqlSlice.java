@@ -1,6 +1,6 @@
 package dev.weir.engine.analyzer.command;
 
-import dev.weir.contracts.script.StatementText;
+import dev.weir.contracts.script.StatementSource;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -15,10 +15,10 @@ import java.util.List;
  * @param parameters the {@code ?} and {@code $1} placeholders in the slice, in order
  */
 public record SqlSlice(
-    StatementText statement, int offset, String text, List<Parameter> parameters) {
+    StatementSource statement, int offset, String text, List<Parameter> parameters) {
 
   /** Returns the sub-slice from {@code start} to {@code end} (exclusive), with its parameters. */
-  public SqlSlice part(int start, int end) {
+  public SqlSlice subSlice(int start, int end) {
     int found =
         Collections.binarySearch(
             parameters, new Parameter(start, 0, 0), Comparator.comparingInt(Parameter::offset));

@@ -1,7 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.script.StatementText;
+import dev.weir.contracts.script.StatementSource;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlType;
@@ -22,20 +22,20 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class TokenReader {
-  private static final int TOKENS_KEPT = 256;
+  private static final int BUFFERED_TOKENS_MAX = 256;
 
-  private final StatementText statement;
+  private final StatementSource statement;
   private final SqlLexer lexer;
-  private final List<Token> read = new ArrayList<>();
+  private final List<Token> buffer = new ArrayList<>();
   private int at;
   private int plainParameters;
 
   TokenReader(String sql) {
-    this.statement = new StatementText(sql);
+    this.statement = new StatementSource(sql);
     this.lexer = new SqlLexer(sql);
   }
 
-  StatementText statement() {
+  StatementSource statement() {
     return statement;
   }
 
@@ -44,10 +44,10 @@ final class TokenReader {
   }
 
   Token peek(int ahead) {
-    while (read.size() <= at + ahead) {
-      read.add(statement.validate(lexer.next()));
+    while (buffer.size() <= at + ahead) {
+      buffer.add(statement.validate(lexer.next()));
     }
-    return read.get(at + ahead);
+    return buffer.get(at + ahead);
   }
 
   Token next() {
@@ -55,9 +55,9 @@ final class TokenReader {
     if (token.kind() != Kind.END) {
       at++;
     }
-    if (at > TOKENS_KEPT) {
+    if (at > BUFFERED_TOKENS_MAX) {
       // A long VALUES list has millions of tokens, and only the previous token is ever read again.
-      read.subList(0, at - 1).clear();
+      buffer.subList(0, at - 1).clear();
       at = 1;
     }
     return token;
@@ -104,13 +104,13 @@ final class TokenReader {
     }
   }
 
-  String name(String what) {
+  String name(String description) {
     if (!peek().isName()) {
-      throw unexpected(what);
+      throw unexpected(description);
     }
     Token token = next();
     if (token.value().isEmpty()) {
-      throw statement.syntaxError(token.start(), token.length(), what + " is empty", null);
+      throw statement.syntaxError(token.start(), token.length(), description + " is empty", null);
     }
     return token.value();
   }
@@ -119,8 +119,8 @@ final class TokenReader {
    * Parses {@code name}, {@code namespace.name} or a deeper name. An unqualified name has an empty
    * namespace.
    */
-  TableIdentifier tableName(String what) {
-    List<String> levels = levels(what);
+  TableIdentifier tableName(String description) {
+    List<String> levels = levels(description);
     return TableIdentifier.of(
         Namespace.of(levels.subList(0, levels.size() - 1).toArray(String[]::new)),
         levels.getLast());
@@ -131,29 +131,29 @@ final class TokenReader {
   }
 
   /** Parses a dotted name into its levels, outermost first. */
-  List<String> levels(String what) {
+  List<String> levels(String description) {
     List<String> levels = new ArrayList<>();
-    levels.add(name(what));
+    levels.add(name(description));
     while (accept('.')) {
-      levels.add(name(what));
+      levels.add(name(description));
     }
     return levels;
   }
 
   /** Parses {@code (a, b, c)}. */
-  List<String> nameList(String what) {
+  List<String> nameList(String description) {
     expect('(');
     List<String> names = new ArrayList<>();
     do {
-      names.add(name(what));
+      names.add(name(description));
     } while (accept(','));
     expect(')');
     return names;
   }
 
-  String string(String what) {
+  String string(String description) {
     if (peek().kind() != Kind.STRING) {
-      throw unexpected(what + " in single quotes");
+      throw unexpected(description + " in single quotes");
     }
     return next().value();
   }
@@ -198,7 +198,7 @@ final class TokenReader {
     if (token.kind() == Kind.END) {
       return;
     }
-    if (at > 0 && read.get(at - 1).isSymbol(';')) {
+    if (at > 0 && buffer.get(at - 1).isSymbol(';')) {
       throw statement.syntaxError(
           token.start(),
           token.length(),
@@ -209,8 +209,8 @@ final class TokenReader {
   }
 
   /** Consumes the rest of the statement as a slice. */
-  SqlSlice sliceToEnd(String what) {
-    SqlSlice slice = sliceUntil(what, token -> false);
+  SqlSlice sliceToEnd(String description) {
+    SqlSlice slice = sliceUntil(description, token -> false);
     expectEnd();
     return slice;
   }
@@ -219,9 +219,9 @@ final class TokenReader {
    * Consumes text up to the first token outside brackets that matches {@code stop}, or up to the
    * end of the statement.
    *
-   * @param what describes the expected text, for the error if the slice is empty
+   * @param description describes the expected text, for the error if the slice is empty
    */
-  SqlSlice sliceUntil(String what, Predicate<Token> stop) {
+  SqlSlice sliceUntil(String description, Predicate<Token> stop) {
     Deque<Token> open = new ArrayDeque<>();
     Token first = peek();
     Token last = null;
@@ -247,7 +247,7 @@ final class TokenReader {
       throw error(open.pop(), "unmatched opening bracket", null);
     }
     if (last == null) {
-      throw unexpected(what);
+      throw unexpected(description);
     }
     String text = statement.sql().substring(first.start(), last.end());
     return new SqlSlice(statement, first.start(), text, List.copyOf(parameters));

@@ -36,7 +36,7 @@ final class ColumnSources {
 
   private final ParsedStatement statement;
   private final Function<TableReference, @Nullable ResolvedRelation> relations;
-  private final Expressions expressions = new Expressions(this::query);
+  private final ExpressionLineage expressions = new ExpressionLineage(this::query);
   private int depth;
 
   private ColumnSources(
@@ -56,30 +56,30 @@ final class ColumnSources {
       ParsedStatement statement, Function<TableReference, @Nullable ResolvedRelation> relations) {
     try {
       return new ColumnSources(statement, relations)
-          .query(statement.root(), Scope.NOTHING).stream()
+          .query(statement.root(), Scope.EMPTY).stream()
               .map(column -> column.value().columns())
               .toList();
-    } catch (UncertainException e) {
+    } catch (UnknownLineageException e) {
       return null;
     }
   }
 
-  private List<Column> query(JsonNode node, Scope around) {
+  private List<ScopeColumn> query(JsonNode node, Scope outer) {
     enter();
-    Map<String, List<Column>> common = new HashMap<>(around.common());
+    Map<String, List<ScopeColumn>> ctes = new HashMap<>(outer.ctes());
     for (JsonNode entry : node.path("cte_map").path("map")) {
       JsonNode body = entry.path("value");
-      List<Column> columns = query(body.path("query_node"), around.withCommon(Map.copyOf(common)));
-      common.put(
+      List<ScopeColumn> columns = query(body.path("query_node"), outer.withCtes(Map.copyOf(ctes)));
+      ctes.put(
           SyntaxTree.text(entry, "key").toLowerCase(Locale.ROOT),
           named(columns, "", SyntaxTree.texts(body, "aliases")));
     }
-    Scope scope = around.withCommon(common);
-    List<Column> columns =
+    Scope scope = outer.withCtes(ctes);
+    List<ScopeColumn> columns =
         switch (SyntaxTree.text(node, "type")) {
           case "SELECT_NODE" -> select(node, scope);
-          case "SET_OPERATION_NODE" -> combined(node, scope);
-          default -> throw new UncertainException();
+          case "SET_OPERATION_NODE" -> setOperation(node, scope);
+          default -> throw new UnknownLineageException();
         };
     depth--;
     return columns;
@@ -87,67 +87,70 @@ final class ColumnSources {
 
   private void enter() {
     if (++depth > DEPTH_MAX) {
-      throw new UncertainException();
+      throw new UnknownLineageException();
     }
   }
 
-  private List<Column> combined(JsonNode node, Scope scope) {
-    List<List<Column>> parts = new ArrayList<>();
-    node.path("children").forEach(child -> parts.add(query(child, scope)));
+  private List<ScopeColumn> setOperation(JsonNode node, Scope scope) {
+    List<List<ScopeColumn>> operands = new ArrayList<>();
+    node.path("children").forEach(child -> operands.add(query(child, scope)));
     String type = SyntaxTree.text(node, "setop_type");
-    if (parts.isEmpty()) {
-      throw new UncertainException();
+    if (operands.isEmpty()) {
+      throw new UnknownLineageException();
     }
     if (!type.startsWith("UNION")) {
       // In EXCEPT and INTERSECT, the other operands only filter rows and contribute no values.
-      return parts.getFirst();
+      return operands.getFirst();
     }
-    List<Column> all = new ArrayList<>(parts.getFirst());
-    for (List<Column> part : parts.subList(1, parts.size())) {
-      if (!type.equals("UNION_BY_NAME") && part.size() != all.size()) {
-        throw new UncertainException();
+    List<ScopeColumn> all = new ArrayList<>(operands.getFirst());
+    for (List<ScopeColumn> operand : operands.subList(1, operands.size())) {
+      if (!type.equals("UNION_BY_NAME") && operand.size() != all.size()) {
+        throw new UnknownLineageException();
       }
-      for (int i = 0; i < part.size(); i++) {
-        int at = type.equals("UNION_BY_NAME") ? placeOf(part.get(i), all) : i;
+      for (int i = 0; i < operand.size(); i++) {
+        int at = type.equals("UNION_BY_NAME") ? indexOf(operand.get(i), all) : i;
         if (at < 0) {
-          all.add(part.get(i));
+          all.add(operand.get(i));
         } else {
-          all.set(at, Column.of(all.get(at).name(), all.get(at).value().and(part.get(i).value())));
+          all.set(
+              at,
+              ScopeColumn.of(
+                  all.get(at).name(), all.get(at).value().union(operand.get(i).value())));
         }
       }
     }
     return all;
   }
 
-  private static int placeOf(Column wanted, List<Column> columns) {
-    if (wanted.name() == null) {
-      throw new UncertainException();
+  private static int indexOf(ScopeColumn target, List<ScopeColumn> columns) {
+    if (target.name() == null) {
+      throw new UnknownLineageException();
     }
-    return placeOf(wanted.name(), columns);
+    return indexOf(target.name(), columns);
   }
 
-  private static int placeOf(String name, List<Column> columns) {
+  private static int indexOf(String name, List<ScopeColumn> columns) {
     for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).isCalled(name) && !columns.get(i).merged()) {
+      if (columns.get(i).hasName(name) && !columns.get(i).merged()) {
         return i;
       }
     }
     return -1;
   }
 
-  private List<Column> select(JsonNode node, Scope scope) {
+  private List<ScopeColumn> select(JsonNode node, Scope scope) {
     Scope inside = scope.with(from(node.path("from_table"), scope));
-    List<Column> selected = new ArrayList<>();
+    List<ScopeColumn> selected = new ArrayList<>();
     for (JsonNode item : node.path("select_list")) {
       if (SyntaxTree.text(item, "type").equals("STAR")) {
         selected.addAll(star(item, inside));
         continue;
       }
-      Value value = expressions.read(item, inside);
+      ValueLineage value = expressions.read(item, inside);
       String alias = SyntaxTree.text(item, "alias");
       List<String> path = SyntaxTree.texts(item, "column_names");
       String own = path.isEmpty() ? null : path.getLast();
-      selected.add(Column.of(alias.isEmpty() ? own : alias, value));
+      selected.add(ScopeColumn.of(alias.isEmpty() ? own : alias, value));
       if (!alias.isEmpty()) {
         inside.aliases().putIfAbsent(alias.toLowerCase(Locale.ROOT), value);
       }
@@ -155,15 +158,15 @@ final class ColumnSources {
     return selected;
   }
 
-  private List<Column> star(JsonNode star, Scope inside) {
+  private List<ScopeColumn> star(JsonNode star, Scope inside) {
     if (star.path("columns").asBoolean()
         || star.hasNonNull("expr")
         || !star.path("qualified_exclude_list").isEmpty()) {
-      throw new UncertainException();
+      throw new UnknownLineageException();
     }
     String relation = SyntaxTree.text(star, "relation_name");
-    Set<String> excluded = Expressions.lower(SyntaxTree.texts(star, "exclude_list"));
-    Map<String, Value> replaced = new HashMap<>();
+    Set<String> excluded = ExpressionLineage.lower(SyntaxTree.texts(star, "exclude_list"));
+    Map<String, ValueLineage> replaced = new HashMap<>();
     for (JsonNode entry : star.path("replace_list")) {
       replaced.put(
           SyntaxTree.text(entry, "key").toLowerCase(Locale.ROOT),
@@ -175,38 +178,37 @@ final class ColumnSources {
           SyntaxTree.text(entry.path("key"), "column").toLowerCase(Locale.ROOT),
           SyntaxTree.text(entry, "value"));
     }
-    List<Column> columns = new ArrayList<>();
-    for (Column column : inside.columns()) {
+    List<ScopeColumn> columns = new ArrayList<>();
+    for (ScopeColumn column : inside.columns()) {
       String name = column.name() == null ? "" : column.name().toLowerCase(Locale.ROOT);
-      if ((relation.isEmpty() ? !column.merged() : column.isOf(relation))
+      if ((relation.isEmpty() ? !column.merged() : column.belongsTo(relation))
           && !excluded.contains(name)) {
         columns.add(
-            Column.of(
+            ScopeColumn.of(
                 renamed.getOrDefault(name, column.name()),
                 replaced.getOrDefault(name, column.value())));
       }
     }
     if (columns.isEmpty()) {
       // The star expands the fields of a struct, which are unknown here.
-      throw new UncertainException();
+      throw new UnknownLineageException();
     }
     return columns;
   }
 
-  private List<Column> from(JsonNode table, Scope around) {
+  private List<ScopeColumn> from(JsonNode table, Scope outer) {
     enter();
     List<String> names = SyntaxTree.texts(table, "column_name_alias");
     String alias = SyntaxTree.text(table, "alias");
-    List<Column> columns =
+    List<ScopeColumn> columns =
         switch (SyntaxTree.text(table, "type")) {
           case "EMPTY" -> List.of();
-          case "BASE_TABLE" -> relation(table, alias, names, around);
-          case "SUBQUERY" ->
-              named(query(table.path("subquery").path("node"), around), alias, names);
-          case "EXPRESSION_LIST" -> named(values(table, around), alias, names);
-          case "TABLE_FUNCTION" -> named(List.of(function(table, around)), alias, names);
-          case "JOIN" -> join(table, around);
-          default -> throw new UncertainException();
+          case "BASE_TABLE" -> relation(table, alias, names, outer);
+          case "SUBQUERY" -> named(query(table.path("subquery").path("node"), outer), alias, names);
+          case "EXPRESSION_LIST" -> named(values(table, outer), alias, names);
+          case "TABLE_FUNCTION" -> named(List.of(function(table, outer)), alias, names);
+          case "JOIN" -> join(table, outer);
+          default -> throw new UnknownLineageException();
         };
     depth--;
     return columns;
@@ -215,68 +217,71 @@ final class ColumnSources {
   /**
    * Requalifies columns with a new relation name and renames the leading columns to {@code names}.
    */
-  private static List<Column> named(List<Column> columns, String relation, List<String> names) {
-    List<Column> named = new ArrayList<>();
+  private static List<ScopeColumn> named(
+      List<ScopeColumn> columns, String relation, List<String> names) {
+    List<ScopeColumn> named = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
-      Column column = columns.get(i);
+      ScopeColumn column = columns.get(i);
       named.add(column.in(relation, i < names.size() ? names.get(i) : column.name()));
     }
     return named;
   }
 
-  private List<Column> relation(JsonNode table, String alias, List<String> names, Scope around) {
+  private List<ScopeColumn> relation(
+      JsonNode table, String alias, List<String> names, Scope outer) {
     TableReference reference = statement.tables().get(table);
     List<String> path = SyntaxTree.texts(table.path("qualified_name"), "path");
-    String called = alias.isEmpty() ? path.getLast() : alias;
+    String label = alias.isEmpty() ? path.getLast() : alias;
     if (reference == null) {
-      List<Column> common = around.common().get(path.getLast().toLowerCase(Locale.ROOT));
-      if (common == null) {
+      List<ScopeColumn> ctes = outer.ctes().get(path.getLast().toLowerCase(Locale.ROOT));
+      if (ctes == null) {
         // A recursive common table expression.
-        throw new UncertainException();
+        throw new UnknownLineageException();
       }
-      return named(common, called, names);
+      return named(ctes, label, names);
     }
     ResolvedRelation relation = relations.apply(reference);
     if (relation == null || relation instanceof ResolvedSchemaView) {
-      throw new UncertainException();
+      throw new UnknownLineageException();
     }
-    List<Column> columns =
+    List<ScopeColumn> columns =
         relation.columns().stream()
             .map(
                 name ->
-                    Column.of(name, Value.of(new SourceColumn(relation.name().toString(), name))))
+                    ScopeColumn.of(
+                        name, ValueLineage.of(new SourceColumn(relation.name().toString(), name))))
             .toList();
-    return named(columns, called, names);
+    return named(columns, label, names);
   }
 
-  private List<Column> values(JsonNode list, Scope around) {
-    List<Column> columns = new ArrayList<>();
+  private List<ScopeColumn> values(JsonNode list, Scope outer) {
+    List<ScopeColumn> columns = new ArrayList<>();
     for (JsonNode row : list.path("values")) {
       for (int i = 0; i < row.size(); i++) {
-        Value value = expressions.read(row.get(i), around);
+        ValueLineage value = expressions.read(row.get(i), outer);
         if (i == columns.size()) {
-          columns.add(Column.of("col" + i, value));
+          columns.add(ScopeColumn.of("col" + i, value));
         } else {
-          columns.set(i, Column.of("col" + i, columns.get(i).value().and(value)));
+          columns.set(i, ScopeColumn.of("col" + i, columns.get(i).value().union(value)));
         }
       }
     }
     return columns;
   }
 
-  private Column function(JsonNode table, Scope around) {
+  private ScopeColumn function(JsonNode table, Scope outer) {
     JsonNode function = table.path("function");
     String name =
         ONE_COLUMN.get(SyntaxTree.text(function, "function_name").toLowerCase(Locale.ROOT));
     if (name == null || SyntaxTree.text(table, "with_ordinality").equals("WITH_ORDINALITY")) {
-      throw new UncertainException();
+      throw new UnknownLineageException();
     }
-    return Column.of(name, expressions.read(function, around));
+    return ScopeColumn.of(name, expressions.read(function, outer));
   }
 
-  private List<Column> join(JsonNode join, Scope around) {
-    List<Column> left = new ArrayList<>(from(join.path("left"), around));
-    List<Column> right = new ArrayList<>(from(join.path("right"), around.with(left)));
+  private List<ScopeColumn> join(JsonNode join, Scope outer) {
+    List<ScopeColumn> left = new ArrayList<>(from(join.path("left"), outer));
+    List<ScopeColumn> right = new ArrayList<>(from(join.path("right"), outer.with(left)));
     String type = SyntaxTree.text(join, "join_type");
     if (type.equals("SEMI") || type.equals("ANTI")) {
       return left;
@@ -285,8 +290,8 @@ final class ColumnSources {
     if (SyntaxTree.text(join, "ref_type").equals("NATURAL")) {
       left.stream()
           .filter(column -> !column.merged() && column.name() != null)
-          .map(Column::name)
-          .filter(name -> placeOf(name, right) >= 0)
+          .map(ScopeColumn::name)
+          .filter(name -> indexOf(name, right) >= 0)
           .forEach(using::add);
     }
     for (String name : using) {
@@ -299,22 +304,23 @@ final class ColumnSources {
   /**
    * Merges the two columns of a USING or NATURAL join into one, at the position of the left column.
    */
-  private static void merge(String name, String type, List<Column> left, List<Column> right) {
-    int inLeft = placeOf(name, left);
-    int inRight = placeOf(name, right);
+  private static void merge(
+      String name, String type, List<ScopeColumn> left, List<ScopeColumn> right) {
+    int inLeft = indexOf(name, left);
+    int inRight = indexOf(name, right);
     if (inLeft < 0 || inRight < 0) {
-      throw new UncertainException();
+      throw new UnknownLineageException();
     }
-    Value first = left.get(inLeft).value();
-    Value second = right.get(inRight).value();
-    Value shown =
+    ValueLineage first = left.get(inLeft).value();
+    ValueLineage second = right.get(inRight).value();
+    ValueLineage shown =
         switch (type) {
           case "INNER", "LEFT" -> first;
           case "RIGHT" -> second;
-          default -> first.and(second);
+          default -> first.union(second);
         };
     left.set(inLeft, left.get(inLeft).asMerged());
     right.set(inRight, right.get(inRight).asMerged());
-    left.add(inLeft, Column.of(name, shown));
+    left.add(inLeft, ScopeColumn.of(name, shown));
   }
 }

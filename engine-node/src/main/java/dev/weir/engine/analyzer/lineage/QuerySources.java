@@ -36,7 +36,7 @@ public record QuerySources(
         statement,
         defaultNamespace,
         resolution,
-        resolution.general(),
+        resolution.defaultPin(),
         resolution.views().stream().map(view -> ofView(view, resolution)).toList());
   }
 

@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param columns the columns of the FROM clause
  * @param aliases earlier select list aliases, by lowercase name; extended while the select list is
  *     read
- * @param common the columns of common table expressions, by lowercase name
+ * @param ctes the columns of common table expressions, by lowercase name
  * @param outer the enclosing scope; null at the top level
  */
 record Scope(
-    List<Column> columns,
-    Map<String, Value> aliases,
-    Map<String, List<Column>> common,
+    List<ScopeColumn> columns,
+    Map<String, ValueLineage> aliases,
+    Map<String, List<ScopeColumn>> ctes,
     @Nullable Scope outer) {
-  static final Scope NOTHING = new Scope(List.of(), Map.of(), Map.of(), null);
+  static final Scope EMPTY = new Scope(List.of(), Map.of(), Map.of(), null);
 
   /**
    * Names that DuckDB treats as function calls without parentheses unless a column has the same
@@ -34,38 +34,38 @@ record Scope(
       Set.of("current_date", "current_time", "current_timestamp", "localtime", "localtimestamp");
 
   /** Returns the nested scope of a FROM clause with the given columns. */
-  Scope with(List<Column> from) {
-    return new Scope(from, new HashMap<>(), common, this);
+  Scope with(List<ScopeColumn> from) {
+    return new Scope(from, new HashMap<>(), ctes, this);
   }
 
   /** Returns this scope with the given common table expressions. */
-  Scope withCommon(Map<String, List<Column>> known) {
-    return new Scope(columns, aliases, known, outer);
+  Scope withCtes(Map<String, List<ScopeColumn>> visibleCtes) {
+    return new Scope(columns, aliases, visibleCtes, outer);
   }
 
   /**
    * Resolves a reference such as {@code column}, {@code table.column} or {@code column.field}.
    *
-   * @throws UncertainException if the reference is unknown or ambiguous
+   * @throws UnknownLineageException if the reference is unknown or ambiguous
    */
-  Value find(List<String> path) {
+  ValueLineage find(List<String> path) {
     for (Scope scope = this; scope != null; scope = scope.outer) {
-      Value found = scope.findHere(path);
+      ValueLineage found = scope.findHere(path);
       if (found != null) {
         return found;
       }
     }
     if (path.size() == 1 && FUNCTIONS.contains(path.getFirst().toLowerCase(Locale.ROOT))) {
-      return Value.NOTHING;
+      return ValueLineage.EMPTY;
     }
-    throw new UncertainException();
+    throw new UnknownLineageException();
   }
 
-  private @Nullable Value findHere(List<String> path) {
+  private @Nullable ValueLineage findHere(List<String> path) {
     String first = path.getFirst();
-    Value found = path.size() > 1 ? findIn(first, path.subList(1, path.size())) : null;
+    ValueLineage found = path.size() > 1 ? findIn(first, path.subList(1, path.size())) : null;
     if (found == null) {
-      Value column = only(each -> !each.merged() && each.isCalled(first));
+      ValueLineage column = only(each -> !each.merged() && each.hasName(first));
       column = column == null ? aliases.get(first.toLowerCase(Locale.ROOT)) : column;
       found = column == null ? null : column.field(path.subList(1, path.size()));
     }
@@ -76,24 +76,24 @@ record Scope(
     return found == null && path.size() == 1 ? row(first) : found;
   }
 
-  private @Nullable Value findIn(String relation, List<String> path) {
-    Value column = only(each -> each.isOf(relation) && each.isCalled(path.getFirst()));
+  private @Nullable ValueLineage findIn(String relation, List<String> path) {
+    ValueLineage column = only(each -> each.belongsTo(relation) && each.hasName(path.getFirst()));
     return column == null ? null : column.field(path.subList(1, path.size()));
   }
 
-  private @Nullable Value only(Predicate<Column> wanted) {
-    List<Column> found = columns.stream().filter(wanted).toList();
+  private @Nullable ValueLineage only(Predicate<ScopeColumn> filter) {
+    List<ScopeColumn> found = columns.stream().filter(filter).toList();
     if (found.size() > 1) {
-      throw new UncertainException();
+      throw new UnknownLineageException();
     }
     return found.isEmpty() ? null : found.getFirst().value();
   }
 
   /** Resolves a bare table name, which denotes the whole row. */
-  private @Nullable Value row(String relation) {
-    List<Column> all = columns.stream().filter(column -> column.isOf(relation)).toList();
+  private @Nullable ValueLineage row(String relation) {
+    List<ScopeColumn> all = columns.stream().filter(column -> column.belongsTo(relation)).toList();
     Set<SourceColumn> sources = new LinkedHashSet<>();
     all.forEach(column -> sources.addAll(column.value().columns()));
-    return all.isEmpty() ? null : Value.of(sources);
+    return all.isEmpty() ? null : ValueLineage.of(sources);
   }
 }

@@ -65,10 +65,10 @@ public record Dialect(Mode mode, EditedText query) {
   /**
    * Like {@link #read(String)}, optionally with fallback rewrites.
    *
-   * @param refused whether DuckDB's parser rejected the statement; if so, PIVOT gets its {@link
+   * @param rejected whether DuckDB's parser rejected the statement; if so, PIVOT gets its {@link
    *     PivotLists} and AT is quoted where it may be a column name
    */
-  static Dialect read(String sql, boolean refused) {
+  static Dialect read(String sql, boolean rejected) {
     List<Token> head = SqlLexer.tokenize(sql, 0, 2);
     Mode mode = Mode.RUN;
     int queryStart = 0;
@@ -90,7 +90,7 @@ public record Dialect(Mode mode, EditedText query) {
     }
     boolean timeTravel = mentions(sql, "of");
     boolean defaultNamespace = mentions(sql, "default");
-    if (timeTravel || defaultNamespace || refused) {
+    if (timeTravel || defaultNamespace || rejected) {
       List<Token> tokens = SqlLexer.tokenize(sql, queryStart, Integer.MAX_VALUE);
       if (timeTravel) {
         addTimeTravel(sql, tokens, edits);
@@ -98,7 +98,7 @@ public record Dialect(Mode mode, EditedText query) {
       if (defaultNamespace) {
         DefaultNamespace.quote(tokens, edits);
       }
-      if (refused) {
+      if (rejected) {
         PivotLists.add(sql, tokens, edits);
         quoteAt(sql, tokens, edits);
       }
@@ -141,15 +141,15 @@ public record Dialect(Mode mode, EditedText query) {
           && tokens.get(i + 2).isWord("TIMESTAMP")
           && literal.kind() == Kind.STRING) {
         // DuckDB expects the alias before AT, whereas users write it after AS OF.
-        int behind = i + 4;
-        if (behind < tokens.size() && tokens.get(behind).isWord("AS")) {
-          behind++;
+        int next = i + 4;
+        if (next < tokens.size() && tokens.get(next).isWord("AS")) {
+          next++;
         }
         String alias = "";
         int end = literal.end();
-        if (behind < tokens.size() && isAlias(sql, tokens.get(behind))) {
-          end = tokens.get(behind).end();
-          alias = "AS " + sql.substring(tokens.get(behind).start(), end) + " ";
+        if (next < tokens.size() && isAlias(sql, tokens.get(next))) {
+          end = tokens.get(next).end();
+          alias = "AS " + sql.substring(tokens.get(next).start(), end) + " ";
         }
         edits.add(
             new EditedText.Edit(

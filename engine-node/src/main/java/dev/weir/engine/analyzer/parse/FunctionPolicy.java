@@ -52,7 +52,7 @@ public final class FunctionPolicy {
   }
 
   /** Returns whether a function is known and deliberately denied. */
-  public boolean refuses(String name) {
+  public boolean denies(String name) {
     return allows("refused", name);
   }
 

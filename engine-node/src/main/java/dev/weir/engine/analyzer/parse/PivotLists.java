@@ -19,9 +19,10 @@ public final class PivotLists {
   public static final String UNKNOWN = " IN ('\u0002')";
 
   /** Keywords after which PIVOT begins a query. */
-  private static final Set<String> BEFORE = Set.of("ALL", "EXCEPT", "INTERSECT", "NAME", "UNION");
+  private static final Set<String> PRECEDING_KEYWORDS =
+      Set.of("ALL", "EXCEPT", "INTERSECT", "NAME", "UNION");
 
-  private static final Set<String> BEHIND =
+  private static final Set<String> FOLLOWING_KEYWORDS =
       Set.of("EXCEPT", "GROUP", "INTERSECT", "LIMIT", "OFFSET", "ORDER", "UNION", "USING");
 
   private PivotLists() {}
@@ -41,7 +42,7 @@ public final class PivotLists {
     Token before = tokens.get(at - 1);
     return symbol(sql, before) == '('
         || symbol(sql, before) == ')'
-        || BEFORE.contains(word(sql, before));
+        || PRECEDING_KEYWORDS.contains(word(sql, before));
   }
 
   /**
@@ -59,7 +60,7 @@ public final class PivotLists {
       if (word.equals("ON")) {
         on = end;
       }
-      if (depth < 0 || symbol == ';' || (on >= 0 && BEHIND.contains(word))) {
+      if (depth < 0 || symbol == ';' || (on >= 0 && FOLLOWING_KEYWORDS.contains(word))) {
         break;
       }
     }
@@ -76,9 +77,9 @@ public final class PivotLists {
       if (depth == 0 && symbol == ',') {
         if (!listed && i > first) {
           int start = tokens.get(first).start();
-          int behind = tokens.get(i - 1).end();
+          int after = tokens.get(i - 1).end();
           edits.add(new EditedText.Edit(start, start, "("));
-          edits.add(new EditedText.Edit(behind, behind, ")" + UNKNOWN));
+          edits.add(new EditedText.Edit(after, after, ")" + UNKNOWN));
         }
         first = i + 1;
         listed = false;

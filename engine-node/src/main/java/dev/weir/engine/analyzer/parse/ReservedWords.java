@@ -41,7 +41,7 @@ final class ReservedWords {
 
   /** Returns the index of the first syntax error in a statement, or -1 if there is none. */
   @FunctionalInterface
-  interface Errors {
+  interface ErrorLocator {
     int first(String sql);
   }
 
@@ -51,25 +51,25 @@ final class ReservedWords {
    *
    * @param error index of the syntax error
    */
-  static @Nullable String hint(String sql, int error, Errors errors) {
+  static @Nullable String hint(String sql, int error, ErrorLocator errors) {
     if (sql.length() > LENGTH_MAX) {
       return null;
     }
     List<EditedText.Edit> quotes = new ArrayList<>();
     List<String> names = new ArrayList<>();
-    int known = error;
-    while (known >= 0 && names.size() < NAMES_MAX) {
+    int errorAt = error;
+    while (errorAt >= 0 && names.size() < NAMES_MAX) {
       Token word = null;
-      for (Token candidate : around(sql, known)) {
+      for (Token candidate : around(sql, errorAt)) {
         List<EditedText.Edit> more = new ArrayList<>(quotes);
         quote(candidate, more);
         EditedText quoted = EditedText.of(sql, more);
         int next = errors.first(quoted.text());
-        int place = next < 0 ? -1 : quoted.toOriginal(next);
-        if (place < 0 || place > Math.max(known, candidate.end())) {
+        int position = next < 0 ? -1 : quoted.toOriginal(next);
+        if (position < 0 || position > Math.max(errorAt, candidate.end())) {
           word = candidate;
           quotes = more;
-          known = place;
+          errorAt = position;
           break;
         }
       }
@@ -89,10 +89,10 @@ final class ReservedWords {
    * Returns the reserved words at and just before a position. Excludes the statement's last token,
    * where an error only means that the statement is incomplete.
    */
-  private static List<Token> around(String sql, int place) {
+  private static List<Token> around(String sql, int position) {
     List<Token> tokens = SqlLexer.tokenize(sql);
     int at = tokens.size() - 1;
-    while (at > 0 && tokens.get(at).start() > place) {
+    while (at > 0 && tokens.get(at).start() > position) {
       at--;
     }
     List<Token> words = new ArrayList<>();

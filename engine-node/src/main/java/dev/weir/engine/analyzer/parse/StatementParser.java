@@ -54,20 +54,20 @@ public final class StatementParser {
   public ParsedStatement parse(String sql) {
     Dialect dialect = Dialect.read(sql);
     String json = reader.read(dialect.query().text());
-    JsonNode answer = tree(json);
-    if (answer.path("error").asBoolean()) {
-      JsonNode refusal = answer;
+    JsonNode parsed = tree(json);
+    if (parsed.path("error").asBoolean()) {
+      JsonNode firstError = parsed;
       Dialect first = dialect;
       dialect = Dialect.read(sql, true);
       json = reader.read(dialect.query().text());
-      answer = tree(json);
-      if (answer.path("error").asBoolean()) {
-        throw syntaxError(sql, first.query(), refusal);
+      parsed = tree(json);
+      if (parsed.path("error").asBoolean()) {
+        throw syntaxError(sql, first.query(), firstError);
       }
     }
     EditedText edited = dialect.query();
     SourceText source = new SourceText(edited.text());
-    JsonNode statements = answer.path("statements");
+    JsonNode statements = parsed.path("statements");
     if (statements.size() != 1) {
       throw new WeirException(
           statements.isEmpty() ? ErrorCode.SYNTAX_ERROR : ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -104,10 +104,10 @@ public final class StatementParser {
     }
   }
 
-  private WeirException syntaxError(String sql, EditedText edited, JsonNode answer) {
+  private WeirException syntaxError(String sql, EditedText edited, JsonNode parsed) {
     SourceText source = new SourceText(edited.text());
-    String message = answer.path("error_message").asText();
-    if (!answer.path("error_type").asText().equals("parser")) {
+    String message = parsed.path("error_message").asText();
+    if (!parsed.path("error_type").asText().equals("parser")) {
       return new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "this statement is not supported: " + message,
@@ -115,9 +115,9 @@ public final class StatementParser {
     }
     SourcePosition position = null;
     String hint = null;
-    if (answer.hasNonNull("position")) {
-      int start = source.charAt(answer.path("position").asInt());
-      int end = source.charAt(answer.path("position").asInt() + lengthOf(answer));
+    if (parsed.hasNonNull("position")) {
+      int start = source.charAt(parsed.path("position").asInt());
+      int end = source.charAt(parsed.path("position").asInt() + lengthOf(parsed));
       int from = edited.toOriginal(start);
       position = new SourceText(sql).position(from, Math.max(from, edited.toOriginal(end)));
       hint = ReservedWords.hint(edited.text(), start, this::firstError);
@@ -126,15 +126,15 @@ public final class StatementParser {
   }
 
   private int firstError(String sql) {
-    JsonNode answer = tree(reader.read(sql));
-    return answer.path("error").asBoolean()
-        ? new SourceText(sql).charAt(answer.path("position").asInt())
+    JsonNode parsed = tree(reader.read(sql));
+    return parsed.path("error").asBoolean()
+        ? new SourceText(sql).charAt(parsed.path("position").asInt())
         : -1;
   }
 
   /** Returns the length from the error's {@code [start,length]} location. */
-  private static int lengthOf(JsonNode answer) {
-    String location = answer.path("location").asText();
+  private static int lengthOf(JsonNode parsed) {
+    String location = parsed.path("location").asText();
     int comma = location.indexOf(',');
     return comma < 0
         ? 0

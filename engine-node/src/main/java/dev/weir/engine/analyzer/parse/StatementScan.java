@@ -34,13 +34,13 @@ final class StatementScan {
   private static final Set<String> QUERY_NODES =
       Set.of("SELECT_NODE", "SET_OPERATION_NODE", "RECURSIVE_CTE_NODE", "CTE_NODE");
 
-  private record Visit(JsonNode node, Set<String> commonTables) {}
+  private record Visit(JsonNode node, Set<String> cteNames) {}
 
   private final SourceText source;
   private final EditedText edited;
   private final String sql;
   private final FunctionPolicy policy;
-  private final Deque<Visit> open = new ArrayDeque<>();
+  private final Deque<Visit> pending = new ArrayDeque<>();
   private final Map<JsonNode, TableReference> tables = new IdentityHashMap<>();
   private boolean repeatable = true;
   private boolean usesNumbers;
@@ -65,26 +65,26 @@ final class StatementScan {
   }
 
   void scan(JsonNode root) {
-    open.push(new Visit(root, Set.of()));
-    while (!open.isEmpty()) {
-      Visit visit = open.pop();
+    pending.push(new Visit(root, Set.of()));
+    while (!pending.isEmpty()) {
+      Visit visit = pending.pop();
       if (visit.node().isArray()) {
-        visit.node().forEach(child -> push(child, visit.commonTables()));
+        visit.node().forEach(child -> push(child, visit.cteNames()));
       } else if (visit.node().isObject()) {
-        scanObject(visit.node(), visit.commonTables());
+        scanObject(visit.node(), visit.cteNames());
       }
     }
   }
 
-  private void scanObject(JsonNode node, Set<String> commonTables) {
+  private void scanObject(JsonNode node, Set<String> cteNames) {
     String type = SyntaxTree.text(node, "type");
     if (node.has("cte_map")) {
-      scanQuery(node, type, commonTables);
+      scanQuery(node, type, cteNames);
       return;
     }
     if (!node.has("class")
         && (TABLE_NODES.contains(type) || (node.has("sample") && node.has("alias")))) {
-      scanTable(node, type, commonTables);
+      scanTable(node, type, cteNames);
       return;
     }
     if (node.has("function_name")) {
@@ -92,7 +92,7 @@ final class StatementScan {
     } else if (type.equals("COLUMN_REF")) {
       scanColumn(node);
     }
-    pushChildren(node, commonTables, "");
+    pushChildren(node, cteNames, "");
   }
 
   /**
@@ -101,7 +101,7 @@ final class StatementScan {
    */
   private void scanQuery(JsonNode node, String type, Set<String> outer) {
     if (!QUERY_NODES.contains(type)) {
-      throw refusal(ErrorCode.STATEMENT_NOT_SUPPORTED, "this query form", node, null);
+      throw notAllowed(ErrorCode.STATEMENT_NOT_SUPPORTED, "this query form", node, null);
     }
     Set<String> seen = outer;
     for (JsonNode entry : node.get("cte_map").path("map")) {
@@ -109,7 +109,7 @@ final class StatementScan {
       if (name.contains("/") || name.contains("\\")) {
         // Wherever the name is out of scope, DuckDB would treat a path-like table name as a file to
         // read.
-        throw refusal(
+        throw notAllowed(
             ErrorCode.STATEMENT_NOT_SUPPORTED, "a WITH name that contains a slash", node, null);
       }
       Set<String> withName = new HashSet<>(seen);
@@ -125,18 +125,18 @@ final class StatementScan {
     pushChildren(node, seen, "cte_map");
   }
 
-  private void scanTable(JsonNode node, String type, Set<String> commonTables) {
+  private void scanTable(JsonNode node, String type, Set<String> cteNames) {
     if (!TABLE_NODES.contains(type)) {
-      throw refusal(ErrorCode.STATEMENT_NOT_SUPPORTED, "this kind of FROM item", node, null);
+      throw notAllowed(ErrorCode.STATEMENT_NOT_SUPPORTED, "this kind of FROM item", node, null);
     }
     if (node.hasNonNull("sample")) {
       repeatable = false;
     }
-    String judged = "";
+    String checkedField = "";
     switch (type) {
       case "BASE_TABLE" -> {
         List<String> path = SyntaxTree.texts(node.path("qualified_name"), "path");
-        if (path.size() > 1 || !commonTables.contains(path.getFirst().toLowerCase(Locale.ROOT))) {
+        if (path.size() > 1 || !cteNames.contains(path.getFirst().toLowerCase(Locale.ROOT))) {
           tables.put(node, reference(node, path));
         }
       }
@@ -149,20 +149,20 @@ final class StatementScan {
         usesNumbers |= name.equals("numbers") || name.equals("numbers_mt");
         // The table function was checked above; only its arguments remain to be checked as
         // expressions.
-        judged = "function";
-        pushChildren(function, commonTables, "");
+        checkedField = "function";
+        pushChildren(function, cteNames, "");
       }
       case "SHOW_REF" -> {
         String kind = SyntaxTree.text(node, "show_type");
         if (node.path("query").isMissingNode()
             || node.path("query").isNull()
             || !(kind.equals("DESCRIBE") || kind.equals("SUMMARY"))) {
-          throw refusal(ErrorCode.STATEMENT_NOT_SUPPORTED, "SHOW in FROM", node, null);
+          throw notAllowed(ErrorCode.STATEMENT_NOT_SUPPORTED, "SHOW in FROM", node, null);
         }
       }
       default -> {}
     }
-    pushChildren(node, commonTables, judged);
+    pushChildren(node, cteNames, checkedField);
   }
 
   private TableReference reference(JsonNode node, List<String> path) {
@@ -197,25 +197,25 @@ final class StatementScan {
     }
   }
 
-  private void pushChildren(JsonNode node, Set<String> commonTables, String except) {
+  private void pushChildren(JsonNode node, Set<String> cteNames, String except) {
     Iterator<Map.Entry<String, JsonNode>> fields = node.fields();
     while (fields.hasNext()) {
       Map.Entry<String, JsonNode> field = fields.next();
       if (!field.getKey().equals(except)) {
-        push(field.getValue(), commonTables);
+        push(field.getValue(), cteNames);
       }
     }
   }
 
-  private void push(JsonNode node, Set<String> commonTables) {
+  private void push(JsonNode node, Set<String> cteNames) {
     if (node.isContainerNode() && !node.isEmpty()) {
-      open.push(new Visit(node, commonTables));
+      pending.push(new Visit(node, cteNames));
     }
   }
 
   private WeirException unknownFunction(String name, JsonNode node, Iterable<String> known) {
-    if (policy.refuses(name)) {
-      return refusal(
+    if (policy.denies(name)) {
+      return notAllowed(
           ErrorCode.FUNCTION_NOT_ALLOWED,
           "function " + name,
           node,
@@ -231,8 +231,10 @@ final class StatementScan {
         null);
   }
 
-  private WeirException refusal(ErrorCode code, String what, JsonNode node, @Nullable String hint) {
-    return new WeirException(code, what + " is not allowed in queries", hint, position(node), null);
+  private WeirException notAllowed(
+      ErrorCode code, String construct, JsonNode node, @Nullable String hint) {
+    return new WeirException(
+        code, construct + " is not allowed in queries", hint, position(node), null);
   }
 
   private @Nullable SourcePosition position(JsonNode node) {

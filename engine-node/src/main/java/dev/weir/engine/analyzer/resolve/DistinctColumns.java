@@ -2,7 +2,7 @@ package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.sql.SqlText;
 import java.util.HashMap;
 import java.util.Locale;
@@ -35,7 +35,7 @@ public final class DistinctColumns {
       for (NestedField field : schema.columns()) {
         String before = seen.put(field.name().toLowerCase(Locale.ROOT), field.name());
         if (before != null) {
-          throw refusal(
+          throw unsupported(
               "table "
                   + table
                   + " has the columns "
@@ -49,7 +49,7 @@ public final class DistinctColumns {
               clash);
         }
       }
-      throw refusal(
+      throw unsupported(
           "table "
               + table
               + " has nested fields whose names differ only in case: "
@@ -65,11 +65,11 @@ public final class DistinctColumns {
    *
    * @throws WeirException PERMISSION_DENIED
    */
-  static void requireMasksApply(ResolvedOutsideTable table) {
+  static void requireMasksApply(ResolvedExternalTable table) {
     Set<String> masked = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     masked.addAll(table.policy().getColumnMasksMap().keySet());
     for (NestedField column : table.schema().columns()) {
-      String original = table.outsideName(column);
+      String original = table.externalName(column);
       if (masked.contains(original) && !masked.contains(column.name())) {
         throw new WeirException(
             ErrorCode.PERMISSION_DENIED,
@@ -83,7 +83,7 @@ public final class DistinctColumns {
     }
   }
 
-  private static WeirException refusal(String message, String hint, RuntimeException cause) {
+  private static WeirException unsupported(String message, String hint, RuntimeException cause) {
     return new WeirException(ErrorCode.STATEMENT_NOT_SUPPORTED, message, hint, cause);
   }
 }

@@ -61,15 +61,15 @@ public final class MetaClient implements RelationSource {
     if (coded) {
       return MetaErrors.fromStatus(e);
     }
-    boolean away =
+    boolean unreachable =
         e.getStatus().getCode() == Status.Code.UNAVAILABLE
             || e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED;
     return new WeirException(
-        away ? ErrorCode.UNAVAILABLE : ErrorCode.INTERNAL,
-        away
+        unreachable ? ErrorCode.UNAVAILABLE : ErrorCode.INTERNAL,
+        unreachable
             ? "the catalog service is not responding"
             : "the catalog service failed: " + e.getStatus().getDescription(),
-        away ? "Try again in a few seconds." : null,
+        unreachable ? "Try again in a few seconds." : null,
         e);
   }
 }

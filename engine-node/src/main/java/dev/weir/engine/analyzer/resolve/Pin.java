@@ -36,7 +36,7 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
       try {
         return new Pin(Long.parseLong(text), null);
       } catch (NumberFormatException e) {
-        throw bad("'" + text + "' is not a valid snapshot id", e);
+        throw invalid("'" + text + "' is not a valid snapshot id", e);
       }
     }
     return new Pin(null, millis(text));
@@ -51,7 +51,7 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
     JsonNode value = expression.has("child") ? expression.get("child") : expression;
     JsonNode text = value.path("literal").path("text");
     if (text.isMissingNode()) {
-      throw bad(
+      throw invalid(
           "AT requires a literal: AT (VERSION => 123) or AT (TIMESTAMP => '2026-01-31 " + "12:00')",
           null);
     }
@@ -75,11 +75,11 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
               .toEpochMilli()
           : LocalDateTime.parse(iso).toInstant(ZoneOffset.UTC).toEpochMilli();
     } catch (DateTimeException e) {
-      throw bad("'" + text + "' is not a valid timestamp", e);
+      throw invalid("'" + text + "' is not a valid timestamp", e);
     }
   }
 
-  private static WeirException bad(String message, @Nullable Throwable cause) {
+  private static WeirException invalid(String message, @Nullable Throwable cause) {
     return new WeirException(
         ErrorCode.VALUE_ERROR,
         message,

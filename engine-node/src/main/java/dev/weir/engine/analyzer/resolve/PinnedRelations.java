@@ -5,7 +5,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.query.Caller;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
@@ -61,7 +61,7 @@ public final class PinnedRelations implements RelationSource {
           message
               .setKind(RelationKind.VIEW)
               .setMetadataLocation(view.definition().metadataLocation());
-      case ResolvedOutsideTable table ->
+      case ResolvedExternalTable table ->
           message.setKind(RelationKind.VIEW).setMetadataLocation(table.metadataLocation());
       case ResolvedSchemaView view -> throw new IllegalArgumentException(view.name().toString());
     }
@@ -72,9 +72,11 @@ public final class PinnedRelations implements RelationSource {
   public ResolveResponse resolve(Caller caller, Collection<RelationName> names) {
     ResolveResponse.Builder response = ResolveResponse.newBuilder();
     for (RelationName name : names) {
-      Relation known = relations.get(name);
+      Relation pinnedRelation = relations.get(name);
       response.addRelations(
-          known == null ? Relation.newBuilder().setName(name.toProto()).build() : known);
+          pinnedRelation == null
+              ? Relation.newBuilder().setName(name.toProto()).build()
+              : pinnedRelation);
     }
     return response.build();
   }

@@ -13,7 +13,7 @@ import dev.weir.contracts.query.OutputAccess;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.TableReference;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import java.util.ArrayDeque;
@@ -35,7 +35,7 @@ public final class RelationResolver {
   private static final int CACHED_NAMES_MAX = 10_000;
 
   private final RelationSource meta;
-  private final MetadataCache metadata;
+  private final IcebergMetadataCache metadata;
   private final StatementParser parser;
   private final EngineConfig.Statement limits;
   private final Cache<String, ViewDefinition> views =
@@ -55,7 +55,7 @@ public final class RelationResolver {
    */
   public RelationResolver(
       RelationSource meta,
-      MetadataCache metadata,
+      IcebergMetadataCache metadata,
       StatementParser parser,
       EngineConfig.Statement limits) {
     this.meta = meta;
@@ -69,15 +69,15 @@ public final class RelationResolver {
    * source.
    */
   public Resolution resolve(
-      Caller caller, ParsedStatement statement, String defaultNamespace, Pin general) {
-    return resolve(meta, caller, statement, defaultNamespace, general);
+      Caller caller, ParsedStatement statement, String defaultNamespace, Pin defaultPin) {
+    return resolve(meta, caller, statement, defaultNamespace, defaultPin);
   }
 
   /**
    * Resolves the names of a statement.
    *
    * @param source looks up the relations
-   * @param general the pin of every table that has no AT clause
+   * @param defaultPin the pin of every table that has no AT clause
    * @throws WeirException TABLE_NOT_FOUND, PERMISSION_DENIED, CYCLIC_VIEW, or VALUE_ERROR for a
    *     time at which a table had no snapshot
    */
@@ -86,15 +86,15 @@ public final class RelationResolver {
       Caller caller,
       ParsedStatement statement,
       String defaultNamespace,
-      Pin general) {
+      Pin defaultPin) {
     if (statement.tables().isEmpty()) {
-      return new Resolution(Map.of(), general);
+      return new Resolution(Map.of(), defaultPin);
     }
     String closureKey = statement.fingerprint() + '|' + defaultNamespace + '|' + caller.tenant();
     Set<RelationName> names = new LinkedHashSet<>();
-    Set<RelationName> known = closures.getIfPresent(closureKey);
-    if (known != null) {
-      names.addAll(known);
+    Set<RelationName> previous = closures.getIfPresent(closureKey);
+    if (previous != null) {
+      names.addAll(previous);
     }
     for (TableReference reference : statement.tables().values()) {
       RelationName name = RelationName.of(reference.path(), defaultNamespace);
@@ -102,22 +102,23 @@ public final class RelationResolver {
         names.add(name);
       }
     }
-    Spellings spellings = new Spellings(source, caller);
+    CaseInsensitiveLookup spellings = new CaseInsensitiveLookup(source, caller);
     for (int attempt = 0; attempt <= limits.viewDepthMax(); attempt++) {
-      Map<RelationName, Relation> answers = spellings.resolve(names);
-      Unfolding unfolding = new Unfolding(caller, answers, spellings, defaultNamespace, general);
-      unfolding.unfold(statement);
-      if (unfolding.missing.isEmpty()) {
-        closures.put(closureKey, Set.copyOf(unfolding.used));
+      Map<RelationName, Relation> fetched = spellings.resolve(names);
+      ViewExpansion expansion =
+          new ViewExpansion(caller, fetched, spellings, defaultNamespace, defaultPin);
+      expansion.expand(statement);
+      if (expansion.missing.isEmpty()) {
+        closures.put(closureKey, Set.copyOf(expansion.used));
         Resolution resolution =
             new Resolution(
-                unfolding.relations, general, unfolding.names, List.copyOf(unfolding.sources));
+                expansion.relations, defaultPin, expansion.names, List.copyOf(expansion.sources));
         ViewCycles.check(resolution, limits.viewDepthMax());
         return resolution;
       }
       // Request all names again, not only the new names, so that the response is a consistent view
       // of the catalog.
-      names.addAll(unfolding.missing);
+      names.addAll(expansion.missing);
     }
     throw new WeirException(
         ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -126,45 +127,45 @@ public final class RelationResolver {
   }
 
   /** One pass that expands a statement's views using the relations fetched so far. */
-  private final class Unfolding {
+  private final class ViewExpansion {
     private final Caller caller;
-    private final Map<RelationName, Relation> answers;
-    private final Spellings spellings;
+    private final Map<RelationName, Relation> fetched;
+    private final CaseInsensitiveLookup spellings;
     private final String defaultNamespace;
-    private final Pin general;
+    private final Pin defaultPin;
     private final Map<RelationKey, ResolvedRelation> relations = new LinkedHashMap<>();
     private final Map<RelationName, RelationName> names = new LinkedHashMap<>();
     private final Set<RelationName> missing = new LinkedHashSet<>();
     private final Set<OutputAccess.Source> sources = new LinkedHashSet<>();
     private final Set<RelationName> used = new LinkedHashSet<>();
 
-    Unfolding(
+    ViewExpansion(
         Caller caller,
-        Map<RelationName, Relation> answers,
-        Spellings spellings,
+        Map<RelationName, Relation> fetched,
+        CaseInsensitiveLookup spellings,
         String defaultNamespace,
-        Pin general) {
+        Pin defaultPin) {
       this.caller = caller;
-      this.answers = answers;
+      this.fetched = fetched;
       this.spellings = spellings;
       this.defaultNamespace = defaultNamespace;
-      this.general = general;
+      this.defaultPin = defaultPin;
     }
 
-    private record Scope(ParsedStatement statement, String namespace, Pin pin, boolean users) {}
+    private record Scope(ParsedStatement statement, String namespace, Pin pin, boolean topLevel) {}
 
-    void unfold(ParsedStatement statement) {
-      Deque<Scope> open = new ArrayDeque<>();
-      open.add(new Scope(statement, defaultNamespace, general, true));
-      while (!open.isEmpty()) {
-        Scope scope = open.poll();
+    void expand(ParsedStatement statement) {
+      Deque<Scope> pending = new ArrayDeque<>();
+      pending.add(new Scope(statement, defaultNamespace, defaultPin, true));
+      while (!pending.isEmpty()) {
+        Scope scope = pending.poll();
         for (TableReference reference : scope.statement().tables().values()) {
-          resolve(reference, scope, open);
+          resolve(reference, scope, pending);
         }
       }
     }
 
-    private void resolve(TableReference reference, Scope scope, Deque<Scope> open) {
+    private void resolve(TableReference reference, Scope scope, Deque<Scope> pending) {
       Pin pin = Pin.of(reference, scope.pin());
       RelationName written = RelationName.of(reference.path(), scope.namespace());
       if (SchemaViews.contains(written.folded())) {
@@ -180,12 +181,12 @@ public final class RelationResolver {
             new RelationKey(name, pin), spellings.schema(metadata).named(name, pin));
         return;
       }
-      Relation relation = answers.get(written);
+      Relation relation = fetched.get(written);
       if (relation == null) {
         missing.add(written);
         return;
       }
-      authorise(relation, written, reference, scope);
+      authorize(relation, written, reference, scope);
       sources.add(OutputAccess.Source.of(relation));
       RelationName name = RelationName.of(relation.getName());
       names.put(written, name);
@@ -202,23 +203,23 @@ public final class RelationResolver {
       }
       if (relation.getKind() == RelationKind.TABLE) {
         relations.put(key, table(name, relation, pin));
-      } else if (isOutside(relation)) {
-        relations.put(key, outside(name, relation, reference, pin));
+      } else if (isExternal(relation)) {
+        relations.put(key, external(name, relation, reference, pin));
       } else {
         ResolvedView view = view(name, relation, pin);
         relations.put(key, view);
         ViewDefinition definition = view.definition();
-        open.add(new Scope(definition.statement(), definition.defaultNamespace(), pin, false));
+        pending.add(new Scope(definition.statement(), definition.defaultNamespace(), pin, false));
       }
     }
 
-    private void authorise(
+    private void authorize(
         Relation relation, RelationName written, TableReference reference, Scope scope) {
       boolean unknown =
           relation.getKind() == RelationKind.RELATION_KIND_UNSPECIFIED
               || relation.getKind() == RelationKind.UNRECOGNIZED
               || relation.getPolicy().getPrivilegesCount() == 0;
-      if (unknown && !scope.users()) {
+      if (unknown && !scope.topLevel()) {
         throw new WeirException(
             ErrorCode.TABLE_NOT_FOUND,
             "a view reads " + written + ", which does not exist or is not visible to you",
@@ -250,23 +251,23 @@ public final class RelationResolver {
 
   private ResolvedTable table(RelationName name, Relation relation, Pin pin) {
     TableMetadata table = metadata.table(relation.getMetadataLocation());
-    ResolvedTable chosen = SnapshotChoice.choose(name, relation.getPolicy(), table, pin);
+    ResolvedTable chosen = SnapshotResolver.choose(name, relation.getPolicy(), table, pin);
     DistinctColumns.require(name.toString(), chosen.schema());
     return chosen;
   }
 
-  private boolean isOutside(Relation relation) {
+  private boolean isExternal(Relation relation) {
     return metadata
         .view(relation.getMetadataLocation())
         .properties()
-        .containsKey(ResolvedOutsideTable.CONNECTION);
+        .containsKey(ResolvedExternalTable.CONNECTION);
   }
 
   /**
    * Resolves an external table. It is always read in its current state, even if the request pins
    * all tables to one time, as dashboards do.
    */
-  private ResolvedOutsideTable outside(
+  private ResolvedExternalTable external(
       RelationName name, Relation relation, TableReference reference, Pin pin) {
     if (reference.atUnit() != null) {
       throw new WeirException(
@@ -277,8 +278,8 @@ public final class RelationResolver {
     }
     ViewMetadata view = metadata.view(relation.getMetadataLocation());
     DistinctColumns.require(name.toString(), view.schema());
-    ResolvedOutsideTable table =
-        new ResolvedOutsideTable(
+    ResolvedExternalTable table =
+        new ResolvedExternalTable(
             name,
             relation.getPolicy(),
             pin,

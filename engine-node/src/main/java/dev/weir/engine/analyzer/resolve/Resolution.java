@@ -4,7 +4,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.engine.analyzer.parse.TableReference;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * catalog. Immutable.
  *
  * @param relations the relations referenced by the statement or its views
- * @param general the pin of tables that have no AT clause
+ * @param defaultPin the pin of tables that have no AT clause
  * @param spellings maps each name as written to its spelling in the catalog
  * @param sources the relations' catalog identities, for {@link #access}
  */
 public record Resolution(
     Map<RelationKey, ResolvedRelation> relations,
-    Pin general,
+    Pin defaultPin,
     Map<RelationName, RelationName> spellings,
     List<OutputAccess.Source> sources) {
 
@@ -109,8 +109,8 @@ public record Resolution(
   /**
    * Returns whether the statement reads an external table, whose data can change without notice.
    */
-  public boolean readsOutside() {
-    return relations.values().stream().anyMatch(ResolvedOutsideTable.class::isInstance);
+  public boolean readsExternal() {
+    return relations.values().stream().anyMatch(ResolvedExternalTable.class::isInstance);
   }
 
   /**
@@ -118,7 +118,7 @@ public record Resolution(
    * tables and non-deterministic views.
    */
   public boolean repeatable() {
-    return !readsOutside()
+    return !readsExternal()
         && views().stream().allMatch(view -> view.definition().statement().repeatable());
   }
 
@@ -127,7 +127,7 @@ public record Resolution(
    * users who may read all of these tables may see the result.
    */
   public List<PinnedTable> pinned() {
-    Stream<PinnedTable> own =
+    Stream<PinnedTable> iceberg =
         tables().stream()
             .map(
                 table ->
@@ -137,11 +137,11 @@ public record Resolution(
                             ? null
                             : Long.toString(table.snapshot().snapshotId()),
                         table.snapshot() == null ? null : table.snapshot().timestampMillis()));
-    Stream<PinnedTable> outside =
+    Stream<PinnedTable> external =
         relations.values().stream()
-            .filter(ResolvedOutsideTable.class::isInstance)
+            .filter(ResolvedExternalTable.class::isInstance)
             .map(table -> new PinnedTable(table.name().toString(), null, null))
             .sorted(Comparator.comparing(PinnedTable::name));
-    return Stream.concat(own, outside).distinct().toList();
+    return Stream.concat(iceberg, external).distinct().toList();
   }
 }

@@ -78,7 +78,7 @@ public sealed interface ResolvedRelation {
    * @param properties the catalog view's properties
    * @param metadataLocation the catalog view's metadata location
    */
-  record ResolvedOutsideTable(
+  record ResolvedExternalTable(
       RelationName name,
       Policy policy,
       Pin pin,
@@ -101,12 +101,12 @@ public sealed interface ResolvedRelation {
     }
 
     /** Returns the columns' type names in the external database, if known. */
-    public List<String> outsideTypes() {
+    public List<String> externalTypes() {
       return properties.getOrDefault(TYPES, "").lines().toList();
     }
 
     /** Returns a column's name in the external database. */
-    public String outsideName(NestedField column) {
+    public String externalName(NestedField column) {
       String original = properties.get(COLUMN + column.name());
       // Any user with write access to the catalog can set the property, so it must not be able to
       // redirect to another column.
@@ -121,7 +121,7 @@ public sealed interface ResolvedRelation {
     }
 
     /** Returns the table's schema name in the external database. */
-    public String outsideSchema() {
+    public String externalSchema() {
       return name.namespace().substring(dot() + 1);
     }
 
@@ -159,11 +159,11 @@ public sealed interface ResolvedRelation {
      * No restrictions are needed, because the rows already contain only objects visible to the
      * caller.
      */
-    private static final Policy EVERYTHING = Policy.newBuilder().setHash("everything").build();
+    private static final Policy UNRESTRICTED = Policy.newBuilder().setHash("everything").build();
 
     @Override
     public Policy policy() {
-      return EVERYTHING;
+      return UNRESTRICTED;
     }
 
     static ResolvedSchemaView of(String rows) {

@@ -34,7 +34,7 @@ final class SchemaRows {
    *
    * @param listed all objects visible to the caller
    */
-  static String of(ListRelationsResponse listed, MetadataCache metadata) {
+  static String of(ListRelationsResponse listed, IcebergMetadataCache metadata) {
     Map<RelationName, RelationShape> relations =
         new ConcurrentSkipListMap<>(Comparator.comparing(RelationName::toString));
     Tasks.foreach(listed.getRelationsList())
@@ -52,7 +52,7 @@ final class SchemaRows {
   }
 
   /** Returns a relation's shape. A table with corrupt metadata is still listed, without columns. */
-  private static RelationShape shape(Relation relation, MetadataCache metadata) {
+  private static RelationShape shape(Relation relation, IcebergMetadataCache metadata) {
     boolean view = relation.getKind() == RelationKind.VIEW;
     try {
       return metadata.shape(relation.getMetadataLocation(), view);

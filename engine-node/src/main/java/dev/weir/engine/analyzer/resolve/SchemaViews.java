@@ -67,7 +67,7 @@ final class SchemaViews {
    * Returns the qualified names of the system views in a namespace, for hints; empty for any other
    * namespace.
    */
-  static List<String> in(String namespace) {
+  static List<String> namesIn(String namespace) {
     String folded = namespace.toLowerCase(Locale.ROOT);
     return NAMES.getOrDefault(folded, Set.of()).stream()
         .map(name -> folded + "." + name)

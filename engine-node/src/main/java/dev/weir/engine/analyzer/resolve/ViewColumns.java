@@ -39,13 +39,13 @@ public final class ViewColumns {
    *
    * @throws WeirException COLUMN_NOT_FOUND if a column of the view has been dropped
    */
-  public @Nullable String selected(ResolvedView view, TableReference reference) {
+  public @Nullable String selectList(ResolvedView view, TableReference reference) {
     ResolvedRelation relation = find(view, reference);
     List<String> then = view.definition().orderedOf(relation.name());
     if (then == null || reference.atUnit() != null) {
       return null;
     }
-    List<String> now = columnsNow(relation);
+    List<String> now = currentColumns(relation);
     boolean lone = reference.equals(view.definition().loneStar());
     if (now.equals(then) || (lone && startsWith(now, then))) {
       return null;
@@ -63,7 +63,7 @@ public final class ViewColumns {
   }
 
   /** Returns the names of the columns that the relation currently yields. */
-  private List<String> columnsNow(ResolvedRelation relation) {
+  private List<String> currentColumns(ResolvedRelation relation) {
     if (!(relation instanceof ResolvedView view) || view.definition().loneStar() == null) {
       return relation.columns();
     }
@@ -71,7 +71,7 @@ public final class ViewColumns {
     List<String> then = view.definition().orderedOf(read.name());
     List<String> columns = new ArrayList<>(relation.columns());
     if (then != null) {
-      columns.addAll(select(view, read, then, columnsNow(read)).later());
+      columns.addAll(select(view, read, then, currentColumns(read)).later());
     }
     return columns;
   }
@@ -81,15 +81,17 @@ public final class ViewColumns {
     List<String> items = new ArrayList<>();
     List<String> later = new ArrayList<>(now);
     for (String name : then) {
-      String called = now.contains(name) ? name : renamed(relation, then, name);
-      if (called == null) {
+      String currentName = now.contains(name) ? name : renamed(relation, then, name);
+      if (currentName == null) {
         throw outOfDate(
             List.of(view),
             "the column " + name + " of " + relation.name() + " no longer exists",
             null);
       }
-      later.remove(called);
-      items.add(SqlText.name(called) + (called.equals(name) ? "" : " AS " + SqlText.name(name)));
+      later.remove(currentName);
+      items.add(
+          SqlText.name(currentName)
+              + (currentName.equals(name) ? "" : " AS " + SqlText.name(name)));
     }
     return new Selection(items, later);
   }

@@ -113,7 +113,7 @@ public record ViewDefinition(
   }
 
   /** Serializes the value of the {@link #ORDERED} property for a new view. */
-  public static String recorded(Map<String, List<String>> ordered) {
+  public static String serializeOrdered(Map<String, List<String>> ordered) {
     try {
       return JSON.writeValueAsString(ordered);
     } catch (JsonProcessingException e) {

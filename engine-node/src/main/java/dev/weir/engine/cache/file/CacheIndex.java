@@ -21,34 +21,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class CacheIndex {
   /** Fraction of the capacity for the small queue, which holds new parts until they are reused. */
-  private static final double NEW_SHARE = 0.1;
+  private static final double SMALL_QUEUE_FRACTION = 0.1;
 
   /** Cap on an entry's access frequency counter. */
-  private static final int USES_MAX = 3;
+  private static final int FREQUENCY_MAX = 3;
 
   /**
    * Size of the ghost queue: recently evicted parts, which enter the main queue directly if
    * requested again.
    */
-  private static final int REMEMBERED_MAX = 10_000;
+  private static final int GHOST_ENTRIES_MAX = 10_000;
 
   private enum State {
-    COMING,
-    HERE,
+    FETCHING,
+    CACHED,
     /** On disk, but its checksums must be verified before the next read. */
-    DOUBTED
+    UNVERIFIED
   }
 
   /** A part that is cached or being fetched. Only the index modifies it. */
   static final class Entry {
     private final FilePart part;
     private final long bytes;
-    private State state = State.COMING;
+    private State state = State.FETCHING;
     private int users;
-    private int uses;
+    private int frequency;
 
     /** Checksums of the part's slices; empty until the part has been fetched. */
-    private int[] sums = new int[0];
+    private int[] checksums = new int[0];
 
     private Entry(FilePart part) {
       this.part = part;
@@ -64,8 +64,8 @@ final class CacheIndex {
     }
 
     /** Returns the slice checksums computed when the part was fetched; empty if it never was. */
-    int[] sums() {
-      return sums;
+    int[] checksums() {
+      return checksums;
     }
   }
 
@@ -76,20 +76,20 @@ final class CacheIndex {
    * @param missing the entries that must be fetched or verified
    * @param evicted the entries whose bytes must be deleted before fetching
    */
-  record Taken(List<Entry> wanted, List<Entry> missing, List<Entry> evicted) {}
+  record Reservation(List<Entry> wanted, List<Entry> missing, List<Entry> evicted) {}
 
-  private record Name(Copy copy, int id) {}
+  private record PartKey(LocalCopy copy, int id) {}
 
   private long bytesMax;
-  private final Map<Copy, Map<Integer, Entry>> copies = new HashMap<>();
+  private final Map<LocalCopy, Map<Integer, Entry>> copies = new HashMap<>();
 
   /** The S3-FIFO queues, oldest first: small (not reused yet), main and ghost. */
-  private final SequencedSet<Entry> fresh = new LinkedHashSet<>();
+  private final SequencedSet<Entry> smallQueue = new LinkedHashSet<>();
 
-  private final SequencedSet<Entry> proven = new LinkedHashSet<>();
-  private final SequencedSet<Name> gone = new LinkedHashSet<>();
+  private final SequencedSet<Entry> mainQueue = new LinkedHashSet<>();
+  private final SequencedSet<PartKey> ghostQueue = new LinkedHashSet<>();
   private long bytes;
-  private long freshBytes;
+  private long smallQueueBytes;
 
   CacheIndex(long bytesMax) {
     this.bytesMax = bytesMax;
@@ -100,8 +100,8 @@ final class CacheIndex {
   }
 
   /** Sets the size limit. Nothing is evicted until space is needed or eviction is requested. */
-  void limit(long bytesMost) {
-    bytesMax = bytesMost;
+  void limit(long newBytesMax) {
+    bytesMax = newBytesMax;
   }
 
   /**
@@ -112,7 +112,7 @@ final class CacheIndex {
   }
 
   /** Returns whether the index has any part of the copy. */
-  boolean hasAnyOf(Copy copy) {
+  boolean hasAnyOf(LocalCopy copy) {
     return copies.containsKey(copy);
   }
 
@@ -131,18 +131,18 @@ final class CacheIndex {
    * @param ids distinct part IDs
    * @return null if any part is not cached
    */
-  @Nullable List<Entry> lend(Copy copy, Collection<Integer> ids) {
+  @Nullable List<Entry> pinIfCached(LocalCopy copy, Collection<Integer> ids) {
     Map<Integer, Entry> parts = copies.getOrDefault(copy, Map.of());
-    List<Entry> lent = new ArrayList<>();
+    List<Entry> pinned = new ArrayList<>();
     for (Integer id : ids) {
       Entry entry = parts.get(id);
-      if (entry == null || entry.sums.length == 0) {
+      if (entry == null || entry.checksums.length == 0) {
         return null;
       }
-      lent.add(entry);
+      pinned.add(entry);
     }
-    lent.forEach(entry -> entry.users++);
-    return lent;
+    pinned.forEach(entry -> entry.users++);
+    return pinned;
   }
 
   /**
@@ -151,7 +151,7 @@ final class CacheIndex {
    *
    * @param wanted distinct parts
    */
-  @Nullable Taken take(Collection<FilePart> wanted) {
+  @Nullable Reservation reserve(Collection<FilePart> wanted) {
     List<Entry> all = new ArrayList<>();
     List<FilePart> absent = new ArrayList<>();
     long needed = 0;
@@ -172,9 +172,9 @@ final class CacheIndex {
     }
     List<Entry> missing = new ArrayList<>();
     for (Entry entry : all) {
-      entry.uses = Math.min(USES_MAX, entry.uses + 1);
-      if (entry.state == State.DOUBTED) {
-        entry.state = State.COMING;
+      entry.frequency = Math.min(FREQUENCY_MAX, entry.frequency + 1);
+      if (entry.state == State.UNVERIFIED) {
+        entry.state = State.FETCHING;
         missing.add(entry);
       }
     }
@@ -184,29 +184,29 @@ final class CacheIndex {
       all.add(entry);
       missing.add(entry);
     }
-    return new Taken(all, missing, evicted);
+    return new Reservation(all, missing, evicted);
   }
 
   /**
    * Adds a part that an earlier process may have left on disk. It is verified on first use.
    *
-   * @param sums checksums of the part's slices
+   * @param checksums checksums of the part's slices
    * @return false if the part does not fit or is already indexed
    */
-  boolean restore(FilePart part, int[] sums) {
+  boolean restore(FilePart part, int[] checksums) {
     if (bytes + part.bytes() > bytesMax || has(part)) {
       return false;
     }
     Entry entry = add(part);
-    entry.state = State.DOUBTED;
-    entry.sums = sums;
+    entry.state = State.UNVERIFIED;
+    entry.checksums = checksums;
     return true;
   }
 
   /** Returns all fetched entries in eviction order. */
   List<Entry> arrived() {
-    return Stream.concat(fresh.stream(), proven.stream())
-        .filter(entry -> entry.sums.length > 0)
+    return Stream.concat(smallQueue.stream(), mainQueue.stream())
+        .filter(entry -> entry.checksums.length > 0)
         .toList();
   }
 
@@ -214,11 +214,11 @@ final class CacheIndex {
     Entry entry = new Entry(part);
     copies.computeIfAbsent(part.copy(), unseen -> new HashMap<>()).put(part.id(), entry);
     bytes += entry.bytes;
-    if (gone.remove(new Name(part.copy(), part.id()))) {
-      proven.add(entry);
+    if (ghostQueue.remove(new PartKey(part.copy(), part.id()))) {
+      mainQueue.add(entry);
     } else {
-      fresh.add(entry);
-      freshBytes += entry.bytes;
+      smallQueue.add(entry);
+      smallQueueBytes += entry.bytes;
     }
     return entry;
   }
@@ -228,9 +228,9 @@ final class CacheIndex {
     if (copy != null && copy.remove(entry.part.id(), entry) && copy.isEmpty()) {
       copies.remove(entry.part.copy());
     }
-    proven.remove(entry);
-    if (fresh.remove(entry)) {
-      freshBytes -= entry.bytes;
+    mainQueue.remove(entry);
+    if (smallQueue.remove(entry)) {
+      smallQueueBytes -= entry.bytes;
     }
   }
 
@@ -251,9 +251,9 @@ final class CacheIndex {
     List<Entry> evicted = new ArrayList<>();
     long left = wanted;
     while (left > 0) {
-      Entry entry = next();
+      Entry entry = nextVictim();
       remove(entry);
-      remember(entry);
+      addGhost(entry);
       bytes -= entry.bytes;
       left -= entry.bytes;
       evicted.add(entry);
@@ -276,75 +276,75 @@ final class CacheIndex {
   }
 
   private static boolean isIdle(Entry entry) {
-    return entry.users == 0 && entry.state != State.COMING;
+    return entry.users == 0 && entry.state != State.FETCHING;
   }
 
   /** The base part of a copy is evicted last, because the other parts are unreadable without it. */
-  private boolean canGo(Entry entry) {
+  private boolean isEvictable(Entry entry) {
     return isIdle(entry) && (!entry.part.isBase() || copies.get(entry.part.copy()).size() == 1);
   }
 
   /** Returns the next entry to evict. At least one entry must be evictable. */
-  private Entry next() {
+  private Entry nextVictim() {
     while (true) {
-      Entry young = fresh.stream().filter(this::canGo).findFirst().orElse(null);
-      Entry old = proven.stream().filter(this::canGo).findFirst().orElse(null);
-      if (young != null && (old == null || freshBytes > NEW_SHARE * bytesMax)) {
-        if (young.uses <= 1) {
+      Entry young = smallQueue.stream().filter(this::isEvictable).findFirst().orElse(null);
+      Entry old = mainQueue.stream().filter(this::isEvictable).findFirst().orElse(null);
+      if (young != null && (old == null || smallQueueBytes > SMALL_QUEUE_FRACTION * bytesMax)) {
+        if (young.frequency <= 1) {
           return young;
         }
-        fresh.remove(young);
-        freshBytes -= young.bytes;
-        young.uses = 0;
-        proven.addLast(young);
+        smallQueue.remove(young);
+        smallQueueBytes -= young.bytes;
+        young.frequency = 0;
+        mainQueue.addLast(young);
       } else if (old != null) {
-        if (old.uses == 0) {
+        if (old.frequency == 0) {
           return old;
         }
-        old.uses--;
-        proven.addLast(old);
+        old.frequency--;
+        mainQueue.addLast(old);
       } else {
         throw new IllegalStateException("no entry is evictable although enough bytes are idle");
       }
     }
   }
 
-  private void remember(Entry entry) {
-    gone.addLast(new Name(entry.part.copy(), entry.part.id()));
-    if (gone.size() > REMEMBERED_MAX) {
-      gone.removeFirst();
+  private void addGhost(Entry entry) {
+    ghostQueue.addLast(new PartKey(entry.part.copy(), entry.part.id()));
+    if (ghostQueue.size() > GHOST_ENTRIES_MAX) {
+      ghostQueue.removeFirst();
     }
   }
 
   /**
    * Marks a part as fetched.
    *
-   * @param sums checksums of the part's slices
+   * @param checksums checksums of the part's slices
    */
-  void arrived(Entry entry, int[] sums) {
-    entry.state = State.HERE;
-    entry.sums = sums;
+  void arrived(Entry entry, int[] checksums) {
+    entry.state = State.CACHED;
+    entry.checksums = checksums;
   }
 
   /** Marks cached entries for checksum verification before their next read. */
-  void doubt(Collection<Entry> entries) {
+  void markUnverified(Collection<Entry> entries) {
     for (Entry entry : entries) {
-      if (entry.state == State.HERE) {
-        entry.state = State.DOUBTED;
+      if (entry.state == State.CACHED) {
+        entry.state = State.UNVERIFIED;
       }
     }
   }
 
   /**
    * Abandons a fetch, so that the next request fetches the part again. Its space stays reserved
-   * until {@link #forget}.
+   * until {@link #freeSpace}.
    */
   void giveUp(Entry entry) {
     remove(entry);
   }
 
   /** Frees the space of an abandoned entry. */
-  void forget(Entry entry) {
+  void freeSpace(Entry entry) {
     bytes -= entry.bytes;
   }
 

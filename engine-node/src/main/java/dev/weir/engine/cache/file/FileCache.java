@@ -6,7 +6,7 @@ import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.execution.duckdb.FilePlaces;
+import dev.weir.engine.execution.duckdb.DataFileLocator;
 import dev.weir.engine.execution.duckdb.SharedDisk;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.storage.ObjectStore;
@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  * requests for a column share one fetch. Data files are immutable, so entries are never stale.
  * Thread-safe.
  */
-final class FileCache implements FilePlaces, AutoCloseable {
-  private static final long TENDED_EVERY_SECONDS = 10;
+final class FileCache implements DataFileLocator, AutoCloseable {
+  private static final long MAINTENANCE_INTERVAL_SECONDS = 10;
 
-  private final CacheFolder folder;
+  private final CacheDirectory folder;
   private final SharedDisk disk;
 
   /** The configured size limit, which applies while the disk has enough free space. */
@@ -48,11 +48,11 @@ final class FileCache implements FilePlaces, AutoCloseable {
 
   private final FileCacheMetrics metrics;
   private final ExecutorService threads;
-  private final Hedge requests;
-  private final NearCopies near;
-  private final FileMaps maps;
+  private final HedgedRequests requests;
+  private final PeerCacheReader near;
+  private final FileLayoutCache maps;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition room = lock.newCondition();
+  private final Condition spaceAvailable = lock.newCondition();
   private final CacheIndex index;
   private final Map<CacheIndex.Entry, FileFetch> fetches = new HashMap<>();
 
@@ -70,22 +70,27 @@ final class FileCache implements FilePlaces, AutoCloseable {
 
   private FileCache(
       ObjectStore store,
-      CacheFolder folder,
+      CacheDirectory folder,
       SharedDisk disk,
       EngineConfig.Caches sizes,
       ExecutorService threads,
-      Neighbours neighbours,
+      PeerCaches neighbours,
       FileCacheMetrics metrics) {
     this.folder = folder;
     this.disk = disk;
     this.bytesMax = sizes.fileBytesMax();
     this.threads = threads;
     this.metrics = metrics;
-    this.requests = new Hedge(metrics);
-    this.near = new NearCopies(neighbours, requests, metrics);
+    this.requests = new HedgedRequests(metrics);
+    this.near = new PeerCacheReader(neighbours, requests, metrics);
     this.maps =
-        new FileMaps(
-            store, requests, folder.hasHoles(), sizes.metadataBytesMax(), threads, metrics);
+        new FileLayoutCache(
+            store,
+            requests,
+            folder.supportsHolePunching(),
+            sizes.metadataBytesMax(),
+            threads,
+            metrics);
     this.index = new CacheIndex(bytesMax);
   }
 
@@ -100,9 +105,9 @@ final class FileCache implements FilePlaces, AutoCloseable {
       ObjectStore store,
       Path folder,
       EngineConfig.Caches sizes,
-      Neighbours neighbours,
+      PeerCaches neighbours,
       FileCacheMetrics metrics) {
-    CacheFolder opened = CacheFolder.open(folder.toAbsolutePath());
+    CacheDirectory opened = CacheDirectory.open(folder.toAbsolutePath());
     SharedDisk disk = SharedDisk.of(folder, sizes.diskFreeShare());
     return open(store, opened, disk, sizes, neighbours, metrics);
   }
@@ -110,10 +115,10 @@ final class FileCache implements FilePlaces, AutoCloseable {
   /** Opens the cache on the given directory and disk. */
   static FileCache open(
       ObjectStore store,
-      CacheFolder folder,
+      CacheDirectory folder,
       SharedDisk disk,
       EngineConfig.Caches sizes,
-      Neighbours neighbours,
+      PeerCaches neighbours,
       FileCacheMetrics metrics) {
     FileCache cache =
         new FileCache(
@@ -130,11 +135,14 @@ final class FileCache implements FilePlaces, AutoCloseable {
     cache.fitDisk();
     var unused =
         cache.timer.scheduleWithFixedDelay(
-            cache::tend, TENDED_EVERY_SECONDS, TENDED_EVERY_SECONDS, TimeUnit.SECONDS);
+            cache::maintain,
+            MAINTENANCE_INTERVAL_SECONDS,
+            MAINTENANCE_INTERVAL_SECONDS,
+            TimeUnit.SECONDS);
     return cache;
   }
 
-  private void tend() {
+  private void maintain() {
     fitDisk();
     save();
   }
@@ -146,27 +154,27 @@ final class FileCache implements FilePlaces, AutoCloseable {
     try {
       index.limit(disk.limit(index.bytes(), bytesMax));
       surplus = index.bytes() - index.bytesMax();
-      room.signalAll();
+      spaceAvailable.signalAll();
     } finally {
       lock.unlock();
     }
     if (surplus > 0) {
-      boolean ignored = giveUp(surplus);
+      boolean ignored = evict(surplus);
     }
   }
 
   /** Saves the index, so that the cache survives a crash. */
   synchronized void save() {
-    List<CacheIndex.Entry> here;
+    List<CacheIndex.Entry> cached;
     lock.lock();
     try {
-      here = changed ? index.arrived() : List.of();
+      cached = changed ? index.arrived() : List.of();
       changed = false;
     } finally {
       lock.unlock();
     }
-    if (!here.isEmpty()) {
-      folder.save(here);
+    if (!cached.isEmpty()) {
+      folder.save(cached);
     }
   }
 
@@ -182,29 +190,29 @@ final class FileCache implements FilePlaces, AutoCloseable {
 
   @Override
   public String pathOf(String location) {
-    return folder.file(Copy.of(location)).toString();
+    return folder.file(LocalCopy.of(location)).toString();
   }
 
   @Override
-  public boolean begins(String paths, String location) {
-    return paths.startsWith(folder.start(location));
+  public boolean startsWithFile(String paths, String location) {
+    return paths.startsWith(folder.pathPrefix(location));
   }
 
   @Override
   public Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour neighbour) {
     try {
-      return take(maps.find(reads, this::has, deadline), deadline, neighbour);
+      return acquire(maps.find(reads, this::has, deadline), deadline, neighbour);
     } catch (InterruptedException e) {
       throw interrupted(e);
     }
   }
 
   /** Returns a lease if no new fetch is needed, otherwise null. */
-  @Nullable Lease leaseIfHere(Collection<FileRead> reads, Instant deadline) {
+  @Nullable Lease leaseIfCached(Collection<FileRead> reads, Instant deadline) {
     try {
       List<MappedFile> wanted = maps.find(reads, this::has, deadline);
       return wanted.stream().map(MappedFile::parts).allMatch(this::has)
-          ? take(wanted, deadline, null)
+          ? acquire(wanted, deadline, null)
           : null;
     } catch (InterruptedException e) {
       throw interrupted(e);
@@ -220,14 +228,14 @@ final class FileCache implements FilePlaces, AutoCloseable {
         e);
   }
 
-  private Lease take(List<MappedFile> wanted, Instant deadline, @Nullable Neighbour neighbour)
+  private Lease acquire(List<MappedFile> wanted, Instant deadline, @Nullable Neighbour neighbour)
       throws InterruptedException {
     requireFitting(wanted);
-    Hold hold = hold(wanted, deadline, neighbour);
+    CacheLease hold = reserve(wanted, deadline, neighbour);
     boolean done = false;
     try {
-      for (FileFetch fetch : hold.underWay) {
-        Patience.await(fetch.end(), deadline);
+      for (FileFetch fetch : hold.pendingFetches) {
+        FetchDeadline.await(fetch.completion(), deadline);
       }
       done = true;
       return hold;
@@ -269,13 +277,13 @@ final class FileCache implements FilePlaces, AutoCloseable {
    * @return null unless the range is fully cached and its checksums match
    */
   public byte @Nullable [] read(FileRange wanted) {
-    Copy copy = new Copy(wanted.getLocation(), wanted.getRowGroup());
+    LocalCopy copy = new LocalCopy(wanted.getLocation(), wanted.getRowGroup());
     Set<Integer> columns =
         wanted.getColumnsList().stream().map(ColumnRange::getColumn).collect(Collectors.toSet());
     List<CacheIndex.Entry> entries;
     lock.lock();
     try {
-      entries = index.lend(copy, columns);
+      entries = index.pinIfCached(copy, columns);
     } finally {
       lock.unlock();
     }
@@ -283,12 +291,12 @@ final class FileCache implements FilePlaces, AutoCloseable {
       return null;
     }
     try {
-      return LentBytes.read(folder, wanted, entries);
+      return VerifiedRangeReader.read(folder, wanted, entries);
     } finally {
       lock.lock();
       try {
         index.release(entries);
-        room.signalAll();
+        spaceAvailable.signalAll();
       } finally {
         lock.unlock();
       }
@@ -307,14 +315,14 @@ final class FileCache implements FilePlaces, AutoCloseable {
   private void requireFitting(List<MappedFile> wanted) {
     long total =
         wanted.stream().flatMap(file -> file.parts().stream()).mapToLong(FilePart::bytes).sum();
-    long most;
+    long limit;
     lock.lock();
     try {
-      most = index.bytesMax();
+      limit = index.bytesMax();
     } finally {
       lock.unlock();
     }
-    if (total > most) {
+    if (total > limit) {
       throw new WeirException(
           ErrorCode.DISK_FULL,
           "the statement reads "
@@ -322,8 +330,8 @@ final class FileCache implements FilePlaces, AutoCloseable {
               + " bytes of "
               + wanted.size()
               + " data files, but the node's data file cache holds only "
-              + most
-              + (most < bytesMax ? " while its disk is nearly full" : ""),
+              + limit
+              + (limit < bytesMax ? " while its disk is nearly full" : ""),
           "Read fewer columns, filter on the primary key or another column, or give the"
               + " cluster a larger cache.");
     }
@@ -333,7 +341,8 @@ final class FileCache implements FilePlaces, AutoCloseable {
    * Reserves all parts atomically, so that no request waits for space while holding some of its
    * parts.
    */
-  private Hold hold(List<MappedFile> wanted, Instant deadline, @Nullable Neighbour neighbour)
+  private CacheLease reserve(
+      List<MappedFile> wanted, Instant deadline, @Nullable Neighbour neighbour)
       throws InterruptedException {
     List<FilePart> parts = wanted.stream().flatMap(file -> file.parts().stream()).toList();
     Object self = new Object();
@@ -342,26 +351,27 @@ final class FileCache implements FilePlaces, AutoCloseable {
       while (true) {
         boolean turn =
             waiting.isEmpty() || waiting.peekFirst() == self || parts.stream().allMatch(index::has);
-        CacheIndex.Taken taken = turn ? index.take(parts) : null;
-        if (taken != null) {
-          metrics.taken(parts.size() - taken.missing().size(), taken.missing().size());
-          metrics.evicted(taken.evicted().size());
-          taken.evicted().forEach(this::delete);
-          return new Hold(wanted, taken, fetch(wanted, taken, neighbour));
+        CacheIndex.Reservation reservation = turn ? index.reserve(parts) : null;
+        if (reservation != null) {
+          metrics.recordLookups(
+              parts.size() - reservation.missing().size(), reservation.missing().size());
+          metrics.evicted(reservation.evicted().size());
+          reservation.evicted().forEach(this::delete);
+          return new CacheLease(wanted, reservation, fetch(wanted, reservation, neighbour));
         }
         if (!waiting.contains(self)) {
           waiting.addLast(self);
         }
         long nanos = Duration.between(Instant.now(), deadline).toNanos();
         if (nanos <= 0) {
-          throw Patience.late(
+          throw FetchDeadline.exceeded(
               "the deadline passed while the data file cache was full of files in use");
         }
-        long ignored = room.awaitNanos(nanos);
+        long ignored = spaceAvailable.awaitNanos(nanos);
       }
     } finally {
       waiting.remove(self);
-      room.signalAll();
+      spaceAvailable.signalAll();
       lock.unlock();
     }
   }
@@ -371,13 +381,13 @@ final class FileCache implements FilePlaces, AutoCloseable {
    *
    * @return false if nothing could be evicted
    */
-  boolean giveUp(long bytes) {
+  boolean evict(long bytes) {
     lock.lock();
     try {
-      List<CacheIndex.Entry> gone = index.giveUp(bytes);
-      metrics.evicted(gone.size());
-      gone.forEach(this::delete);
-      return !gone.isEmpty();
+      List<CacheIndex.Entry> evicted = index.giveUp(bytes);
+      metrics.evicted(evicted.size());
+      evicted.forEach(this::delete);
+      return !evicted.isEmpty();
     } finally {
       lock.unlock();
     }
@@ -387,7 +397,7 @@ final class FileCache implements FilePlaces, AutoCloseable {
   boolean hasAnyOf(String location) {
     lock.lock();
     try {
-      return index.hasAnyOf(Copy.of(location));
+      return index.hasAnyOf(LocalCopy.of(location));
     } finally {
       lock.unlock();
     }
@@ -405,35 +415,35 @@ final class FileCache implements FilePlaces, AutoCloseable {
 
   /** Starts fetching the missing parts and returns all fetches that the caller must wait for. */
   private Set<FileFetch> fetch(
-      List<MappedFile> wanted, CacheIndex.Taken taken, @Nullable Neighbour neighbour) {
-    Set<FileFetch> underWay = new HashSet<>();
-    for (CacheIndex.Entry entry : taken.wanted()) {
+      List<MappedFile> wanted, CacheIndex.Reservation reservation, @Nullable Neighbour neighbour) {
+    Set<FileFetch> pendingFetches = new HashSet<>();
+    for (CacheIndex.Entry entry : reservation.wanted()) {
       FileFetch fetch = fetches.get(entry);
       if (fetch != null) {
-        underWay.add(fetch);
+        pendingFetches.add(fetch);
       }
     }
-    Map<Copy, List<CacheIndex.Entry>> missing = new HashMap<>();
-    for (CacheIndex.Entry entry : taken.missing()) {
+    Map<LocalCopy, List<CacheIndex.Entry>> missing = new HashMap<>();
+    for (CacheIndex.Entry entry : reservation.missing()) {
       missing.computeIfAbsent(entry.part().copy(), copy -> new ArrayList<>()).add(entry);
     }
     for (MappedFile file : wanted) {
       List<CacheIndex.Entry> entries = missing.get(file.map().copy());
       if (entries != null) {
-        FileFetch.BytesNearby nearby =
+        FileFetch.PeerReader nearby =
             (copy, request, parts) ->
                 neighbour == null ? null : near.read(neighbour, copy, request, parts);
         FileFetch fetch =
-            new FileFetch(file.file(), file.map(), nearby, folder, this::giveUp, metrics, entries);
+            new FileFetch(file.file(), file.map(), nearby, folder, this::evict, metrics, entries);
         entries.forEach(entry -> fetches.put(entry, fetch));
-        underWay.add(fetch);
-        fetch.start(threads, this::ended);
+        pendingFetches.add(fetch);
+        fetch.start(threads, this::onFetchDone);
       }
     }
-    return underWay;
+    return pendingFetches;
   }
 
-  private void ended(FileFetch fetch) {
+  private void onFetchDone(FileFetch fetch) {
     WeirException failure = fetch.failure();
     lock.lock();
     try {
@@ -441,48 +451,49 @@ final class FileCache implements FilePlaces, AutoCloseable {
         CacheIndex.Entry entry = fetch.entries().get(i);
         fetches.remove(entry);
         if (failure == null) {
-          index.arrived(entry, fetch.sums(i));
+          index.arrived(entry, fetch.checksums(i));
           changed = true;
         } else {
           index.giveUp(entry);
-          index.forget(entry);
+          index.freeSpace(entry);
           delete(entry);
         }
       }
-      room.signalAll();
+      spaceAvailable.signalAll();
     } finally {
       lock.unlock();
     }
     if (failure == null) {
-      fetch.end().complete(null);
+      fetch.completion().complete(null);
     } else {
-      fetch.end().completeExceptionally(failure);
+      fetch.completion().completeExceptionally(failure);
     }
   }
 
   /** A lease that pins its cache entries until it is closed. */
-  private final class Hold implements Lease {
+  private final class CacheLease implements Lease {
     private final List<CacheIndex.Entry> entries;
 
     /** Fetches of the entries that were not cached when the lease was acquired. */
-    private final Set<FileFetch> underWay;
+    private final Set<FileFetch> pendingFetches;
 
     /** Paths of the single-row-group copies, by data file location. */
     private final Map<String, List<String>> rowGroups = new HashMap<>();
 
     private final long bytesFetched;
 
-    private Hold(List<MappedFile> files, CacheIndex.Taken taken, Set<FileFetch> underWay) {
-      this.entries = taken.wanted();
+    private CacheLease(
+        List<MappedFile> files, CacheIndex.Reservation reservation, Set<FileFetch> pendingFetches) {
+      this.entries = reservation.wanted();
       this.bytesFetched =
-          taken.missing().stream()
-              .filter(entry -> entry.sums().length == 0) // the others are only re-verified
+          reservation.missing().stream()
+              .filter(entry -> entry.checksums().length == 0) // the others are only re-verified
               .mapToLong(CacheIndex.Entry::bytes)
               .sum();
-      this.underWay = underWay;
+      this.pendingFetches = pendingFetches;
       for (MappedFile file : files) {
-        Copy copy = file.map().copy();
-        if (copy.rowGroup() != Copy.ALL) {
+        LocalCopy copy = file.map().copy();
+        if (copy.rowGroup() != LocalCopy.ALL) {
           rowGroups
               .computeIfAbsent(copy.location(), unseen -> new ArrayList<>())
               .add(folder.file(copy).toString());
@@ -502,14 +513,14 @@ final class FileCache implements FilePlaces, AutoCloseable {
     }
 
     @Override
-    public boolean doubt() {
+    public boolean markSuspect() {
       if (entries.isEmpty()) {
         return false;
       }
-      metrics.doubted();
+      metrics.recordReverification();
       lock.lock();
       try {
-        index.doubt(entries);
+        index.markUnverified(entries);
       } finally {
         lock.unlock();
       }
@@ -521,14 +532,14 @@ final class FileCache implements FilePlaces, AutoCloseable {
       lock.lock();
       try {
         index.release(entries);
-        for (FileFetch fetch : underWay) {
+        for (FileFetch fetch : pendingFetches) {
           // Cancels a fetch that no lease needs. Entries of a completed fetch stay cached.
           if (fetch.entries().stream().noneMatch(index::isUsed)) {
             fetch.entries().stream().filter(fetches::containsKey).forEach(index::giveUp);
             fetch.stop(new WeirException(ErrorCode.CANCELLED, "no query needs the file any more"));
           }
         }
-        room.signalAll();
+        spaceAvailable.signalAll();
       } finally {
         lock.unlock();
       }
@@ -546,11 +557,11 @@ final class FileCache implements FilePlaces, AutoCloseable {
     } finally {
       lock.unlock();
     }
-    open.forEach(fetch -> fetch.stop(Patience.stopping()));
+    open.forEach(fetch -> fetch.stop(FetchDeadline.shuttingDown()));
     threads.shutdownNow();
     requests.close();
     // Fetches that were still queued would otherwise never complete.
-    open.forEach(fetch -> fetch.end().completeExceptionally(Patience.stopping()));
+    open.forEach(fetch -> fetch.completion().completeExceptionally(FetchDeadline.shuttingDown()));
     save();
   }
 }

@@ -15,7 +15,7 @@ public final class FileCacheMetrics {
   private final Counter hits;
   private final Counter misses;
   private final Counter bytesFetched;
-  private final Counter doubts;
+  private final Counter reverifications;
   private final Counter neighbourBytes;
   private final Counter evictions;
   private final Counter hedges;
@@ -56,18 +56,18 @@ public final class FileCacheMetrics {
         Histogram.build("weir_file_cache_fetch_seconds", "Latency of object store requests.")
             .buckets(.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10)
             .register(registry);
-    doubts =
+    reverifications =
         Counter.build(
                 "weir_file_cache_doubts",
                 "Queries retried because their cached data files were unreadable.")
             .register(registry);
   }
 
-  void doubted() {
-    doubts.inc();
+  void recordReverification() {
+    reverifications.inc();
   }
 
-  void taken(int found, int missing) {
+  void recordLookups(int found, int missing) {
     hits.inc(found);
     misses.inc(missing);
   }
@@ -76,7 +76,7 @@ public final class FileCacheMetrics {
     bytesFetched.inc(bytes);
   }
 
-  void cameFromNeighbour(long bytes) {
+  void fetchedFromPeer(long bytes) {
     neighbourBytes.inc(bytes);
   }
 
@@ -88,11 +88,11 @@ public final class FileCacheMetrics {
     hedges.inc();
   }
 
-  void answered(long nanos) {
+  void recordLatency(long nanos) {
     fetchSeconds.observe(nanos / NANOS_PER_SECOND);
   }
 
-  void watch(LongSupplier bytesKept) {
+  void watch(LongSupplier cachedBytes) {
     new Collector() {
       @Override
       public List<MetricFamilySamples> collect() {
@@ -100,7 +100,7 @@ public final class FileCacheMetrics {
             new GaugeMetricFamily(
                 "weir_file_cache_bytes",
                 "Data file bytes cached on this node or being fetched.",
-                bytesKept.getAsLong()));
+                cachedBytes.getAsLong()));
       }
     }.register(registry);
   }

@@ -2,7 +2,7 @@ package dev.weir.engine.cache.file;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.cache.file.Request.Slice;
+import dev.weir.engine.cache.file.RangeRequest.Slice;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,44 +20,44 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileFetch {
   private final RemoteFile remote;
-  private final FileMap map;
-  private final BytesNearby nearby;
-  private final CacheFolder folder;
-  private final LongPredicate giveUp;
+  private final FileLayout map;
+  private final PeerReader peer;
+  private final CacheDirectory folder;
+  private final LongPredicate evict;
   private final FileCacheMetrics metrics;
   private final List<CacheIndex.Entry> entries;
-  private final int[][] sums;
-  private final CompletableFuture<Void> end = new CompletableFuture<>();
+  private final int[][] checksums;
+  private final CompletableFuture<Void> completion = new CompletableFuture<>();
   private final AtomicReference<@Nullable WeirException> failure = new AtomicReference<>();
-  private final AtomicInteger open = new AtomicInteger();
+  private final AtomicInteger pendingRequests = new AtomicInteger();
 
   /**
    * Reads a request's bytes from another node. Returns null if they must be read from the store.
    */
-  interface BytesNearby {
-    byte @Nullable [] read(Copy copy, Request request, List<FilePart> parts);
+  interface PeerReader {
+    byte @Nullable [] read(LocalCopy copy, RangeRequest request, List<FilePart> parts);
   }
 
   /**
-   * @param giveUp evicts about the given number of bytes of other copies; returns false if nothing
+   * @param evict evicts about the given number of bytes of other copies; returns false if nothing
    *     can be evicted
    */
   FileFetch(
       RemoteFile remote,
-      FileMap map,
-      BytesNearby nearby,
-      CacheFolder folder,
-      LongPredicate giveUp,
+      FileLayout map,
+      PeerReader peer,
+      CacheDirectory folder,
+      LongPredicate evict,
       FileCacheMetrics metrics,
       List<CacheIndex.Entry> entries) {
     this.remote = remote;
     this.map = map;
-    this.nearby = nearby;
+    this.peer = peer;
     this.folder = folder;
-    this.giveUp = giveUp;
+    this.evict = evict;
     this.metrics = metrics;
     this.entries = entries;
-    this.sums = new int[entries.size()][];
+    this.checksums = new int[entries.size()][];
   }
 
   /** Returns the entries being fetched. */
@@ -66,8 +66,8 @@ final class FileFetch {
   }
 
   /** Returns the slice checksums of the entry at the given index. */
-  int[] sums(int entry) {
-    return sums[entry];
+  int[] checksums(int entry) {
+    return checksums[entry];
   }
 
   /** Returns the reason the fetch failed or was stopped, or null if there is none. */
@@ -76,8 +76,8 @@ final class FileFetch {
   }
 
   /** Returns a future that completes when all parts are on disk or the fetch has failed. */
-  CompletableFuture<Void> end() {
-    return end;
+  CompletableFuture<Void> completion() {
+    return completion;
   }
 
   /** Stops the fetch. Requests that have not started are skipped. */
@@ -93,23 +93,23 @@ final class FileFetch {
    */
   void start(Executor threads, Consumer<FileFetch> done) {
     List<FilePart> parts = parts();
-    for (int i = 0; i < sums.length; i++) {
-      sums[i] = new int[Request.slices(i, parts.get(i)).size()];
+    for (int i = 0; i < checksums.length; i++) {
+      checksums[i] = new int[RangeRequest.slices(i, parts.get(i)).size()];
     }
-    List<Request> requests = Request.of(parts);
-    open.set(requests.size());
-    for (Request request : requests) {
+    List<RangeRequest> requests = RangeRequest.of(parts);
+    pendingRequests.set(requests.size());
+    for (RangeRequest request : requests) {
       try {
         threads.execute(
             () -> {
               run(request);
-              ended(done);
+              onRequestDone(done);
             });
       } catch (RejectedExecutionException closed) {
         stop(
             new WeirException(
                 ErrorCode.UNAVAILABLE, "the node is shutting down", "Try again in a moment."));
-        ended(done);
+        onRequestDone(done);
       }
     }
   }
@@ -118,18 +118,18 @@ final class FileFetch {
     return entries.stream().map(CacheIndex.Entry::part).toList();
   }
 
-  private void ended(Consumer<FileFetch> done) {
-    if (open.decrementAndGet() == 0) {
+  private void onRequestDone(Consumer<FileFetch> done) {
+    if (pendingRequests.decrementAndGet() == 0) {
       done.accept(this);
     }
   }
 
-  private void run(Request request) {
+  private void run(RangeRequest request) {
     if (failure.get() != null) {
       return;
     }
     try {
-      if (!request.slices().stream().allMatch(this::isThere)) {
+      if (!request.slices().stream().allMatch(this::isValidOnDisk)) {
         fetch(request);
       }
     } catch (WeirException e) {
@@ -139,21 +139,21 @@ final class FileFetch {
     }
   }
 
-  private boolean isThere(Slice slice) {
-    int[] known = entries.get(slice.part()).sums();
+  private boolean isValidOnDisk(Slice slice) {
+    int[] known = entries.get(slice.part()).checksums();
     if (slice.number() >= known.length) {
       return false;
     }
     byte[] bytes = folder.read(map.copy(), slice.range());
-    int sum = bytes == null ? 0 : Request.sum(ByteBuffer.wrap(bytes));
-    sums[slice.part()][slice.number()] = sum;
+    int sum = bytes == null ? 0 : RangeRequest.checksum(ByteBuffer.wrap(bytes));
+    checksums[slice.part()][slice.number()] = sum;
     return bytes != null && sum == known[slice.number()];
   }
 
-  private void fetch(Request request) {
-    byte[] bytes = map.known(request.range());
+  private void fetch(RangeRequest request) {
+    byte[] bytes = map.readFromFooter(request.range());
     if (bytes == null) {
-      bytes = nearby.read(map.copy(), request, parts());
+      bytes = peer.read(map.copy(), request, parts());
     }
     if (bytes == null) {
       bytes = remote.read(request.range());
@@ -162,8 +162,8 @@ final class FileFetch {
     for (Slice slice : request.slices()) {
       int from = Math.toIntExact(slice.range().offset() - request.range().offset());
       ByteBuffer part = ByteBuffer.wrap(bytes, from, Math.toIntExact(slice.range().length()));
-      sums[slice.part()][slice.number()] = Request.sum(part.duplicate());
-      folder.write(map.copy(), slice.range().offset(), part, giveUp);
+      checksums[slice.part()][slice.number()] = RangeRequest.checksum(part.duplicate());
+      folder.write(map.copy(), slice.range().offset(), part, evict);
     }
   }
 }

@@ -8,12 +8,12 @@ import java.util.List;
  * @param id the column's Iceberg field ID, or {@link #BASE}
  * @param ranges the part's byte ranges, ordered by offset
  */
-record FilePart(Copy copy, int id, List<Range> ranges) {
+record FilePart(LocalCopy copy, int id, List<ByteRange> ranges) {
   /** ID of the part that every reader needs: the footer and any columns without field IDs. */
   static final int BASE = 0;
 
   long bytes() {
-    return ranges.stream().mapToLong(Range::length).sum();
+    return ranges.stream().mapToLong(ByteRange::length).sum();
   }
 
   boolean isBase() {

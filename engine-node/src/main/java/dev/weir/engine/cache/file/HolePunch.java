@@ -59,14 +59,14 @@ final class HolePunch {
                 FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT)));
     Path probe = Files.write(folder.resolve("probe"), new byte[1 << 16]);
     try {
-      return punch.run(probe, List.of(new Range(0, 1 << 15))) ? punch : null;
+      return punch.punch(probe, List.of(new ByteRange(0, 1 << 15))) ? punch : null;
     } finally {
       Files.delete(probe);
     }
   }
 
   /** Punches holes in an existing file. Returns false on failure. */
-  boolean run(Path file, List<Range> ranges) {
+  boolean punch(Path file, List<ByteRange> ranges) {
     try (Arena memory = Arena.ofConfined()) {
       MemorySegment path = memory.allocateFrom(file.toString());
       int descriptor = (int) open.invokeExact(path, FOR_WRITING);
@@ -75,7 +75,7 @@ final class HolePunch {
       }
       try {
         boolean done = true;
-        for (Range range : ranges) {
+        for (ByteRange range : ranges) {
           if (range.length() > 0) {
             done &=
                 0

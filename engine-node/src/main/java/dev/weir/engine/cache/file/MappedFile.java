@@ -7,4 +7,4 @@ import java.util.List;
  *
  * @param parts the needed parts of {@code map}
  */
-record MappedFile(RemoteFile file, FileMap map, List<FilePart> parts) {}
+record MappedFile(RemoteFile file, FileLayout map, List<FilePart> parts) {}

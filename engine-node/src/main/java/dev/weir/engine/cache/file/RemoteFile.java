@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param requests sends hedged requests to the store
  * @param size the file size in bytes, according to the manifest
  */
-record RemoteFile(ObjectStore store, Hedge requests, String location, long size) {
+record RemoteFile(ObjectStore store, HedgedRequests requests, String location, long size) {
 
   /**
    * Reads a byte range.
@@ -21,14 +21,15 @@ record RemoteFile(ObjectStore store, Hedge requests, String location, long size)
    * @throws WeirException CORRUPT_DATA_FILE if the file is missing or has an unexpected size,
    *     UNAVAILABLE
    */
-  byte[] read(Range range) {
+  byte[] read(ByteRange range) {
     // At the end of the file, request one extra byte to detect a file that is too long.
     boolean last = range.end() == size;
     int length = Math.toIntExact(range.length());
     byte[] bytes;
     try {
       String key = key();
-      bytes = requests.ask(() -> store.readRange(key, range.offset(), last ? length + 1 : length));
+      bytes =
+          requests.execute(() -> store.readRange(key, range.offset(), last ? length + 1 : length));
     } catch (IOException failure) {
       throw StorageFailures.toWeirException("fetching a data file of the table", failure);
     }
@@ -39,11 +40,11 @@ record RemoteFile(ObjectStore store, Hedge requests, String location, long size)
   }
 
   /** Returns a CORRUPT_DATA_FILE error for this file. */
-  WeirException corrupt(String what, @Nullable Throwable cause) {
+  WeirException corrupt(String problem, @Nullable Throwable cause) {
     return new WeirException(
         ErrorCode.CORRUPT_DATA_FILE,
         "a data file of the table "
-            + what
+            + problem
             + ": "
             + location.substring(location.lastIndexOf('/') + 1),
         "Read an older snapshot with AT, or restore the file.",
@@ -53,14 +54,14 @@ record RemoteFile(ObjectStore store, Hedge requests, String location, long size)
   private String key() {
     try {
       return store.keyOf(location);
-    } catch (IllegalArgumentException strange) {
-      throw corrupt("is outside the warehouse's object store", strange);
+    } catch (IllegalArgumentException foreign) {
+      throw corrupt("is outside the warehouse's object store", foreign);
     }
   }
 
   /** Reads up to {@code bytesMax} bytes from the end of the file. */
   byte[] readEnd(int bytesMax) {
     long from = Math.max(0, size - bytesMax);
-    return read(new Range(from, size - from));
+    return read(new ByteRange(from, size - from));
   }
 }

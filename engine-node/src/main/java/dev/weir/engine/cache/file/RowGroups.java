@@ -69,10 +69,10 @@ final class RowGroups {
   }
 
   /** Returns the indexes of the row groups that may contain needed rows. */
-  List<Integer> with(NeededRows rows) {
+  List<Integer> matching(NeededRows rows) {
     List<Integer> groups = new ArrayList<>();
     for (int group = 0; group < count(); group++) {
-      if (rows.mayBeIn(described(metadata.getRow_groups().get(group), rows))) {
+      if (rows.mayBeIn(asDataFile(metadata.getRow_groups().get(group), rows))) {
         groups.add(group);
       }
     }
@@ -80,7 +80,7 @@ final class RowGroups {
   }
 
   /** Describes a row group as a data file, so that the same evaluator can prune both. */
-  private DataFile described(RowGroup group, NeededRows rows) {
+  private DataFile asDataFile(RowGroup group, NeededRows rows) {
     Map<Integer, Long> counts = new HashMap<>();
     Map<Integer, Long> nulls = new HashMap<>();
     Map<Integer, ByteBuffer> lower = new HashMap<>();
@@ -98,11 +98,11 @@ final class RowGroups {
           counts.put(id, chunk.getNum_values());
           nulls.put(id, values.getNull_count());
         }
-        ByteBuffer least = Bounds.of(leaf.element(), values.getMin_value(), type);
-        ByteBuffer most = Bounds.of(leaf.element(), values.getMax_value(), type);
-        if (least != null && most != null) {
-          lower.put(id, least);
-          upper.put(id, most);
+        ByteBuffer min = ParquetBounds.of(leaf.element(), values.getMin_value(), type);
+        ByteBuffer max = ParquetBounds.of(leaf.element(), values.getMax_value(), type);
+        if (min != null && max != null) {
+          lower.put(id, min);
+          upper.put(id, max);
         }
       }
     }
@@ -115,7 +115,7 @@ final class RowGroups {
   }
 
   /** Returns a footer that lists only the given row group, at its original offsets. */
-  FileMetaData only(int group) {
+  FileMetaData footerFor(int group) {
     RowGroup alone = new RowGroup(metadata.getRow_groups().get(group));
     for (ColumnChunk chunk : alone.getColumns()) {
       // Drop the Bloom filter: the row group is known to be needed, and the filter is stored far
@@ -133,7 +133,7 @@ final class RowGroups {
   }
 
   /** Serializes a footer, without the trailing length and magic number. */
-  static byte[] bytes(FileMetaData footer) throws IOException {
+  static byte[] serialize(FileMetaData footer) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     Util.writeFileMetaData(footer, bytes);
     return bytes.toByteArray();

@@ -32,12 +32,12 @@ final class SavedIndex {
         out.writeInt(entry.part().copy().rowGroup());
         out.writeInt(entry.part().id());
         out.writeInt(entry.part().ranges().size());
-        for (Range range : entry.part().ranges()) {
+        for (ByteRange range : entry.part().ranges()) {
           out.writeLong(range.offset());
           out.writeLong(range.length());
         }
-        out.writeInt(entry.sums().length);
-        for (int sum : entry.sums()) {
+        out.writeInt(entry.checksums().length);
+        for (int sum : entry.checksums()) {
           out.writeInt(sum);
         }
       }
@@ -50,27 +50,27 @@ final class SavedIndex {
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
       for (int left = in.readInt(); left > 0; left--) {
-        Copy copy = new Copy(in.readUTF(), in.readInt());
+        LocalCopy copy = new LocalCopy(in.readUTF(), in.readInt());
         int id = in.readInt();
-        List<Range> ranges = new ArrayList<>();
+        List<ByteRange> ranges = new ArrayList<>();
         for (int count = in.readInt(); count > 0; count--) {
-          ranges.add(new Range(in.readLong(), in.readLong()));
+          ranges.add(new ByteRange(in.readLong(), in.readLong()));
         }
         FilePart part = new FilePart(copy, id, List.copyOf(ranges));
-        int[] sums = new int[countOf(part, in.readInt())];
-        for (int i = 0; i < sums.length; i++) {
-          sums[i] = in.readInt();
+        int[] checksums = new int[countOf(part, in.readInt())];
+        for (int i = 0; i < checksums.length; i++) {
+          checksums[i] = in.readInt();
         }
-        parts.accept(part, sums);
+        parts.accept(part, checksums);
       }
     }
   }
 
   /** Validates the checksum count, so that a corrupt file cannot cause a huge allocation. */
-  private static int countOf(FilePart part, int said) throws IOException {
-    if (said != Request.slices(0, part).size()) {
+  private static int countOf(FilePart part, int count) throws IOException {
+    if (count != RangeRequest.slices(0, part).size()) {
       throw new EOFException("the number of checksums is wrong");
     }
-    return said;
+    return count;
   }
 }

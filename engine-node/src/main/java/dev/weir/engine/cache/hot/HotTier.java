@@ -3,9 +3,9 @@ package dev.weir.engine.cache.hot;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.execution.duckdb.HotFiller;
+import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
 import dev.weir.engine.execution.duckdb.HotTables;
-import dev.weir.engine.execution.duckdb.ScratchFolder;
+import dev.weir.engine.execution.duckdb.ScratchDirectory;
 import dev.weir.engine.execution.duckdb.SharedDisk;
 import dev.weir.engine.planner.FilePlanner;
 import dev.weir.engine.planner.HotScan;
@@ -30,44 +30,45 @@ import org.slf4j.LoggerFactory;
  * Caches frequently read columns in DuckDB database files on local disk, up to a size limit that
  * shrinks while the disk is nearly full. A statement uses the hot tier for a table only if all
  * columns it may read are there; otherwise it reads the data files. Files are written in the
- * background, one at a time, when {@link HotWish} finds it worthwhile. If a snapshot only appended
- * data files, its file is built incrementally from that of an earlier snapshot. Thread-safe.
+ * background, one at a time, when {@link HotTierCandidate} finds it worthwhile. If a snapshot only
+ * appended data files, its file is built incrementally from that of an earlier snapshot.
+ * Thread-safe.
  */
 public final class HotTier implements HotTables, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HotTier.class);
 
   /** Maximum number of snapshots, and of tables, that are tracked. */
-  private static final int KNOWN_MAX = 1_000;
+  private static final int TRACKED_MAX = 1_000;
 
   /** Maximum number of tables queued for writing. */
   private static final int WAITING_MAX = 64;
 
-  private static final long SWEPT_EVERY_SECONDS = 60;
+  private static final long SWEEP_INTERVAL_SECONDS = 60;
 
   /** How long the file of a superseded snapshot is retained after its last read. */
-  private static final long FORMER_KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long SUPERSEDED_RETENTION_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  private static final long CLOSED_WITHIN_SECONDS = 30;
+  private static final long CLOSE_TIMEOUT_SECONDS = 30;
 
-  private final HotWriter writer;
+  private final HotTierWriter writer;
   private final SharedDisk disk;
   private final long bytesMax;
-  private final HotMetrics metrics;
+  private final HotTierMetrics metrics;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("hot-tier").factory());
-  private final HotShelf shelf = new HotShelf();
-  private final Map<HotEntry.Key, HotWish> wishes = new Known<>();
+  private final HotTierIndex index = new HotTierIndex();
+  private final Map<HotTierEntry.Key, HotTierCandidate> candidates = new LruMap<>();
 
   /** The current snapshot ID of each table as of its last read, by table UUID. */
-  private final Map<String, Long> current = new Known<>();
+  private final Map<String, Long> current = new LruMap<>();
 
   /** UUIDs of the tables that are queued or being written. */
   private final Set<String> waiting = new HashSet<>();
 
   private boolean closed;
 
-  private HotTier(HotWriter writer, SharedDisk disk, long bytesMax, HotMetrics metrics) {
+  private HotTier(HotTierWriter writer, SharedDisk disk, long bytesMax, HotTierMetrics metrics) {
     this.writer = writer;
     this.disk = disk;
     this.bytesMax = bytesMax;
@@ -75,16 +76,16 @@ public final class HotTier implements HotTables, AutoCloseable {
   }
 
   /** A bounded map that evicts its least recently used entry. */
-  private static final class Known<K, V> extends LinkedHashMap<K, V> {
+  private static final class LruMap<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1;
 
-    Known() {
+    LruMap() {
       super(16, 0.75f, true);
     }
 
     @Override
     protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
-      return size() > KNOWN_MAX;
+      return size() > TRACKED_MAX;
     }
   }
 
@@ -98,28 +99,28 @@ public final class HotTier implements HotTables, AutoCloseable {
   public static HotTier open(
       Path folder,
       EngineConfig.Caches sizes,
-      HotFiller filler,
+      HotDatabaseBuilder filler,
       FilePlanner planner,
-      HotMetrics metrics) {
-    ScratchFolder.open(folder);
-    HotWriter writer = new HotWriter(folder.toAbsolutePath(), filler, planner);
+      HotTierMetrics metrics) {
+    ScratchDirectory.open(folder);
+    HotTierWriter writer = new HotTierWriter(folder.toAbsolutePath(), filler, planner);
     SharedDisk disk = SharedDisk.of(folder, sizes.diskFreeShare());
     HotTier tier = new HotTier(writer, disk, sizes.hotBytesMax(), metrics);
     metrics.watch(tier::bytes, tier::tables);
     var unused =
         tier.thread.scheduleWithFixedDelay(
-            tier::sweep, SWEPT_EVERY_SECONDS, SWEPT_EVERY_SECONDS, TimeUnit.SECONDS);
+            tier::sweep, SWEEP_INTERVAL_SECONDS, SWEEP_INTERVAL_SECONDS, TimeUnit.SECONDS);
     return tier;
   }
 
   /** Returns the total size of the hot tier's files. */
   public synchronized long bytes() {
-    return shelf.bytes();
+    return index.bytes();
   }
 
   /** Returns the number of tables in the hot tier, counting each snapshot separately. */
   public synchronized int tables() {
-    return shelf.size();
+    return index.size();
   }
 
   @Override
@@ -131,24 +132,24 @@ public final class HotTier implements HotTables, AutoCloseable {
     }
     current.put(table.metadata().uuid(), latest.snapshotId());
     long now = System.nanoTime();
-    HotEntry entry = shelf.find(HotEntry.Key.of(table));
+    HotTierEntry entry = index.find(HotTierEntry.Key.of(table));
     if (entry != null && entry.has(table, columns)) {
-      entry.enter(now);
+      entry.acquire(now);
       metrics.hit();
-      return new Hold(entry);
+      return new EntryLease(entry);
     }
     metrics.missed();
     if (!columns.isEmpty()) {
-      miss(table, entry, planned, columns, now);
+      recordMiss(table, entry, planned, columns, now);
     }
     return null;
   }
 
   /** One statement's lease on an entry. */
-  private final class Hold implements Lease {
-    private final HotEntry entry;
+  private final class EntryLease implements Lease {
+    private final HotTierEntry entry;
 
-    Hold(HotEntry entry) {
+    EntryLease(HotTierEntry entry) {
       this.entry = entry;
     }
 
@@ -158,160 +159,164 @@ public final class HotTier implements HotTables, AutoCloseable {
     }
 
     @Override
-    public void giveUp() {
+    public void invalidate() {
       LOG.warn("hot.unusable file=" + entry.database().file());
       synchronized (HotTier.this) {
-        closeLater(shelf.retire(entry));
+        closeLater(index.retire(entry));
       }
     }
 
     @Override
     public void close() {
-      leave(entry);
+      release(entry);
     }
   }
 
-  private synchronized void leave(HotEntry entry) {
-    closeLater(shelf.leave(entry));
+  private synchronized void release(HotTierEntry entry) {
+    closeLater(index.release(entry));
   }
 
   /** Records the cost of a miss, and schedules a write once the accumulated cost justifies it. */
-  private void miss(
+  private void recordMiss(
       ResolvedTable table,
-      @Nullable HotEntry entry,
+      @Nullable HotTierEntry entry,
       PlannedTable planned,
       Set<Integer> columns,
       long now) {
-    HotEntry.Key key = HotEntry.Key.of(table);
-    Map<Integer, HotCosts.Column> costs = HotCosts.of(table, planned);
-    HotWish wish = wishes.computeIfAbsent(key, unseen -> new HotWish(now));
+    HotTierEntry.Key key = HotTierEntry.Key.of(table);
+    Map<Integer, HotTierCosts.Column> costs = HotTierCosts.of(table, planned);
+    HotTierCandidate candidate =
+        candidates.computeIfAbsent(key, unseen -> new HotTierCandidate(now));
     long rowsRead = planned.files().stream().mapToLong(DataFile::recordCount).sum();
     long checked =
         planned.files().stream()
             .filter(file -> !planned.deletesOf(file).isEmpty())
             .mapToLong(DataFile::recordCount)
             .sum();
-    wish.missed(columns, rowsRead, checked, costs, now);
+    candidate.recordMiss(columns, rowsRead, checked, costs, now);
     if (waiting.contains(key.table()) || waiting.size() >= WAITING_MAX) {
       return;
     }
-    HotEntry former =
-        entry == null && !wish.isAlone() ? shelf.findFormer(key, table, columns) : null;
-    if (former != null) {
-      long added = Math.max(0, planned.rowsTotal() - former.rows());
-      double copied = former.bytes() * HotCosts.BYTE_COPIED;
-      if (wish.isDue(former.columns(), added, costs, copied)) {
-        former.enter(now);
-        write(table, former.columns(), former);
+    HotTierEntry previous =
+        entry == null && !candidate.needsFullWrite()
+            ? index.findOtherSnapshot(key, table, columns)
+            : null;
+    if (previous != null) {
+      long added = Math.max(0, planned.rowsTotal() - previous.rows());
+      double copied = previous.bytes() * HotTierCosts.BYTE_COPIED;
+      if (candidate.isDue(previous.columns(), added, costs, copied)) {
+        previous.acquire(now);
+        scheduleWrite(table, previous.columns(), previous);
       }
       return;
     }
-    Set<Integer> wanted = wish.nearlyDue(planned.rowsTotal(), costs);
+    Set<Integer> wanted = candidate.nearlyDue(planned.rowsTotal(), costs);
     if (entry != null) {
       wanted.addAll(entry.columns());
     }
     wanted.retainAll(costs.keySet());
-    if (wanted.containsAll(columns) && wish.isDue(wanted, planned.rowsTotal(), costs, 0)) {
-      write(table, wanted, null);
+    if (wanted.containsAll(columns) && candidate.isDue(wanted, planned.rowsTotal(), costs, 0)) {
+      scheduleWrite(table, wanted, null);
     }
   }
 
-  /** Schedules a background write, after which {@code former} is released. */
-  private void write(ResolvedTable table, Set<Integer> columns, @Nullable HotEntry former) {
+  /** Schedules a background write, after which {@code previous} is released. */
+  private void scheduleWrite(
+      ResolvedTable table, Set<Integer> columns, @Nullable HotTierEntry previous) {
     waiting.add(table.metadata().uuid());
     thread.execute(
         () -> {
           try {
-            writeNow(table, columns, former);
+            writeNow(table, columns, previous);
           } catch (IOException | RuntimeException e) {
             // Queries are not affected. Reset the accumulated cost so that the write is not retried
             // immediately.
             LOG.warn("hot.failed table=" + table.name(), e);
-            forget(table);
+            resetCandidate(table);
           } finally {
-            if (former != null) {
-              leave(former);
+            if (previous != null) {
+              release(previous);
             }
-            done(table);
+            dequeue(table);
           }
         });
   }
 
-  private void writeNow(ResolvedTable table, Set<Integer> columns, @Nullable HotEntry former)
+  private void writeNow(ResolvedTable table, Set<Integer> columns, @Nullable HotTierEntry previous)
       throws IOException {
-    if (former != null && !writer.isAddedTo(table, former)) {
-      standAlone(table);
+    if (previous != null && !writer.isAppendOnlySince(table, previous)) {
+      requireFullWrite(table);
       return;
     }
-    long begun = System.nanoTime();
-    HotEntry made = writer.write(table, columns, former, this::makeRoom);
-    forget(table);
-    if (made != null && makeRoom(made.bytes())) {
-      double seconds = (System.nanoTime() - begun) / (double) TimeUnit.SECONDS.toNanos(1);
+    long startNanos = System.nanoTime();
+    HotTierEntry written = writer.write(table, columns, previous, this::makeRoom);
+    resetCandidate(table);
+    if (written != null && makeRoom(written.bytes())) {
+      double seconds = (System.nanoTime() - startNanos) / (double) TimeUnit.SECONDS.toNanos(1);
       metrics.filled(seconds);
       LOG.info(
           "hot.filled table=%s snapshot=%d columns=%d bytes=%d added=%b seconds=%.2f"
               .formatted(
                   table.name(),
-                  made.key().snapshot(),
+                  written.key().snapshot(),
                   columns.size(),
-                  made.bytes(),
-                  former != null,
+                  written.bytes(),
+                  previous != null,
                   seconds));
-      publish(made);
-    } else if (made != null) {
-      made.database().close();
+      publish(written);
+    } else if (written != null) {
+      written.database().close();
     }
   }
 
-  private synchronized void publish(HotEntry made) {
-    closeLater(shelf.add(made));
+  private synchronized void publish(HotTierEntry written) {
+    closeLater(index.add(written));
   }
 
-  private synchronized void standAlone(ResolvedTable table) {
-    HotWish wish = wishes.get(HotEntry.Key.of(table));
-    if (wish != null) {
-      wish.standAlone();
+  private synchronized void requireFullWrite(ResolvedTable table) {
+    HotTierCandidate candidate = candidates.get(HotTierEntry.Key.of(table));
+    if (candidate != null) {
+      candidate.requireFullWrite();
     }
   }
 
-  private synchronized void forget(ResolvedTable table) {
-    wishes.remove(HotEntry.Key.of(table));
+  private synchronized void resetCandidate(ResolvedTable table) {
+    candidates.remove(HotTierEntry.Key.of(table));
   }
 
-  private synchronized void done(ResolvedTable table) {
+  private synchronized void dequeue(ResolvedTable table) {
     waiting.remove(table.metadata().uuid());
   }
 
   private boolean makeRoom(long needed) {
-    List<HotEntry> gone;
+    List<HotTierEntry> evicted;
     synchronized (this) {
-      gone = shelf.makeRoom(needed, disk.limit(shelf.bytes(), bytesMax));
+      evicted = index.makeRoom(needed, disk.limit(index.bytes(), bytesMax));
     }
-    if (gone == null) {
+    if (evicted == null) {
       return false;
     }
-    gone.forEach(this::close);
+    evicted.forEach(this::close);
     return true;
   }
 
   private void sweep() {
-    List<HotEntry> gone;
+    List<HotTierEntry> evicted;
     synchronized (this) {
-      gone = shelf.retireFormer(current, System.nanoTime() - FORMER_KEPT_NANOS);
+      evicted = index.retireSuperseded(current, System.nanoTime() - SUPERSEDED_RETENTION_NANOS);
     }
-    gone.forEach(this::close);
+    evicted.forEach(this::close);
     boolean ignored = makeRoom(0); // other processes may have filled the disk
   }
 
   /** Closes files on the background thread, to keep the I/O off the query's thread. */
-  private void closeLater(List<HotEntry> gone) {
-    if (!gone.isEmpty() && !closed) {
-      thread.execute(() -> gone.forEach(this::close));
+  private void closeLater(List<HotTierEntry> evicted) {
+    if (!evicted.isEmpty() && !closed) {
+      thread.execute(() -> evicted.forEach(this::close));
     }
   }
 
-  private void close(HotEntry entry) {
+  private void close(HotTierEntry entry) {
     try {
       entry.database().close();
     } catch (IOException e) {
@@ -319,7 +324,7 @@ public final class HotTier implements HotTables, AutoCloseable {
       LOG.warn("hot.close file=" + entry.database().file(), e);
     }
     synchronized (this) {
-      shelf.forget(entry);
+      index.freeSpace(entry);
     }
   }
 
@@ -332,7 +337,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     thread.shutdownNow();
     writer.cancel();
     try {
-      if (!thread.awaitTermination(CLOSED_WITHIN_SECONDS, TimeUnit.SECONDS)) {
+      if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         LOG.warn("hot.close timed out");
       }
     } catch (InterruptedException e) {

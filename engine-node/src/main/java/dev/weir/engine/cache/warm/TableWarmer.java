@@ -1,6 +1,6 @@
 package dev.weir.engine.cache.warm;
 
-import dev.weir.contracts.config.CacheStrategy;
+import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
@@ -26,22 +26,22 @@ import org.slf4j.LoggerFactory;
  */
 public final class TableWarmer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TableWarmer.class);
-  private static final long EVERY_MILLIS = 3_000;
+  private static final long POLL_MILLIS = 3_000;
   private static final long META_MILLIS = 5_000;
 
   /** The only tenant. */
   private static final String TENANT = "default";
 
   private final MetaServiceBlockingStub meta;
-  private final TableLoad load;
-  private final CacheStrategy strategy;
-  private final Supplier<Predicate<String>> own;
+  private final TablePrefetcher prefetcher;
+  private final FileCacheStrategy strategy;
+  private final Supplier<Predicate<String>> affinity;
 
   /**
    * The metadata location of each prefetched table, by table UUID. Accessed only by the timer
    * thread.
    */
-  private Map<String, String> brought = new HashMap<>();
+  private Map<String, String> prefetched = new HashMap<>();
 
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -49,44 +49,44 @@ public final class TableWarmer implements AutoCloseable {
 
   private TableWarmer(
       MetaServiceBlockingStub meta,
-      TableLoad load,
-      CacheStrategy strategy,
-      Supplier<Predicate<String>> own) {
+      TablePrefetcher prefetcher,
+      FileCacheStrategy strategy,
+      Supplier<Predicate<String>> affinity) {
     this.meta = meta;
-    this.load = load;
+    this.prefetcher = prefetcher;
     this.strategy = strategy;
-    this.own = own;
+    this.affinity = affinity;
   }
 
   /**
    * Starts polling.
    *
    * @param strategy must not be LOAD_ON_DEMAND
-   * @param own supplies a predicate on table UUIDs that tests whether a table's queries are
+   * @param affinity supplies a predicate on table UUIDs that tests whether a table's queries are
    *     currently routed to this node
    */
   public static TableWarmer start(
       MetaServiceBlockingStub meta,
-      TableLoad load,
-      CacheStrategy strategy,
-      Supplier<Predicate<String>> own) {
-    TableWarmer warmer = new TableWarmer(meta, load, strategy, own);
+      TablePrefetcher prefetcher,
+      FileCacheStrategy strategy,
+      Supplier<Predicate<String>> affinity) {
+    TableWarmer warmer = new TableWarmer(meta, prefetcher, strategy, affinity);
     var unused =
-        warmer.timer.scheduleWithFixedDelay(warmer::look, 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        warmer.timer.scheduleWithFixedDelay(warmer::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     return warmer;
   }
 
-  private void look() {
+  private void poll() {
     try {
-      Predicate<String> ownNow = own.get();
+      Predicate<String> routedHere = affinity.get();
       Map<String, String> now = new HashMap<>();
       for (Relation table : tables()) {
-        if (ownNow.test(table.getUuid())) {
-          bring(table);
+        if (routedHere.test(table.getUuid())) {
+          prefetch(table);
           now.put(table.getUuid(), table.getMetadataLocation());
         }
       }
-      brought = now;
+      prefetched = now;
     } catch (StatusRuntimeException e) {
       LOG.warn("warm.look status=" + e.getStatus());
     } catch (RuntimeException e) {
@@ -94,14 +94,16 @@ public final class TableWarmer implements AutoCloseable {
     }
   }
 
-  private void bring(Relation table) {
-    if (table.getMetadataLocation().equals(brought.get(table.getUuid()))) {
+  private void prefetch(Relation table) {
+    if (table.getMetadataLocation().equals(prefetched.get(table.getUuid()))) {
       return;
     }
     try {
-      boolean whole = load.run(table, strategy == CacheStrategy.LOAD_ALL);
+      boolean complete = prefetcher.prefetch(table, strategy == FileCacheStrategy.LOAD_ALL);
       LOG.info(
-          "warm.table uuid=" + table.getUuid() + (whole ? "" : " incomplete: the cache is full"));
+          "warm.table uuid="
+              + table.getUuid()
+              + (complete ? "" : " incomplete: the cache is full"));
     } catch (WeirException e) {
       // Queries will hit the same failure and report it with more context.
       LOG.warn("warm.table uuid=" + table.getUuid(), e);
@@ -112,8 +114,8 @@ public final class TableWarmer implements AutoCloseable {
    * Lists the tables as an administrator. This is safe because each query is authorized separately.
    */
   private List<Relation> tables() {
-    MetaServiceBlockingStub soon = meta.withDeadlineAfter(META_MILLIS, TimeUnit.MILLISECONDS);
-    return soon
+    MetaServiceBlockingStub stub = meta.withDeadlineAfter(META_MILLIS, TimeUnit.MILLISECONDS);
+    return stub
         .listPrincipals(ListPrincipalsRequest.newBuilder().setTenant(TENANT).build())
         .getPrincipalsList()
         .stream()
@@ -121,7 +123,7 @@ public final class TableWarmer implements AutoCloseable {
         .findFirst()
         .map(
             admin ->
-                soon.listRelations(
+                stub.listRelations(
                         ListRelationsRequest.newBuilder()
                             .setTenant(TENANT)
                             .setPrincipal(admin.getName())

@@ -51,30 +51,30 @@ public final class DeletedRows {
   public static final String ROW = "weir_deleted_row";
 
   /** Longer than any statement can run, so that a file does not expire while in use. */
-  private static final Duration KEPT = Duration.ofHours(2);
+  private static final Duration IDLE_EXPIRY = Duration.ofHours(2);
 
   private static final long BYTES_MAX = 1L << 30;
-  private static final Duration FILES_WITHIN = Duration.ofMinutes(5);
+  private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
   private static final String TABLE = "weir_positions";
 
   private record Positions(Path file, int bytes) {}
 
   private final DuckEngine engine;
-  private final FilePlaces places;
+  private final DataFileLocator locator;
   private final FileIO io;
-  private final Path folder;
-  private final Cache<String, Positions> made;
+  private final Path directory;
+  private final Cache<String, Positions> cache;
 
-  private DeletedRows(DuckEngine engine, FilePlaces places, FileIO io, Path folder) {
+  private DeletedRows(DuckEngine engine, DataFileLocator locator, FileIO io, Path directory) {
     this.engine = engine;
-    this.places = places;
+    this.locator = locator;
     this.io = io;
-    this.folder = folder;
-    this.made =
+    this.directory = directory;
+    this.cache =
         Caffeine.newBuilder()
             .maximumWeight(BYTES_MAX)
             .weigher((String name, Positions positions) -> positions.bytes())
-            .expireAfterAccess(KEPT)
+            .expireAfterAccess(IDLE_EXPIRY)
             .removalListener(
                 (String name, Positions positions, RemovalCause cause) -> delete(positions))
             .build();
@@ -84,12 +84,13 @@ public final class DeletedRows {
    * Creates an empty instance and deletes files that an earlier process left in the directory.
    *
    * @param io reads deletion vectors
-   * @param folder a directory that DuckDB may read and write
+   * @param directory a directory that DuckDB may read and write
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
-  public static DeletedRows open(DuckEngine engine, FilePlaces places, FileIO io, Path folder) {
-    ScratchFolder.open(folder);
-    return new DeletedRows(engine, places, io, folder.toAbsolutePath());
+  public static DeletedRows open(
+      DuckEngine engine, DataFileLocator locator, FileIO io, Path directory) {
+    ScratchDirectory.open(directory);
+    return new DeletedRows(engine, locator, io, directory.toAbsolutePath());
   }
 
   private static void delete(Positions positions) {
@@ -108,12 +109,13 @@ public final class DeletedRows {
    *     CANCELLED
    */
   String pathOf(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
-    return made.get(PlannedTable.rowsOf(file, deletes), unseen -> make(table, file, deletes))
+    return cache
+        .get(PlannedTable.liveRowsKey(file, deletes), cacheKey -> materialize(table, file, deletes))
         .file()
         .toString();
   }
 
-  private Positions make(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+  private Positions materialize(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
     List<FileRead> reads = new ArrayList<>();
     for (DeleteFile delete : deletes) {
       if (delete.format() != FileFormat.PUFFIN) {
@@ -123,18 +125,19 @@ public final class DeletedRows {
     }
     Map<List<Integer>, List<DeleteFile>> byKey = equalityDeletes(deletes);
     byKey.keySet().forEach(key -> reads.add(new FileRead(file, Set.copyOf(key))));
-    try (FilePlaces.Lease ignored = places.lease(reads, Instant.now().plus(FILES_WITHIN))) {
+    try (DataFileLocator.Lease ignored = locator.lease(reads, Instant.now().plus(FETCH_TIMEOUT))) {
       List<String> names =
           byKey.isEmpty()
               ? null
-              : ParquetNames.ofFileWithoutIds(Path.of(places.pathOf(file.location())));
+              : ParquetNames.ofFileWithoutIds(Path.of(locator.pathOf(file.location())));
       List<String> queries = new ArrayList<>();
-      byKey.forEach((key, equal) -> queries.add(rowsWith(table, file, names, key, equal)));
+      byKey.forEach(
+          (key, equal) -> queries.add(equalityDeleteQuery(table, file, names, key, equal)));
       List<String> positions =
           deletes.stream()
               .filter(delete -> delete.content() == FileContent.POSITION_DELETES)
               .filter(delete -> delete.format() == FileFormat.PARQUET)
-              .map(delete -> places.pathOf(delete.location()))
+              .map(delete -> locator.pathOf(delete.location()))
               .toList();
       if (!positions.isEmpty()) {
         queries.add(
@@ -180,7 +183,7 @@ public final class DeletedRows {
    *
    * @param names the data file's column names if it lacks field IDs; otherwise null
    */
-  private String rowsWith(
+  private String equalityDeleteQuery(
       ResolvedTable table,
       DataFile file,
       @Nullable List<String> names,
@@ -194,11 +197,11 @@ public final class DeletedRows {
                 .map(field -> keyValue(table, file, names, field))
                 .collect(
                     Collectors.joining(", ", "(SELECT file_row_number, ", " FROM read_parquet("))
-            + SqlText.string(places.pathOf(file.location()))
+            + SqlText.string(locator.pathOf(file.location()))
             + (names == null ? mapping : "")
             + plain
             + ")";
-    List<String> paths = deletes.stream().map(delete -> places.pathOf(delete.location())).toList();
+    List<String> paths = deletes.stream().map(delete -> locator.pathOf(delete.location())).toList();
     return "SELECT d.file_row_number FROM "
         + rows
         + " AS d SEMI JOIN read_parquet("
@@ -266,8 +269,8 @@ public final class DeletedRows {
 
   private Positions write(List<String> queries, List<PositionDeleteIndex> vectors)
       throws SQLException, IOException {
-    Path file = folder.resolve(UUID.randomUUID() + ".parquet");
-    DuckDBConnection connection = engine.lend();
+    Path file = directory.resolve(UUID.randomUUID() + ".parquet");
+    DuckDBConnection connection = engine.borrow();
     boolean usable = false;
     try (Statement statement = connection.createStatement()) {
       statement.execute("CREATE OR REPLACE TEMP TABLE " + TABLE + " (p BIGINT)");
@@ -289,7 +292,7 @@ public final class DeletedRows {
       statement.execute("DROP TABLE temp." + TABLE);
       usable = true;
     } finally {
-      engine.giveBack(connection, usable);
+      engine.release(connection, usable);
       if (!usable) {
         Files.deleteIfExists(file);
       }

@@ -31,16 +31,16 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
   private static final int IDLE_MAX = 64;
 
   /** How much of a result DuckDB may buffer while earlier batches are being sent. */
-  private static final String STREAM_AHEAD = "16MB";
+  private static final String STREAM_BUFFER_SIZE = "16MB";
 
   private final Properties properties;
   private final String url;
   private final DuckDBConnection root;
   private final ResourceBudget budget;
   private final Deque<DuckDBConnection> idle = new ArrayDeque<>();
-  private final Set<DuckDBConnection> resting = new HashSet<>();
+  private final Set<DuckDBConnection> parked = new HashSet<>();
   private final DuckSyntax syntax = new DuckSyntax(this);
-  private int lent;
+  private int borrowed;
   private boolean closed;
 
   private DuckEngine(
@@ -54,18 +54,18 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
   /**
    * Starts DuckDB and deletes files that an earlier process left in the spill directory.
    *
-   * @param dataFolders directories that views and Weir's own statements may read and write, in
+   * @param dataDirectories directories that views and Weir's own statements may read and write, in
    *     addition to the staging directory
    */
-  public static DuckEngine start(EngineConfig config, List<Path> dataFolders) {
+  public static DuckEngine start(EngineConfig config, List<Path> dataDirectories) {
     try {
-      ScratchFolder.open(config.spillFolder());
+      ScratchDirectory.open(config.spillFolder());
       Files.createDirectories(config.stagingFolder());
-      List<String> folders = new ArrayList<>();
-      for (Path folder : dataFolders) {
-        folders.add(folder.toAbsolutePath() + "/");
+      List<String> directories = new ArrayList<>();
+      for (Path directory : dataDirectories) {
+        directories.add(directory.toAbsolutePath() + "/");
       }
-      folders.add(config.stagingFolder().toAbsolutePath() + "/");
+      directories.add(config.stagingFolder().toAbsolutePath() + "/");
       String url = "jdbc:duckdb::memory:weir-" + UUID.randomUUID();
       Properties properties = new Properties();
       properties.setProperty("jdbc_stream_results", "true");
@@ -74,7 +74,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
       DuckDBConnection root =
           DriverManager.getConnection(url, properties).unwrap(DuckDBConnection.class);
       try (Statement statement = root.createStatement()) {
-        for (String setting : settings(config, folders)) {
+        for (String setting : settings(config, directories)) {
           statement.execute(setting);
         }
       }
@@ -83,11 +83,11 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
       throw new WeirException(
           ErrorCode.INTERNAL, "the SQL engine failed to start: " + e.getMessage(), null, e);
     } catch (IOException e) {
-      throw ScratchFolder.unusable(config.stagingFolder(), e);
+      throw ScratchDirectory.unusable(config.stagingFolder(), e);
     }
   }
 
-  private static List<String> settings(EngineConfig config, List<String> folders) {
+  private static List<String> settings(EngineConfig config, List<String> directories) {
     EngineConfig.SqlEngine limits = config.sqlEngine();
     return List.of(
         "SET threads = " + limits.threads(),
@@ -105,7 +105,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
         "SET allow_community_extensions = false",
         "CREATE MACRO numbers(n) AS TABLE SELECT range::UBIGINT AS number FROM range(n::BIGINT)",
         "CREATE MACRO numbers_mt(n) AS TABLE SELECT range::UBIGINT AS number FROM range(n::BIGINT)",
-        "SET allowed_directories = " + SqlText.strings(folders),
+        "SET allowed_directories = " + SqlText.strings(directories),
         "SET enable_external_access = false",
         "SET allowed_configs = ['search_path', 'enable_profiling', 'enable_progress_bar', "
             + "'enable_progress_bar_print', 'streaming_buffer_size', 'TimeZone', "
@@ -117,12 +117,12 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     return budget;
   }
 
-  /** Borrows a connection for use by one thread. Return it with {@link #giveBack}. */
-  DuckDBConnection lend() throws SQLException {
+  /** Borrows a connection for use by one thread. Return it with {@link #release}. */
+  DuckDBConnection borrow() throws SQLException {
     synchronized (idle) {
       DuckDBConnection connection = idle.pollFirst();
       if (connection != null) {
-        lent++;
+        borrowed++;
         return connection;
       }
     }
@@ -132,20 +132,20 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
       statement.execute("SET enable_progress_bar = true");
       statement.execute("SET enable_progress_bar_print = false");
       statement.execute("SET enable_profiling = 'no_output'");
-      statement.execute("SET streaming_buffer_size = '" + STREAM_AHEAD + "'");
+      statement.execute("SET streaming_buffer_size = '" + STREAM_BUFFER_SIZE + "'");
     }
     synchronized (idle) {
-      lent++;
+      borrowed++;
     }
     return connection;
   }
 
   /** Marks a borrowed connection as parked: its holder retains it but is not using it. */
-  void rest(DuckDBConnection connection) {
+  void park(DuckDBConnection connection) {
     synchronized (idle) {
-      lent--;
+      borrowed--;
       if (!closed) {
-        resting.add(connection);
+        parked.add(connection);
         return;
       }
     }
@@ -153,24 +153,24 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
   }
 
   /** Marks a parked connection as in use again. */
-  void wake(DuckDBConnection connection) {
+  void unpark(DuckDBConnection connection) {
     synchronized (idle) {
-      lent++;
-      resting.remove(connection);
+      borrowed++;
+      parked.remove(connection);
     }
   }
 
   /** Returns the number of borrowed connections, excluding parked connections. */
-  public int lent() {
+  public int borrowedCount() {
     synchronized (idle) {
-      return lent;
+      return borrowed;
     }
   }
 
   /** Returns a connection to the pool, or closes it if it is not usable. */
-  void giveBack(DuckDBConnection connection, boolean usable) {
+  void release(DuckDBConnection connection, boolean usable) {
     synchronized (idle) {
-      lent--;
+      borrowed--;
       if (usable && !closed && idle.size() < IDLE_MAX) {
         idle.addFirst(connection);
         return;
@@ -199,9 +199,9 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     synchronized (idle) {
       closed = true;
       all = new ArrayList<>(idle);
-      all.addAll(resting);
+      all.addAll(parked);
       idle.clear();
-      resting.clear();
+      parked.clear();
     }
     all.add(root);
     for (DuckDBConnection connection : all) {

@@ -26,7 +26,7 @@ public final class DuckErrors {
    * Maps a byte range of the SQL that DuckDB ran to a position in the user's original statement.
    */
   @FunctionalInterface
-  public interface Places {
+  public interface PositionMapper {
     @Nullable SourcePosition at(int byteOffset, int byteLength);
   }
 
@@ -38,11 +38,11 @@ public final class DuckErrors {
   /**
    * Translates the error of a user's statement.
    *
-   * @param places maps error positions to the user's text
+   * @param positions maps error positions to the user's text
    * @param hideValues true if a policy hides rows or values from the caller, in which case messages
    *     must not contain data values
    */
-  public static WeirException of(SQLException e, Places places, boolean hideValues) {
+  public static WeirException of(SQLException e, PositionMapper positions, boolean hideValues) {
     EngineError error = EngineError.of(e);
     String type = error.type();
     String raw = error.message();
@@ -55,7 +55,7 @@ public final class DuckErrors {
     if (hideValues && (code == ErrorCode.VALUE_ERROR || code == ErrorCode.TYPE_MISMATCH)) {
       message = "a value cannot be converted or computed";
     }
-    return new WeirException(code, message, hint(code, raw), place(error, places), e);
+    return new WeirException(code, message, hint(code, raw), position(error, positions), e);
   }
 
   private static ErrorCode code(String type, EngineError error, String message) {
@@ -80,9 +80,9 @@ public final class DuckErrors {
               ? ErrorCode.CORRUPT_DATA_FILE
               : ErrorCode.VALUE_ERROR;
       case "out of memory", "object size" ->
-          isFull(message) ? ErrorCode.DISK_FULL : ErrorCode.OUT_OF_MEMORY;
+          isDiskFull(message) ? ErrorCode.DISK_FULL : ErrorCode.OUT_OF_MEMORY;
       case "io", "serialization", "http" ->
-          isFull(message) ? ErrorCode.DISK_FULL : ErrorCode.CORRUPT_DATA_FILE;
+          isDiskFull(message) ? ErrorCode.DISK_FULL : ErrorCode.CORRUPT_DATA_FILE;
       case "interrupt" -> ErrorCode.CANCELLED;
       case "permission" -> ErrorCode.PERMISSION_DENIED;
       case "not implemented", "expression", "dependency", "sequence", "transactioncontext" ->
@@ -105,7 +105,7 @@ public final class DuckErrors {
         : ErrorCode.TYPE_MISMATCH;
   }
 
-  private static boolean isFull(String message) {
+  private static boolean isDiskFull(String message) {
     return message.contains("No space left");
   }
 
@@ -129,19 +129,21 @@ public final class DuckErrors {
    * its message.
    */
   private static @Nullable String candidates(String message) {
-    List<String> wrong = names(message.lines().findFirst().orElse(""));
-    List<String> known =
+    List<String> unresolved = names(message.lines().findFirst().orElse(""));
+    List<String> suggested =
         names(message.lines().filter(line -> line.startsWith("Candidate")).findFirst().orElse(""));
     // DuckDB suggests a match for every name, but its suggestions for very short names are noise.
-    boolean guess = wrong.isEmpty() || wrong.getLast().length() < SUGGESTED_LENGTH_MIN;
-    return known.isEmpty() || guess ? null : "Did you mean " + String.join(", ", known) + "?";
+    boolean guess = unresolved.isEmpty() || unresolved.getLast().length() < SUGGESTED_LENGTH_MIN;
+    return suggested.isEmpty() || guess
+        ? null
+        : "Did you mean " + String.join(", ", suggested) + "?";
   }
 
   private static List<String> names(String line) {
     return QUOTED.matcher(line).results().map(name -> name.group(1)).toList();
   }
 
-  private static @Nullable SourcePosition place(EngineError error, Places places) {
+  private static @Nullable SourcePosition position(EngineError error, PositionMapper positions) {
     String position = error.orNull("position");
     if (position == null) {
       return null;
@@ -152,6 +154,6 @@ public final class DuckErrors {
         comma < 0
             ? 0
             : Integer.parseInt(location.substring(comma + 1, location.length() - 1).trim());
-    return places.at(Integer.parseInt(position), length);
+    return positions.at(Integer.parseInt(position), length);
   }
 }

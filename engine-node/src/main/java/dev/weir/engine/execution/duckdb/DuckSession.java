@@ -30,32 +30,32 @@ import org.jspecify.annotations.Nullable;
 /** A borrowed DuckDB connection whose search path points to the views of one statement. */
 public final class DuckSession implements SqlSession {
   private final DuckEngine engine;
-  private final ViewSets viewSets;
+  private final ViewSetCache viewSets;
   private final DuckDBConnection connection;
-  private final ViewSets.@Nullable Lease views;
+  private final ViewSetCache.@Nullable Lease views;
   private final ParsedStatement parsed;
   private final String namespace;
   private final StatementPlan plan;
   private EditedText text;
-  private final FilePlaces.Lease files;
+  private final DataFileLocator.Lease files;
   private final List<HotTables.Lease> hot;
   private @Nullable PreparedStatement prepared;
   private @Nullable DuckDBPreparedStatement run;
   private ResourceBudget.@Nullable Claim claim;
   private boolean usable = true;
   private boolean closed;
-  private boolean zoned;
+  private boolean timeZoneChanged;
 
   DuckSession(
       DuckEngine engine,
-      ViewSets viewSets,
+      ViewSetCache viewSets,
       DuckDBConnection connection,
-      ViewSets.@Nullable Lease views,
+      ViewSetCache.@Nullable Lease views,
       ParsedStatement parsed,
       String namespace,
       StatementPlan plan,
       EditedText text,
-      FilePlaces.Lease files,
+      DataFileLocator.Lease files,
       List<HotTables.Lease> hot) {
     this.engine = engine;
     this.viewSets = viewSets;
@@ -83,7 +83,7 @@ public final class DuckSession implements SqlSession {
   }
 
   @Override
-  public boolean hasColumnsOfRows() {
+  public boolean hasDataDependentColumns() {
     return parsed.hasUnknownPivots();
   }
 
@@ -161,7 +161,7 @@ public final class DuckSession implements SqlSession {
     if (zone.equals(ZoneOffset.UTC)) {
       return;
     }
-    zoned = true;
+    timeZoneChanged = true;
     try {
       setTimeZone(zone);
     } catch (SQLException e) {
@@ -176,7 +176,7 @@ public final class DuckSession implements SqlSession {
   /** Resets the time zone, because the connection is reused. */
   private void resetTimeZone() {
     try {
-      if (zoned) {
+      if (timeZoneChanged) {
         setTimeZone(ZoneOffset.UTC);
       }
     } catch (SQLException e) {
@@ -219,12 +219,13 @@ public final class DuckSession implements SqlSession {
   /**
    * Translates a DuckDB error, and marks the connection unusable after an internal error.
    *
-   * @param ran the text that DuckDB ran
-   * @param before length of any prefix that preceded {@code ran}
+   * @param executed the text that DuckDB ran
+   * @param prefixLength length of any prefix that preceded {@code executed}
    */
-  private WeirException failure(SQLException e, EditedText ran, int before) {
+  private WeirException failure(SQLException e, EditedText executed, int prefixLength) {
     WeirException failure =
-        DuckErrors.of(e, (at, length) -> place(ran, at - before, length), hidesValues());
+        DuckErrors.of(
+            e, (at, length) -> position(executed, at - prefixLength, length), hidesValues());
     usable &= failure.code() != ErrorCode.INTERNAL;
     return failure;
   }
@@ -235,21 +236,21 @@ public final class DuckSession implements SqlSession {
    *
    * @return whether the statement used any local copy, in which case a retry may succeed
    */
-  public boolean doubtCopies(WeirException failure) {
+  public boolean invalidateLocalCopies(WeirException failure) {
     if (failure.code() != ErrorCode.INTERNAL && failure.code() != ErrorCode.CORRUPT_DATA_FILE) {
       return false;
     }
-    hot.forEach(HotTables.Lease::giveUp);
-    return files.doubt() || !hot.isEmpty();
+    hot.forEach(HotTables.Lease::invalidate);
+    return files.markSuspect() || !hot.isEmpty();
   }
 
   /** Registers the statement that is about to run, so that its progress can be queried. */
-  synchronized void running(Statement statement) {
+  synchronized void markRunning(Statement statement) {
     run = statement instanceof DuckDBPreparedStatement duck ? duck : null;
   }
 
   /** Unregisters the running statement. */
-  synchronized void stopped() {
+  synchronized void markStopped() {
     run = null;
   }
 
@@ -268,12 +269,12 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  private SourcePosition place(EditedText ran, int byteOffset, int byteLength) {
-    SourceText source = new SourceText(ran.text());
+  private SourcePosition position(EditedText executed, int byteOffset, int byteLength) {
+    SourceText source = new SourceText(executed.text());
     int start = source.charAt(byteOffset);
     int end = source.charAt(byteOffset + byteLength);
-    int from = ran.toOriginal(start);
-    return parsed.position(from, Math.max(0, ran.toOriginal(end) - from));
+    int from = executed.toOriginal(start);
+    return parsed.position(from, Math.max(0, executed.toOriginal(end) - from));
   }
 
   private boolean hidesValues() {
@@ -308,7 +309,7 @@ public final class DuckSession implements SqlSession {
       } finally {
         releaseClaim();
         resetTimeZone();
-        giveBack();
+        releaseConnection();
       }
     } catch (SQLException e) {
       throw DuckErrors.plain(e);
@@ -319,9 +320,9 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  private void giveBack() throws SQLException {
+  private void releaseConnection() throws SQLException {
     if (views == null) {
-      engine.giveBack(connection, usable);
+      engine.release(connection, usable);
     } else {
       viewSets.release(views, usable);
     }

@@ -14,14 +14,14 @@ import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.RelationResolver;
 import dev.weir.engine.analyzer.resolve.RelationSource;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import dev.weir.engine.analyzer.resolve.ViewColumns;
-import dev.weir.engine.planner.EnoughRows;
 import dev.weir.engine.planner.FilePlanner;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.engine.planner.HotScan;
+import dev.weir.engine.planner.LimitPushdown;
 import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementColumns;
 import dev.weir.engine.planner.StatementPlan;
@@ -54,7 +54,7 @@ public final class DuckSessions implements SessionOpener {
    * Binder errors which, in a view's query, indicate that its tables have changed since the view
    * was created.
    */
-  private static final Set<ErrorCode> BINDING =
+  private static final Set<ErrorCode> BINDER_ERRORS =
       Set.of(ErrorCode.COLUMN_NOT_FOUND, ErrorCode.TYPE_MISMATCH, ErrorCode.SYNTAX_ERROR);
 
   private final DuckEngine engine;
@@ -62,12 +62,12 @@ public final class DuckSessions implements SessionOpener {
   private final RelationResolver resolver;
   private final FilePlanner planner;
   private final PolicyExpressions policies;
-  private final FilePlaces places;
+  private final DataFileLocator locator;
   private final HotTables hotTables;
-  private final OutsideTables outsideTables;
+  private final ExternalTableFetcher externalTables;
   private final ParquetScans scans;
   private final SchemaViewSql schemaViews;
-  private final ViewSets viewSets;
+  private final ViewSetCache viewSets;
   private volatile BiPredicate<Resolution, QueryContext> refresher = (resolution, context) -> false;
 
   public DuckSessions(
@@ -76,22 +76,22 @@ public final class DuckSessions implements SessionOpener {
       RelationResolver resolver,
       FilePlanner planner,
       PolicyExpressions policies,
-      FilePlaces places,
+      DataFileLocator locator,
       ParquetScans scans,
       HotTables hotTables,
-      OutsideTables outsideTables,
+      ExternalTableFetcher externalTables,
       EngineConfig.Caches caches) {
     this.engine = engine;
     this.parser = parser;
     this.resolver = resolver;
     this.planner = planner;
     this.policies = policies;
-    this.places = places;
+    this.locator = locator;
     this.hotTables = hotTables;
-    this.outsideTables = outsideTables;
+    this.externalTables = externalTables;
     this.scans = scans;
     this.schemaViews = new SchemaViewSql(engine);
-    this.viewSets = new ViewSets(engine, caches.viewSetsMax());
+    this.viewSets = new ViewSetCache(engine, caches.viewSetsMax());
   }
 
   /**
@@ -135,7 +135,7 @@ public final class DuckSessions implements SessionOpener {
     Pin pin = Pin.at(context.request().asOf());
     Resolution resolution =
         resolver.resolve(context.caller(), statement, context.defaultNamespace(), pin);
-    return resolution.readsOutside() && refresher.test(resolution, context)
+    return resolution.readsExternal() && refresher.test(resolution, context)
         ? resolver.resolve(context.caller(), statement, context.defaultNamespace(), pin)
         : resolution;
   }
@@ -158,12 +158,13 @@ public final class DuckSessions implements SessionOpener {
     Map<RelationKey, Set<Integer>> columns =
         StatementColumns.of(
             statement, context.defaultNamespace(), resolution, filters, policies::find);
-    if (resolution.readsOutside()) {
-      return openOutside(context, statement, resolution, filters, tables, columns);
+    if (resolution.readsExternal()) {
+      return openExternal(context, statement, resolution, filters, tables, columns);
     }
-    Map<RelationKey, HotTables.Lease> hot = hot(tables, resolution, columns);
+    Map<RelationKey, HotTables.Lease> hot = leaseHotTables(tables, resolution, columns);
     if (!hot.isEmpty()) {
-      DuckSession session = prepared(context, statement, resolution, tables, hot, filters, columns);
+      DuckSession session =
+          tryOpenHot(context, statement, resolution, tables, hot, filters, columns);
       if (session != null) {
         return session;
       }
@@ -175,9 +176,9 @@ public final class DuckSessions implements SessionOpener {
   /**
    * Opens a session that reads whole data files, bypassing the hot tier and partially cached files.
    */
-  public DuckSession openPlain(
+  public DuckSession openWithFullFiles(
       QueryContext context, ParsedStatement statement, Resolution resolution) {
-    if (resolution.readsOutside()) {
+    if (resolution.readsExternal()) {
       return open(context, statement, resolution);
     }
     Map<RelationKey, List<TableFilter>> filters = filters(context, resolution);
@@ -187,18 +188,18 @@ public final class DuckSessions implements SessionOpener {
   }
 
   /** Opens a session over both data files and external tables, whose rows are fetched first. */
-  private DuckSession openOutside(
+  private DuckSession openExternal(
       QueryContext context,
       ParsedStatement statement,
       Resolution resolution,
       Map<RelationKey, List<TableFilter>> filters,
       Map<RelationKey, PlannedTable> tables,
       Map<RelationKey, Set<Integer>> columns) {
-    if (!readsOutsideLists(resolution, columns)) {
+    if (!readsExternalLists(resolution, columns)) {
       requireBound(context, statement, resolution);
     }
-    long enough = filters.isEmpty() ? EnoughRows.of(statement, resolution) : 0;
-    boolean none =
+    long rowLimit = filters.isEmpty() ? LimitPushdown.of(statement, resolution) : 0;
+    boolean schemaOnly =
         statement.mode() == Dialect.Mode.EXPLAIN
             || statement.mode() == Dialect.Mode.EXPLAIN_PIPELINE;
     Map<RelationKey, HotScan> scans = new LinkedHashMap<>();
@@ -207,15 +208,15 @@ public final class DuckSessions implements SessionOpener {
     try {
       for (Map.Entry<RelationKey, PlannedTable> planned : tables.entrySet()) {
         RelationKey key = planned.getKey();
-        if (resolution.relations().get(key) instanceof ResolvedOutsideTable table) {
+        if (resolution.relations().get(key) instanceof ResolvedExternalTable table) {
           HotTables.Lease rows =
-              outsideTables.fetch(
+              externalTables.fetch(
                   table,
-                  new OutsideTables.Wanted(
+                  new ExternalTableFetcher.FetchRequest(
                       columns.getOrDefault(key, Set.of()),
                       planned.getValue().predicate(),
-                      enough,
-                      none),
+                      rowLimit,
+                      schemaOnly),
                   context.deadline());
           fetched.add(rows);
           scans.put(key, rows.scan());
@@ -235,12 +236,12 @@ public final class DuckSessions implements SessionOpener {
    * Returns whether the statement reads an array column of an external table. The type of such a
    * column is only known once its values are fetched.
    */
-  private static boolean readsOutsideLists(
+  private static boolean readsExternalLists(
       Resolution resolution, Map<RelationKey, Set<Integer>> columns) {
     return columns.entrySet().stream()
         .anyMatch(
             read ->
-                resolution.relations().get(read.getKey()) instanceof ResolvedOutsideTable table
+                resolution.relations().get(read.getKey()) instanceof ResolvedExternalTable table
                     && table.schema().columns().stream()
                         .anyMatch(
                             field ->
@@ -270,7 +271,7 @@ public final class DuckSessions implements SessionOpener {
    * Opens a session over hot tier tables. Returns null if the statement cannot be prepared against
    * them.
    */
-  private @Nullable DuckSession prepared(
+  private @Nullable DuckSession tryOpenHot(
       QueryContext context,
       ParsedStatement statement,
       Resolution resolution,
@@ -299,7 +300,7 @@ public final class DuckSessions implements SessionOpener {
     }
   }
 
-  private Map<RelationKey, HotTables.Lease> hot(
+  private Map<RelationKey, HotTables.Lease> leaseHotTables(
       Map<RelationKey, PlannedTable> tables,
       Resolution resolution,
       Map<RelationKey, Set<Integer>> columns) {
@@ -360,13 +361,13 @@ public final class DuckSessions implements SessionOpener {
       List<HotTables.Lease> hot) {
     String namespace = context.defaultNamespace();
     Resolution resolution = plan.resolution();
-    FilePlaces.Lease files = null;
+    DataFileLocator.Lease files = null;
     DuckSession session = null;
     try {
-      plan.forEachCold(scans::findDeleted);
+      plan.forEachCold(scans::materializeDeletes);
       // Lease the files before creating the views, because DuckDB reads the files when it binds a
       // view.
-      files = places.lease(reads, context.deadline(), context.neighbour());
+      files = locator.lease(reads, context.deadline(), context.peer());
       ViewSetSql sql =
           new ViewSetSql(plan, namespace, filters, policies, scans, schemaViews, files);
       String template = resolution.relations().isEmpty() ? null : sql.write();
@@ -375,7 +376,7 @@ public final class DuckSessions implements SessionOpener {
       return inTimeZone(session, context);
     } catch (WeirException e) {
       if (files != null && e.code() == ErrorCode.CORRUPT_DATA_FILE) {
-        boolean ignored = files.doubt();
+        boolean ignored = files.markSuspect();
       }
       throw e;
     } finally {
@@ -419,7 +420,7 @@ public final class DuckSessions implements SessionOpener {
             (key, relation) -> {
               if (relation instanceof ResolvedTable table) {
                 tables.put(key, planner.plan(table, predicates.get(key)));
-              } else if (relation instanceof ResolvedOutsideTable) {
+              } else if (relation instanceof ResolvedExternalTable) {
                 tables.put(key, PlannedTable.empty(predicates.get(key)));
               }
             });
@@ -432,15 +433,15 @@ public final class DuckSessions implements SessionOpener {
       EditedText text,
       @Nullable String template,
       String namespace,
-      FilePlaces.Lease files,
+      DataFileLocator.Lease files,
       List<HotTables.Lease> hot) {
     try {
       if (template == null) {
         return new DuckSession(
-            engine, viewSets, engine.lend(), null, statement, namespace, plan, text, files, hot);
+            engine, viewSets, engine.borrow(), null, statement, namespace, plan, text, files, hot);
       }
-      boolean once = plan.hot().values().stream().anyMatch(scan -> scan.outsideSql() != null);
-      ViewSets.Lease lease = viewSets.acquire(template, namespace, once);
+      boolean singleUse = plan.hot().values().stream().anyMatch(scan -> scan.externalSql() != null);
+      ViewSetCache.Lease lease = viewSets.acquire(template, namespace, singleUse);
       EditedText named =
           text.replacing(statement.text().text(), ViewSetSql.DATABASE, lease.database());
       return new DuckSession(
@@ -457,7 +458,7 @@ public final class DuckSessions implements SessionOpener {
     } catch (SQLException e) {
       WeirException failure = DuckErrors.plain(e);
       List<ResolvedView> views = plan.resolution().views();
-      if (!views.isEmpty() && BINDING.contains(failure.code())) {
+      if (!views.isEmpty() && BINDER_ERRORS.contains(failure.code())) {
         throw ViewColumns.outOfDate(views, String.valueOf(failure.getMessage()), e);
       }
       throw failure;

@@ -28,7 +28,7 @@ final class DuckSyntax implements SyntaxReader, AutoCloseable {
   @Override
   public String read(String sql) {
     try {
-      Reader reader = take();
+      Reader reader = borrow();
       boolean usable = false;
       try {
         reader.statement().setString(1, sql);
@@ -39,22 +39,22 @@ final class DuckSyntax implements SyntaxReader, AutoCloseable {
           return tree;
         }
       } finally {
-        giveBack(reader, usable);
+        release(reader, usable);
       }
     } catch (SQLException e) {
       throw DuckErrors.plain(e);
     }
   }
 
-  private Reader take() throws SQLException {
+  private Reader borrow() throws SQLException {
     synchronized (this) {
       Reader reader = idle.pollFirst();
       if (reader != null) {
-        engine.wake(reader.connection());
+        engine.unpark(reader.connection());
         return reader;
       }
     }
-    DuckDBConnection connection = engine.lend();
+    DuckDBConnection connection = engine.borrow();
     boolean done = false;
     try {
       PreparedStatement statement =
@@ -63,16 +63,16 @@ final class DuckSyntax implements SyntaxReader, AutoCloseable {
       return new Reader(connection, statement);
     } finally {
       if (!done) {
-        engine.giveBack(connection, false);
+        engine.release(connection, false);
       }
     }
   }
 
-  private void giveBack(Reader reader, boolean usable) throws SQLException {
+  private void release(Reader reader, boolean usable) throws SQLException {
     synchronized (this) {
       if (usable && !closed && idle.size() < IDLE_MAX) {
         idle.addFirst(reader);
-        engine.rest(reader.connection());
+        engine.park(reader.connection());
         return;
       }
     }
@@ -83,7 +83,7 @@ final class DuckSyntax implements SyntaxReader, AutoCloseable {
     try {
       reader.statement().close();
     } finally {
-      engine.giveBack(reader.connection(), usable);
+      engine.release(reader.connection(), usable);
     }
   }
 
@@ -92,7 +92,7 @@ final class DuckSyntax implements SyntaxReader, AutoCloseable {
   public synchronized void close() {
     closed = true;
     for (Reader reader : idle) {
-      engine.wake(reader.connection());
+      engine.unpark(reader.connection());
       try {
         discard(reader, true);
       } catch (SQLException e) {

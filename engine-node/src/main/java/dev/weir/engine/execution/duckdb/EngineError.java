@@ -49,7 +49,7 @@ public final class EngineError {
           parser.skipChildren();
         }
       }
-    } catch (IOException cut) {
+    } catch (IOException truncated) {
       fields.putIfAbsent("exception_message", json);
     }
   }

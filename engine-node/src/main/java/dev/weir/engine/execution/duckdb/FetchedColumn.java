@@ -4,8 +4,8 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.federation.Conversion;
-import dev.weir.engine.federation.OutsideColumn;
-import dev.weir.engine.federation.OutsideRows;
+import dev.weir.engine.federation.ExternalColumn;
+import dev.weir.engine.federation.ExternalRows;
 import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -34,7 +34,7 @@ final class FetchedColumn {
 
   private final String table;
   private final String name;
-  private final OutsideColumn source;
+  private final ExternalColumn source;
   private final Conversion conversion;
   private final BitSet dimensions = new BitSet();
   private boolean lossy;
@@ -44,7 +44,7 @@ final class FetchedColumn {
    *
    * @param name the column's name in the catalog
    */
-  FetchedColumn(String table, String name, OutsideColumn source, Conversion conversion) {
+  FetchedColumn(String table, String name, ExternalColumn source, Conversion conversion) {
     this.table = table;
     this.name = name;
     this.source = source;
@@ -62,7 +62,7 @@ final class FetchedColumn {
    * Returns the column's select item over the fetched table; call after all rows are read. Arrays
    * with different numbers of dimensions have no common list type and remain JSON text.
    */
-  String selected() {
+  String selectItem() {
     String column = SqlText.name(name);
     if (!source.type().isListType() || dimensions.cardinality() > 1) {
       return column;
@@ -75,7 +75,7 @@ final class FetchedColumn {
   }
 
   /** Reads the column's value from the current row. */
-  @Nullable Object read(OutsideRows rows, int index) throws SQLException {
+  @Nullable Object read(ExternalRows rows, int index) throws SQLException {
     if (conversion == Conversion.NONE) {
       return rows.value(index, source.type());
     }

@@ -27,14 +27,14 @@ public final class FieldMapping {
    * @param names gives each column's name in the result
    */
   public static String of(Collection<NestedField> columns, Function<NestedField, String> names) {
-    return of(columns, names, FieldMapping::stored);
+    return of(columns, names, FieldMapping::storedType);
   }
 
   /**
    * Returns the type as stored in files. Nanosecond timestamps stay unconverted so that {@link
    * FileRows} can truncate them; DuckDB would round.
    */
-  private static String stored(NestedField column) {
+  private static String storedType(NestedField column) {
     return column.type() instanceof Types.TimestampNanoType nanos
         ? nanos.shouldAdjustToUTC() ? "TIMESTAMPTZ_NS" : "TIMESTAMP_NS"
         : SqlTypeNames.of(column.type());

@@ -41,14 +41,14 @@ public record FileFooter(List<RowGroup> rowGroups) {
       Map<Integer, ByteBuffer> upper = new HashMap<>();
       long rows = 1;
       for (Integer id : fields) {
-        Values known = values.get(id);
+        Values stats = values.get(id);
         Type type = schema.findType(id);
-        if (known != null && type != null && type.isPrimitiveType()) {
-          rows = Math.max(rows, known.count());
-          counts.put(id, known.count());
-          nulls.put(id, known.nulls());
-          putBound(lower, id, type, known.min());
-          putBound(upper, id, type, known.max());
+        if (stats != null && type != null && type.isPrimitiveType()) {
+          rows = Math.max(rows, stats.count());
+          counts.put(id, stats.count());
+          nulls.put(id, stats.nulls());
+          putBound(lower, id, type, stats.min());
+          putBound(upper, id, type, stats.max());
         }
       }
       return DataFiles.builder(PartitionSpec.unpartitioned())

@@ -30,19 +30,19 @@ import org.jspecify.annotations.Nullable;
  * @param table the table that owns the files
  * @param columns columns to read: table columns or row lineage columns
  * @param withFile whether to add each row's file path as the column {@link #FILE}
- * @param fit tests whether files with IDs already match the table's column names and types, and so
- *     need no mapping
+ * @param matchesSchema tests whether files with IDs already match the table's column names and
+ *     types, and so need no mapping
  */
 public record FileRows(
     ResolvedTable table,
     List<NestedField> columns,
     boolean withFile,
-    Predicate<List<FileRows.Source>> fit) {
+    Predicate<List<FileRows.Source>> matchesSchema) {
   /** Name of the column that holds the path of a row's file. */
   public static final String FILE = "weir_file";
 
   /** DuckDB's virtual columns for a file's index in a scan and a row's index in its file. */
-  private static final List<String> NUMBERS = List.of("file_index", "file_row_number");
+  private static final List<String> INDEX_COLUMNS = List.of("file_index", "file_row_number");
 
   /**
    * A data file and the local files that DuckDB reads for it.
@@ -75,13 +75,13 @@ public record FileRows(
       kinds
           .computeIfAbsent(
               new Kind(file.names(), file.deleted() != null, fromPartition),
-              unseen -> new ArrayList<>())
+              key -> new ArrayList<>())
           .add(file);
     }
     boolean plain =
         kinds.size() == 1
             && kinds.containsKey(new Kind(List.of(), false, List.of()))
-            && columns.stream().noneMatch(field -> isHistory(field) || hasNanoseconds(field));
+            && columns.stream().noneMatch(field -> isRowLineage(field) || hasNanoseconds(field));
     return plain
         ? read(files)
         : kinds.entrySet().stream()
@@ -95,11 +95,12 @@ public record FileRows(
         columns.stream()
             .map(
                 field ->
-                    (isHistory(field)
-                            ? history(field, files, mapping == null)
+                    (isRowLineage(field)
+                            ? rowLineage(field, files, mapping == null)
                             : mapping == null
-                                ? identified(field, files, kind)
-                                : named(field, files, mapping.find(field.fieldId()), kind.names()))
+                                ? columnById(field, files, kind)
+                                : columnByName(
+                                    field, files, mapping.find(field.fieldId()), kind.names()))
                         + " AS "
                         + SqlText.name(field.name()))
             .collect(Collectors.joining(", "));
@@ -115,7 +116,10 @@ public record FileRows(
   /** Returns the scan of files that have field IDs. */
   private String read(List<Source> files) {
     return read(
-        files, fit.test(files) ? "" : ", schema = " + FieldMapping.of(columns, NestedField::name));
+        files,
+        matchesSchema.test(files)
+            ? ""
+            : ", schema = " + FieldMapping.of(columns, NestedField::name));
   }
 
   private String read(List<Source> files, String schema) {
@@ -134,19 +138,19 @@ public record FileRows(
   }
 
   /** Returns the expression for a column in files that have field IDs. */
-  private String identified(NestedField field, List<Source> files, Kind kind) {
+  private String columnById(NestedField field, List<Source> files, Kind kind) {
     return kind.fromPartition().contains(field)
         ? "CAST(" + partitionValues(field, files) + " AS " + SqlTypeNames.of(field.type()) + ")"
-        : cut(field, SqlText.name(field.name()));
+        : truncateNanos(field, SqlText.name(field.name()));
   }
 
   /** Returns the expression for a column in files that lack field IDs. */
-  private String named(
+  private String columnByName(
       NestedField field, List<Source> files, @Nullable MappedField mapped, List<String> names) {
     String name = ParquetNames.find(table, field, mapped, names);
     String value =
         name != null
-            ? cut(field, SqlText.name(name))
+            ? truncateNanos(field, SqlText.name(name))
             : files.stream()
                     .anyMatch(
                         file -> ManifestFacts.partitionValue(table, file.file(), field) != null)
@@ -159,7 +163,7 @@ public record FileRows(
     return field.type().typeId() == TypeID.TIMESTAMP_NANO;
   }
 
-  private static String cut(NestedField field, String value) {
+  private static String truncateNanos(NestedField field, String value) {
     if (!hasNanoseconds(field)) {
       return value;
     }
@@ -168,7 +172,7 @@ public record FileRows(
   }
 
   private String partitionValues(NestedField field, List<Source> files) {
-    return each(
+    return perFile(
         files,
         file ->
             Objects.requireNonNullElse(
@@ -177,13 +181,13 @@ public record FileRows(
   }
 
   /** Returns an expression for a per-file constant, which DuckDB looks up by file index. */
-  private static String each(List<Source> files, Function<Source, String> value) {
+  private static String perFile(List<Source> files, Function<Source, String> value) {
     return files.stream()
         .flatMap(file -> file.paths().stream().map(path -> value.apply(file)))
         .collect(Collectors.joining(", ", "[", "][weir_rows.file_index::BIGINT + 1]"));
   }
 
-  private static boolean isHistory(NestedField field) {
+  private static boolean isRowLineage(NestedField field) {
     return field.fieldId() == MetadataColumns.ROW_ID.fieldId()
         || field.fieldId() == MetadataColumns.LAST_UPDATED_SEQUENCE_NUMBER.fieldId();
   }
@@ -192,11 +196,11 @@ public record FileRows(
    * Returns the expression for a row lineage column, inheriting values that the file does not
    * store. See "Row Lineage" in the Iceberg specification.
    */
-  private static String history(NestedField field, List<Source> files, boolean stored) {
+  private static String rowLineage(NestedField field, List<Source> files, boolean stored) {
     boolean id = field.fieldId() == MetadataColumns.ROW_ID.fieldId();
     String inherited =
         "CAST("
-            + each(
+            + perFile(
                 files,
                 file ->
                     String.valueOf(
@@ -211,7 +215,7 @@ public record FileRows(
    * file and its deleted rows share a file index.
    */
   private String withoutDeleted(List<Source> files) {
-    for (String name : NUMBERS) {
+    for (String name : INDEX_COLUMNS) {
       if (table.schema().columns().stream().anyMatch(c -> c.name().equalsIgnoreCase(name))) {
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,

@@ -49,13 +49,13 @@ public final class HotDatabase implements AutoCloseable {
   }
 
   private void run(String sql) throws SQLException {
-    DuckDBConnection connection = engine.lend();
+    DuckDBConnection connection = engine.borrow();
     boolean usable = false;
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
       usable = true;
     } finally {
-      engine.giveBack(connection, usable);
+      engine.release(connection, usable);
     }
   }
 

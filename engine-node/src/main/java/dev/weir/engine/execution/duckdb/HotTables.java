@@ -17,7 +17,7 @@ public interface HotTables {
     HotScan scan();
 
     /** Evicts the cached table because it is unreadable, so that no later query uses it. */
-    void giveUp();
+    void invalidate();
 
     @Override
     void close();

@@ -41,13 +41,13 @@ public final class ParameterTypes {
   public static List<String> find(
       DuckDBConnection connection, String sql, Map<Integer, String> known) throws SQLException {
     Map<Integer, String> types = new HashMap<>(known);
-    List<@Nullable String> found = ask(connection, known.isEmpty() ? sql : typed(sql, types));
+    List<@Nullable String> found = infer(connection, known.isEmpty() ? sql : withCasts(sql, types));
     for (int guesses = 0; found.contains(null) && guesses < GUESSES_MAX; guesses++) {
       int first = found.indexOf(null) + 1;
       types.put(first, guess(connection, sql, first, found));
       try {
-        found = ask(connection, typed(sql, types));
-      } catch (SQLException misguided) {
+        found = infer(connection, withCasts(sql, types));
+      } catch (SQLException wrongGuess) {
         // The guess was wrong but the statement is valid, so the untyped parameters stay VARCHAR.
         break;
       }
@@ -56,8 +56,8 @@ public final class ParameterTypes {
   }
 
   /** Returns the query with its parameters cast to the given types. */
-  static String typed(String sql, Map<Integer, String> types) {
-    return replaced(
+  static String withCasts(String sql, Map<Integer, String> types) {
+    return replaceParameters(
         sql,
         number ->
             types.containsKey(number)
@@ -66,13 +66,13 @@ public final class ParameterTypes {
   }
 
   /** Returns the parameter types that DuckDB infers, with null for each unknown type. */
-  private static List<@Nullable String> ask(DuckDBConnection connection, String sql)
+  private static List<@Nullable String> infer(DuckDBConnection connection, String sql)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      ParameterMetaData wanted = statement.getParameterMetaData();
+      ParameterMetaData metadata = statement.getParameterMetaData();
       List<@Nullable String> types = new ArrayList<>();
-      for (int i = 1; i <= wanted.getParameterCount(); i++) {
-        String name = wanted.getParameterTypeName(i);
+      for (int i = 1; i <= metadata.getParameterCount(); i++) {
+        String name = metadata.getParameterTypeName(i);
         types.add(name.equals("INVALID") || name.equalsIgnoreCase("UNKNOWN") ? null : name);
       }
       return types;
@@ -81,36 +81,36 @@ public final class ParameterTypes {
 
   private static String guess(
       DuckDBConnection connection, String sql, int parameter, List<@Nullable String> found) {
-    boolean number = takes(connection, sql, parameter, NUMBER, found);
-    boolean time = takes(connection, sql, parameter, TIME, found);
-    if (number == time && takes(connection, sql, parameter, TEXT, found)) {
+    boolean number = bindsWith(connection, sql, parameter, NUMBER, found);
+    boolean time = bindsWith(connection, sql, parameter, TIME, found);
+    if (number == time && bindsWith(connection, sql, parameter, TEXT, found)) {
       return TEXT;
     }
     return number ? NUMBER : time ? TIME : TEXT;
   }
 
   /** Returns whether the query binds when the parameter has the given type. */
-  private static boolean takes(
+  private static boolean bindsWith(
       DuckDBConnection connection,
       String sql,
       int parameter,
       String type,
       List<@Nullable String> found) {
-    String tried =
-        replaced(
+    String candidate =
+        replaceParameters(
             sql,
             number -> {
               String known = number == parameter ? type : found.get(number - 1);
               return known == null ? "NULL" : "CAST(NULL AS " + known + ")";
             });
-    try (PreparedStatement statement = connection.prepareStatement(tried)) {
+    try (PreparedStatement statement = connection.prepareStatement(candidate)) {
       return statement.getMetaData() != null;
-    } catch (SQLException refused) {
+    } catch (SQLException rejected) {
       return false;
     }
   }
 
-  private static String replaced(String sql, IntFunction<String> parameters) {
+  private static String replaceParameters(String sql, IntFunction<String> parameters) {
     StringBuilder text = new StringBuilder();
     int from = 0;
     int plain = 0;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ParquetNames {
   /** Size of the file trailer: the footer length and the magic number. */
-  private static final int END_BYTES = 8;
+  private static final int TRAILER_BYTES = 8;
 
   private ParquetNames() {}
 
@@ -55,15 +55,15 @@ public final class ParquetNames {
 
   private static List<SchemaElement> schema(Path path) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-      byte[] end = new byte[END_BYTES];
-      file.seek(Math.max(0, file.length() - END_BYTES));
+      byte[] end = new byte[TRAILER_BYTES];
+      file.seek(Math.max(0, file.length() - TRAILER_BYTES));
       file.readFully(end);
       int length = ByteBuffer.wrap(end).order(ByteOrder.LITTLE_ENDIAN).getInt();
-      if (length < 0 || length > file.length() - END_BYTES) {
+      if (length < 0 || length > file.length() - TRAILER_BYTES) {
         throw new IOException("the file has no valid Parquet footer");
       }
       byte[] footer = new byte[length];
-      file.seek(file.length() - END_BYTES - length);
+      file.seek(file.length() - TRAILER_BYTES - length);
       file.readFully(footer);
       return Util.readFileMetaData(new ByteArrayInputStream(footer), true).getSchema();
     }
@@ -71,8 +71,8 @@ public final class ParquetNames {
 
   /** Returns the table's name mapping, or a mapping of its current column names if it has none. */
   static NameMapping mapping(ResolvedTable table) {
-    String said = table.metadata().property(TableProperties.DEFAULT_NAME_MAPPING, null);
-    return said == null ? MappingUtil.create(table.schema()) : NameMappingParser.fromJson(said);
+    String json = table.metadata().property(TableProperties.DEFAULT_NAME_MAPPING, null);
+    return json == null ? MappingUtil.create(table.schema()) : NameMappingParser.fromJson(json);
   }
 
   /**

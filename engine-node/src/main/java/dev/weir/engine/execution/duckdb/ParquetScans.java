@@ -22,20 +22,21 @@ import org.apache.iceberg.TableProperties;
  * mapping. Rows removed by delete files are excluded. Thread-safe.
  */
 public final class ParquetScans {
-  private final FilePlaces places;
-  private final FileShapes shapes;
+  private final DataFileLocator locator;
+  private final FileSchemaCache fileSchemas;
   private final DeletedRows deleted;
   private final Cache<String, List<String>> names;
 
   /**
    * Creates the generator.
    *
-   * @param places locates data files; must be the instance that {@code deleted} uses
+   * @param locator locates data files; must be the instance that {@code deleted} uses
    * @param filesMax maximum number of data files whose schemas are cached
    */
-  public ParquetScans(DuckEngine engine, FilePlaces places, DeletedRows deleted, int filesMax) {
-    this.places = places;
-    this.shapes = new FileShapes(engine, filesMax);
+  public ParquetScans(
+      DuckEngine engine, DataFileLocator locator, DeletedRows deleted, int filesMax) {
+    this.locator = locator;
+    this.fileSchemas = new FileSchemaCache(engine, filesMax);
     this.deleted = deleted;
     this.names = Caffeine.newBuilder().maximumSize(filesMax).build();
   }
@@ -44,7 +45,7 @@ public final class ParquetScans {
    * Materializes the deleted rows of a table's files. Must be called before the files are leased:
    * waiting for more files while holding a lease could deadlock.
    */
-  void findDeleted(ResolvedTable table, PlannedTable planned) {
+  void materializeDeletes(ResolvedTable table, PlannedTable planned) {
     for (DataFile file : planned.files()) {
       if (!planned.deletesOf(file).isEmpty()) {
         String ignored = deletedRows(table, file, planned.deletesOf(file));
@@ -55,12 +56,15 @@ public final class ParquetScans {
   /**
    * Returns the FROM item that scans the given data files.
    *
-   * @param held the lease on the files
+   * @param lease the lease on the files
    * @param planned provides the deletes that apply to the files
    * @throws WeirException STATEMENT_NOT_SUPPORTED, CORRUPT_DATA_FILE
    */
   String scan(
-      FilePlaces.Lease held, ResolvedTable table, PlannedTable planned, List<DataFile> files) {
+      DataFileLocator.Lease lease,
+      ResolvedTable table,
+      PlannedTable planned,
+      List<DataFile> files) {
     requireParquet(table, files);
     boolean named = mayLackIds(table, files);
     List<FileRows.Source> sources = new ArrayList<>(files.size());
@@ -69,7 +73,7 @@ public final class ParquetScans {
       sources.add(
           new FileRows.Source(
               file,
-              held.pathsOf(file.location()),
+              lease.pathsOf(file.location()),
               named ? namesWithoutIds(file) : List.of(),
               deletes.isEmpty() ? null : deletedRows(table, file, deletes)));
     }
@@ -78,9 +82,9 @@ public final class ParquetScans {
             table.schema().columns(),
             false,
             some ->
-                shapes.fit(
+                fileSchemas.allMatch(
                     table,
-                    some.stream().map(each -> places.pathOf(each.file().location())).toList()))
+                    some.stream().map(each -> locator.pathOf(each.file().location())).toList()))
         .of(sources);
   }
 
@@ -110,7 +114,7 @@ public final class ParquetScans {
   /** Returns the column names of a file without field IDs; empty if the file has IDs. */
   private List<String> namesWithoutIds(DataFile file) {
     return names.get(
-        places.pathOf(file.location()),
+        locator.pathOf(file.location()),
         path -> {
           try {
             List<String> found = ParquetNames.ofFileWithoutIds(Path.of(path));

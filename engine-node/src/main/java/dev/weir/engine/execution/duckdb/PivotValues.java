@@ -26,15 +26,15 @@ final class PivotValues {
   private PivotValues() {}
 
   /** Returns edits that mark each unknown list in a query for {@link #fill} to replace. */
-  static List<EditedText.Edit> places(String text) {
-    List<EditedText.Edit> places = new ArrayList<>();
+  static List<EditedText.Edit> placeholderEdits(String text) {
+    List<EditedText.Edit> edits = new ArrayList<>();
     int at = text.indexOf(PivotLists.UNKNOWN);
     while (at >= 0) {
       int end = at + PivotLists.UNKNOWN.length();
-      places.add(new EditedText.Edit(at, end, mark(places.size())));
+      edits.add(new EditedText.Edit(at, end, mark(edits.size())));
       at = text.indexOf(PivotLists.UNKNOWN, end);
     }
-    return places;
+    return edits;
   }
 
   private static String mark(int index) {
@@ -43,7 +43,7 @@ final class PivotValues {
 
   /** Translates an error in SQL text that was run with a prefix of {@code before} characters. */
   @FunctionalInterface
-  interface Failures {
+  interface ErrorTranslator {
     WeirException of(SQLException failure, EditedText text, int before);
   }
 
@@ -53,7 +53,7 @@ final class PivotValues {
    * @param original the text from which {@code text} was derived
    */
   static EditedText fill(
-      DuckDBConnection connection, String original, EditedText text, Failures failures) {
+      DuckDBConnection connection, String original, EditedText text, ErrorTranslator errors) {
     EditedText filled = text;
     for (int i = 0; filled.text().contains(mark(i)); i++) {
       // Resolve one list at a time, so that the enum type belongs unambiguously to that list.
@@ -61,7 +61,7 @@ final class PivotValues {
       try {
         filled = filled.replacing(original, mark(i), values(connection, open.text()));
       } catch (SQLException e) {
-        throw failures.of(e, open, DESCRIBE.length());
+        throw errors.of(e, open, DESCRIBE.length());
       }
     }
     return filled;
@@ -72,9 +72,9 @@ final class PivotValues {
       execute(connection, DESCRIBE + sql);
       List<String> values = new ArrayList<>();
       try (Statement statement = connection.createStatement();
-          ResultSet made = statement.executeQuery("SELECT unnest(labels)" + TYPES)) {
-        while (made.next()) {
-          values.add(SqlText.string(made.getString(1)));
+          ResultSet result = statement.executeQuery("SELECT unnest(labels)" + TYPES)) {
+        while (result.next()) {
+          values.add(SqlText.string(result.getString(1)));
         }
       }
       // With no values, omit the list; DuckDB then returns only the other columns.
@@ -87,9 +87,9 @@ final class PivotValues {
   private static void drop(DuckDBConnection connection) throws SQLException {
     List<String> types = new ArrayList<>();
     try (Statement statement = connection.createStatement();
-        ResultSet made = statement.executeQuery("SELECT type_name" + TYPES)) {
-      while (made.next()) {
-        types.add(made.getString(1));
+        ResultSet result = statement.executeQuery("SELECT type_name" + TYPES)) {
+      while (result.next()) {
+        types.add(result.getString(1));
       }
     }
     for (String type : types) {

@@ -83,12 +83,12 @@ public final class PolicyExpressions {
         return "(" + expression + "\n)";
       }
     } catch (WeirException e) {
-      throw closed(relation, e);
+      throw accessDenied(relation, e);
     }
-    throw closed(relation, null);
+    throw accessDenied(relation, null);
   }
 
-  private static WeirException closed(RelationName relation, @Nullable WeirException cause) {
+  private static WeirException accessDenied(RelationName relation, @Nullable WeirException cause) {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "access to "

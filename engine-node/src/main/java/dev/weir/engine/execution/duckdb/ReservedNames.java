@@ -12,8 +12,8 @@ final class ReservedNames {
   static boolean isDatabase(String name) {
     String folded = name.toLowerCase(Locale.ROOT);
     return DATABASES.contains(folded)
-        || folded.startsWith(ViewSets.PREFIX)
+        || folded.startsWith(ViewSetCache.PREFIX)
         || folded.startsWith(HotDatabase.PREFIX)
-        || folded.startsWith(OutsideTables.PREFIX);
+        || folded.startsWith(ExternalTableFetcher.PREFIX);
   }
 }

@@ -80,7 +80,7 @@ final class SchemaViewSql {
       sql.append("CREATE SCHEMA ").append(ViewSetSql.DATABASE).append('.');
       sql.append(SqlText.name("weir." + namespace)).append(";\n");
     }
-    DuckDBConnection connection = engine.lend();
+    DuckDBConnection connection = engine.borrow();
     boolean usable = false;
     try (Statement statement = connection.createStatement();
         ResultSet defined = statement.executeQuery(DEFINITIONS)) {
@@ -98,7 +98,7 @@ final class SchemaViewSql {
       }
       usable = true;
     } finally {
-      engine.giveBack(connection, usable);
+      engine.release(connection, usable);
     }
     return sql.toString();
   }

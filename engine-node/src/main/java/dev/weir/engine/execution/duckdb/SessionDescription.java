@@ -56,7 +56,7 @@ public final class SessionDescription {
   private static List<ResultColumn> columns(
       DuckSession session, PreparedStatement statement, List<String> types) throws SQLException {
     ResultSetMetaData meta = statement.getMetaData();
-    if (types.isEmpty() || !isOpen(meta)) {
+    if (types.isEmpty() || !isUnresolved(meta)) {
       return columns(meta);
     }
     Map<Integer, String> byNumber = new HashMap<>();
@@ -64,10 +64,10 @@ public final class SessionDescription {
       byNumber.put(i + 1, types.get(i));
     }
     List<ResultColumn> untyped = columns(session, Collections.nCopies(types.size(), null));
-    String sql = ParameterTypes.typed(session.sql(), byNumber);
+    String sql = ParameterTypes.withCasts(session.sql(), byNumber);
     try (PreparedStatement typed = session.connection().prepareStatement(sql)) {
-      return named(columns(typed.getMetaData()), untyped);
-    } catch (SQLException misguided) {
+      return withNames(columns(typed.getMetaData()), untyped);
+    } catch (SQLException wrongGuess) {
       return untyped;
     }
   }
@@ -76,7 +76,8 @@ public final class SessionDescription {
    * Restores the original column names. An unaliased column is named after its expression, which
    * the added casts changed.
    */
-  private static List<ResultColumn> named(List<ResultColumn> columns, List<ResultColumn> names) {
+  private static List<ResultColumn> withNames(
+      List<ResultColumn> columns, List<ResultColumn> names) {
     List<ResultColumn> named = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
       named.add(new ResultColumn(names.get(i).name(), columns.get(i).type(), true));
@@ -88,7 +89,7 @@ public final class SessionDescription {
    * Returns whether DuckDB left the result columns unresolved, as it does when they depend on a
    * parameter of unknown type.
    */
-  private static boolean isOpen(ResultSetMetaData meta) throws SQLException {
+  private static boolean isUnresolved(ResultSetMetaData meta) throws SQLException {
     String type = meta.getColumnTypeName(1);
     return meta.getColumnCount() == 1 && (type.equals("INVALID") || type.equals("UNKNOWN"));
   }

@@ -10,23 +10,23 @@ import java.util.function.LongSupplier;
  * of its disk free (imagefs.available in its documentation, "Node-pressure Eviction").
  *
  * @param bytesFree supplies the disk's current free space
- * @param bytesLeft space that the cache must leave free; 0 for none
+ * @param reservedBytes space that the cache must leave free; 0 for none
  */
-public record SharedDisk(LongSupplier bytesFree, long bytesLeft) {
+public record SharedDisk(LongSupplier bytesFree, long reservedBytes) {
   /**
    * Even on a full disk a cache may use its maximum divided by this number, because queries cannot
    * run without it.
    */
-  private static final int LEAST_PART = 20;
+  private static final int MIN_SIZE_DIVISOR = 20;
 
   /**
    * Returns the disk that holds a directory.
    *
-   * @param folder an existing directory
+   * @param directory an existing directory
    * @param freeShare fraction of the disk that the cache must leave free
    */
-  public static SharedDisk of(Path folder, double freeShare) {
-    File disk = folder.toFile();
+  public static SharedDisk of(Path directory, double freeShare) {
+    File disk = directory.toFile();
     return new SharedDisk(disk::getUsableSpace, (long) (freeShare * disk.getTotalSpace()));
   }
 
@@ -37,8 +37,9 @@ public record SharedDisk(LongSupplier bytesFree, long bytesLeft) {
    * @param bytesMax the cache's size limit on an empty disk
    */
   public long limit(long bytes, long bytesMax) {
-    return bytesLeft == 0
+    return reservedBytes == 0
         ? bytesMax
-        : Math.clamp(bytes + bytesFree.getAsLong() - bytesLeft, bytesMax / LEAST_PART, bytesMax);
+        : Math.clamp(
+            bytes + bytesFree.getAsLong() - reservedBytes, bytesMax / MIN_SIZE_DIVISOR, bytesMax);
   }
 }

@@ -11,7 +11,7 @@ import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedOutsideTable;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
@@ -50,7 +50,7 @@ final class ViewSetSql {
   private final PolicyExpressions policies;
   private final ParquetScans scans;
   private final SchemaViewSql schemaViews;
-  private final FilePlaces.Lease held;
+  private final DataFileLocator.Lease lease;
   private final Set<RelationKey> written = new HashSet<>();
   private final StringBuilder sql = new StringBuilder();
 
@@ -61,7 +61,7 @@ final class ViewSetSql {
       PolicyExpressions policies,
       ParquetScans scans,
       SchemaViewSql schemaViews,
-      FilePlaces.Lease held) {
+      DataFileLocator.Lease lease) {
     this.plan = plan;
     this.resolution = plan.resolution();
     this.viewColumns = new ViewColumns(resolution);
@@ -70,7 +70,7 @@ final class ViewSetSql {
     this.policies = policies;
     this.scans = scans;
     this.schemaViews = schemaViews;
-    this.held = held;
+    this.lease = lease;
   }
 
   /** Returns the complete SQL, with {@link #DATABASE} as a placeholder for the database. */
@@ -112,7 +112,7 @@ final class ViewSetSql {
     String body =
         switch (relation) {
           case ResolvedTable table -> tableBody(key, table);
-          case ResolvedOutsideTable table -> outsideBody(key, table);
+          case ResolvedExternalTable table -> externalBody(key, table);
           case ResolvedView view -> {
             ViewDefinition definition = view.definition();
             definition
@@ -167,7 +167,7 @@ final class ViewSetSql {
         + " FROM "
         + (planned.files().isEmpty()
             ? noRows(table)
-            : hot != null ? hot.relation() : scans.scan(held, table, planned, planned.files()))
+            : hot != null ? hot.relation() : scans.scan(lease, table, planned, planned.files()))
         + policies.rowFilter(table.name(), table.policy());
   }
 
@@ -175,7 +175,7 @@ final class ViewSetSql {
    * Returns the view body for an external table. It has no rows if none were fetched, as when
    * describing a statement.
    */
-  private String outsideBody(RelationKey key, ResolvedOutsideTable table) {
+  private String externalBody(RelationKey key, ResolvedExternalTable table) {
     HotScan fetched = plan.hot().get(key);
     Map<String, String> masks = policies.masks(table.name(), table.policy());
     String columns =
@@ -240,7 +240,7 @@ final class ViewSetSql {
     for (TableReference reference : statement.tables().values()) {
       RelationKey key = resolution.key(reference, view.definition().defaultNamespace(), view.pin());
       String name = DATABASE + "." + nameOf(key, resolution.relations().get(key).name());
-      String columns = viewColumns.selected(view, reference);
+      String columns = viewColumns.selectList(view, reference);
       if (columns != null) {
         name = "(SELECT " + columns + " FROM " + name + ")";
         if (reference.alias().isEmpty()) {
@@ -256,9 +256,10 @@ final class ViewSetSql {
    * Returns the query text with the table names rewritten that DuckDB could not otherwise resolve.
    */
   EditedText pinned(ParsedStatement statement, String namespace) {
-    List<EditedText.Edit> edits = new ArrayList<>(PivotValues.places(statement.text().text()));
+    List<EditedText.Edit> edits =
+        new ArrayList<>(PivotValues.placeholderEdits(statement.text().text()));
     for (TableReference reference : statement.tables().values()) {
-      RelationKey key = resolution.key(reference, namespace, resolution.general());
+      RelationKey key = resolution.key(reference, namespace, resolution.defaultPin());
       ResolvedRelation relation = resolution.relations().get(key);
       boolean own = relation instanceof ResolvedSchemaView;
       boolean clash =
@@ -282,7 +283,7 @@ final class ViewSetSql {
     if (resolution.relations().get(key) instanceof ResolvedSchemaView) {
       return SchemaViewSql.nameOf(name);
     }
-    boolean general = key.pin().equals(resolution.general());
+    boolean general = key.pin().equals(resolution.defaultPin());
     return SqlText.name(schemaOf(key))
         + "."
         + SqlText.name(general ? name.name() : name.name() + "@" + key.pin());

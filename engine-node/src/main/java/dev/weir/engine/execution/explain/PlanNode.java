@@ -42,7 +42,7 @@ record PlanNode(
   }
 
   /** Returns the values of an info field, which may be a single string or a list of strings. */
-  List<String> texts(String field) {
+  List<String> strings(String field) {
     JsonNode value = info.path(field);
     if (value.isArray()) {
       return SyntaxTree.texts(info, field);

@@ -2,7 +2,7 @@ package dev.weir.engine.execution.explain;
 
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.execution.duckdb.FilePlaces;
+import dev.weir.engine.execution.duckdb.DataFileLocator;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementPlan;
@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  * @param table the table, pinned to a snapshot
  * @param planned the files selected for reading
  * @param hot the hot tier scan that replaces the files; null if the files are read
- * @param places locates the files on local disk
+ * @param locator locates the files on local disk
  */
 record TableRead(
-    ResolvedTable table, PlannedTable planned, @Nullable HotScan hot, FilePlaces places) {
+    ResolvedTable table, PlannedTable planned, @Nullable HotScan hot, DataFileLocator locator) {
 
   /** Returns all tables of a statement, ordered by name. */
-  static List<TableRead> all(StatementPlan plan, FilePlaces places) {
+  static List<TableRead> all(StatementPlan plan, DataFileLocator places) {
     List<TableRead> tables = new ArrayList<>();
     plan.resolution()
         .relations()
@@ -49,7 +49,8 @@ record TableRead(
 
   /** Returns whether the first of the paths is a file of this table. */
   boolean hasFile(String paths) {
-    return planned.files().stream().anyMatch(file -> places.begins(paths, file.location()));
+    return planned.files().stream()
+        .anyMatch(file -> locator.startsWithFile(paths, file.location()));
   }
 
   /**
@@ -61,7 +62,7 @@ record TableRead(
   }
 
   /** Returns a predicate that tests whether a field encloses {@code inner}. */
-  Predicate<NestedField> around(NestedField inner) {
+  Predicate<NestedField> encloses(NestedField inner) {
     Map<Integer, Integer> parents = TypeUtil.indexParents(table.schema().asStruct());
     return outer -> {
       Integer parent = parents.get(inner.fieldId());
@@ -76,7 +77,7 @@ record TableRead(
    * Returns the field IDs under which a file stores the columns. A nested field without an ID in
    * the file maps to its nearest ancestor that has one.
    */
-  Set<Integer> stored(Set<Integer> inFile, List<NestedField> columns) {
+  Set<Integer> storedIds(Set<Integer> inFile, List<NestedField> columns) {
     Map<Integer, Integer> parents = TypeUtil.indexParents(table.schema().asStruct());
     Set<Integer> ids = new HashSet<>();
     for (NestedField column : columns) {
@@ -97,7 +98,7 @@ record TableRead(
     for (NestedField field : columns) {
       types.put(
           String.valueOf(table.schema().findColumnName(field.fieldId())),
-          TypeNames.of(SqlTypeNames.of(field.type())));
+          PlanTypeNames.of(SqlTypeNames.of(field.type())));
     }
     return types;
   }

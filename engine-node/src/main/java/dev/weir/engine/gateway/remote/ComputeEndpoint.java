@@ -15,13 +15,13 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.PinnedRelations;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.execution.duckdb.DuckSessions;
-import dev.weir.engine.gateway.Admission;
+import dev.weir.engine.gateway.AdmissionController;
 import dev.weir.engine.gateway.ClusterLimits;
 import dev.weir.engine.gateway.PlanTotals;
+import dev.weir.engine.gateway.QueryCanceller;
 import dev.weir.engine.gateway.RunTotals;
 import dev.weir.engine.gateway.StatementRunner;
 import dev.weir.engine.gateway.StatementTask;
-import dev.weir.engine.gateway.Stopper;
 import dev.weir.engine.session.QueryContext;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -50,22 +50,22 @@ import org.slf4j.LoggerFactory;
 final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ComputeEndpoint.class);
-  private static final long TELL_EVERY_MILLIS = 200;
-  private static final long END_SECONDS = 5;
+  private static final long PROGRESS_INTERVAL_MILLIS = 200;
+  private static final long SHUTDOWN_TIMEOUT_SECONDS = 5;
 
   /**
    * Limits file reads for peers: they can fall back to the object store, and this node has its own
    * queries to run.
    */
-  private static final int LENT_AT_ONCE = 8;
+  private static final int PEER_READS_MAX = 8;
 
   private final Function<String, ParsedStatement> parser;
   private final DuckSessions sessions;
   private final StatementRunner runner;
   private final Function<FileRange, byte @Nullable []> files;
-  private final Semaphore lending = new Semaphore(LENT_AT_ONCE);
-  private final Admission admission;
-  private final Set<Run> runs = ConcurrentHashMap.newKeySet();
+  private final Semaphore peerReads = new Semaphore(PEER_READS_MAX);
+  private final AdmissionController admission;
+  private final Set<TaskExecution> runs = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("task-", 0).factory());
   private final ScheduledExecutorService timer =
@@ -95,7 +95,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     this.runner = runner;
     this.files = files;
     this.limits = new ClusterLimits(config.cluster(), null, config.admission());
-    this.admission = new Admission(() -> limits, () -> 1);
+    this.admission = new AdmissionController(() -> limits, () -> 1);
   }
 
   /** Returns the number of queries that this node has accepted and not yet finished. */
@@ -105,42 +105,42 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
 
   @Override
   public void run(Task task, StreamObserver<RunEvent> observer) {
-    Run run = new Run(task, (ServerCallStreamObserver<RunEvent>) observer);
+    TaskExecution run = new TaskExecution(task, (ServerCallStreamObserver<RunEvent>) observer);
     runs.add(run);
     // Checked after the run is registered, so a concurrent drain either sees the run or is seen
     // here.
     if (!accepting) {
-      run.refuse();
+      run.reject();
       return;
     }
     if (task.hasCluster() && !task.getCluster().equals(limits.definition())) {
       ClusterLimits before = limits;
       limits = new ClusterLimits(before.name(), task.getCluster(), before.defaults());
-      admission.changed();
+      admission.capacityChanged();
     }
-    threads.execute(run::live);
+    threads.execute(run::runToCompletion);
   }
 
   @Override
-  public void readFile(FileRange wanted, StreamObserver<FileBytes> observer) {
-    if (!lending.tryAcquire()) {
+  public void readFile(FileRange range, StreamObserver<FileBytes> observer) {
+    if (!peerReads.tryAcquire()) {
       observer.onError(Status.RESOURCE_EXHAUSTED.asRuntimeException());
       return;
     }
     threads.execute(
         () -> {
           try {
-            lend(wanted, observer);
+            serveRange(range, observer);
           } finally {
-            lending.release();
+            peerReads.release();
           }
         });
   }
 
-  private void lend(FileRange wanted, StreamObserver<FileBytes> observer) {
+  private void serveRange(FileRange range, StreamObserver<FileBytes> observer) {
     byte[] bytes;
     try {
-      bytes = files.apply(wanted);
+      bytes = files.apply(range);
     } catch (RuntimeException e) {
       LOG.error("compute.lend", e);
       bytes = null;
@@ -163,8 +163,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     accepting = false;
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
     awaitRuns(end);
-    runs.forEach(Run::stopForClose);
-    awaitRuns(System.nanoTime() + TimeUnit.SECONDS.toNanos(END_SECONDS));
+    runs.forEach(TaskExecution::stopForClose);
+    awaitRuns(System.nanoTime() + TimeUnit.SECONDS.toNanos(SHUTDOWN_TIMEOUT_SECONDS));
   }
 
   private void awaitRuns(long endNanos) {
@@ -181,7 +181,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     }
   }
 
-  private void ended(Run run) {
+  private void unregister(TaskExecution run) {
     synchronized (runs) {
       runs.remove(run);
       runs.notifyAll();
@@ -193,7 +193,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   public void close() {
     threads.shutdown();
     try {
-      if (!threads.awaitTermination(END_SECONDS, TimeUnit.SECONDS)) {
+      if (!threads.awaitTermination(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         LOG.warn("compute.close timed out waiting for running queries");
       }
     } catch (InterruptedException e) {
@@ -204,15 +204,15 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   }
 
   /** The execution of one query on this node. */
-  private final class Run implements StatementRunner.Watcher {
+  private final class TaskExecution implements StatementRunner.Watcher {
     private final Task task;
-    private final Stopper stopper = new Stopper(timer);
+    private final QueryCanceller stopper = new QueryCanceller(timer);
     private final EventStream events;
     private volatile boolean closing;
     private RunTotals totals = new RunTotals(0, 0, 0, 0);
-    private @Nullable ScheduledFuture<?> telling;
+    private @Nullable ScheduledFuture<?> progressReporter;
 
-    Run(Task task, ServerCallStreamObserver<RunEvent> observer) {
+    TaskExecution(Task task, ServerCallStreamObserver<RunEvent> observer) {
       this.task = task;
       this.events =
           new EventStream(
@@ -222,10 +222,10 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                       new WeirException(ErrorCode.CANCELLED, "the gateway cancelled the query")));
     }
 
-    void refuse() {
+    void reject() {
       events.fail(
           Status.UNAVAILABLE.withDescription("the compute node is no longer accepting queries"));
-      ended(this);
+      unregister(this);
     }
 
     void stopForClose() {
@@ -233,7 +233,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
       stopper.stop(new WeirException(ErrorCode.UNAVAILABLE, "the compute node is shutting down"));
     }
 
-    void live() {
+    void runToCompletion() {
       try {
         execute();
         events.end(RunEvent.newBuilder().setDone(done()).build());
@@ -241,11 +241,11 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
         // Catch everything: the query must finish and the process must survive.
         fail(e);
       } finally {
-        if (telling != null) {
-          telling.cancel(false);
+        if (progressReporter != null) {
+          progressReporter.cancel(false);
         }
         stopper.end();
-        ended(this);
+        unregister(this);
       }
     }
 
@@ -267,11 +267,11 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
       WeirException reason = stopper.reason();
       events.end(
           RunEvent.newBuilder()
-              .setFailure(TaskMessages.message(reason == null ? coded(e) : reason))
+              .setFailure(TaskMessages.message(reason == null ? toWeirException(e) : reason))
               .build());
     }
 
-    private WeirException coded(Throwable e) {
+    private WeirException toWeirException(Throwable e) {
       if (e instanceof WeirException known) {
         return known;
       }
@@ -284,7 +284,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
 
     private void execute() throws Exception {
       QueryContext context = TaskMessages.context(task);
-      try (Admission.Permit permit = admit(context)) {
+      try (AdmissionController.Permit permit = admit(context)) {
         ParsedStatement statement = parser.apply(task.getSql());
         String schemaRows = task.hasSchemaRows() ? task.getSchemaRows() : null;
         Resolution resolution =
@@ -302,10 +302,10 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
       }
     }
 
-    private Admission.Permit admit(QueryContext context) throws IOException {
+    private AdmissionController.Permit admit(QueryContext context) throws IOException {
       try {
         stopper.enterWait();
-        return admission.enter(
+        return admission.acquire(
             context.caller().principal(),
             null,
             () -> Duration.between(Instant.now(), context.deadline()).toNanos());
@@ -317,7 +317,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     }
 
     @Override
-    public Stopper stopper() {
+    public QueryCanceller stopper() {
       return stopper;
     }
 
@@ -333,22 +333,22 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
                       .setRowsTotal(plan.rowsTotal())
                       .addAllWarnings(plan.warnings()))
               .build());
-      telling =
+      progressReporter =
           timer.scheduleWithFixedDelay(
-              () -> tell(percent.getAsDouble()),
-              TELL_EVERY_MILLIS,
-              TELL_EVERY_MILLIS,
+              () -> reportProgress(percent.getAsDouble()),
+              PROGRESS_INTERVAL_MILLIS,
+              PROGRESS_INTERVAL_MILLIS,
               TimeUnit.MILLISECONDS);
     }
 
-    private void tell(double percent) {
+    private void reportProgress(double percent) {
       if (percent >= 0) {
         events.offer(RunEvent.newBuilder().setPercent(percent).build());
       }
     }
 
     @Override
-    public void ran(RunTotals counted) {
+    public void completed(RunTotals counted) {
       totals = counted;
     }
   }

@@ -32,8 +32,8 @@ final class EventSink implements BatchSink {
       return;
     }
     for (int from = 0; from < rows; from += step) {
-      try (VectorSchemaRoot part = batch.slice(from, Math.min(step, rows - from))) {
-        send(part);
+      try (VectorSchemaRoot slice = batch.slice(from, Math.min(step, rows - from))) {
+        send(slice);
       }
     }
   }

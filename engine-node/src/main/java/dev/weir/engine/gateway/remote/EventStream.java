@@ -13,18 +13,18 @@ import io.grpc.stub.ServerCallStreamObserver;
  */
 final class EventStream {
   private final ServerCallStreamObserver<RunEvent> observer;
-  private final Runnable gone;
+  private final Runnable onCancel;
   private boolean cancelled;
   private boolean ended;
 
   /**
    * Creates the stream.
    *
-   * @param gone invoked when the gateway cancels the call
+   * @param onCancel invoked when the gateway cancels the call
    */
-  EventStream(ServerCallStreamObserver<RunEvent> observer, Runnable gone) {
+  EventStream(ServerCallStreamObserver<RunEvent> observer, Runnable onCancel) {
     this.observer = observer;
-    this.gone = gone;
+    this.onCancel = onCancel;
     observer.setOnReadyHandler(this::wake);
     observer.setOnCancelHandler(this::cancel);
   }
@@ -38,7 +38,7 @@ final class EventStream {
       cancelled = true;
       notifyAll();
     }
-    gone.run();
+    onCancel.run();
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.weir.engine.gateway.remote;
 
-import dev.weir.contracts.component.PartTls;
-import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.ComponentTls;
+import dev.weir.contracts.component.ComponentToken;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param name host name that a node's certificate must be valid for, regardless of the node's
  *     address; used only with TLS
  */
-public record NodeAccess(PartToken token, @Nullable PartTls tls, String name) {
+public record NodeAccess(ComponentToken token, @Nullable ComponentTls tls, String name) {
 
   /** Returns settings for plaintext connections, for use within a single machine. */
-  public static NodeAccess plaintext(PartToken token) {
+  public static NodeAccess plaintext(ComponentToken token) {
     return new NodeAccess(token, null, "");
   }
 }

@@ -1,7 +1,7 @@
 package dev.weir.engine.gateway.remote;
 
+import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.KeepAlive;
-import dev.weir.contracts.component.PartTls;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens gRPC channels to compute nodes. Stateless. */
 final class NodeChannels {
   /** Longer than for other components, because a compute node may be saturating its machine. */
-  private static final long ANSWERED_WITHIN_SECONDS = 5;
+  private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
   /** Large because a single result row cannot be split across messages. */
   private static final int MESSAGE_BYTES_MAX = 1 << 30;
@@ -25,13 +25,13 @@ final class NodeChannels {
    * @param name host name that the node's certificate must be valid for, regardless of its address;
    *     used only with TLS
    */
-  static ManagedChannel open(String host, int port, @Nullable PartTls tls, String name) {
+  static ManagedChannel open(String host, int port, @Nullable ComponentTls tls, String name) {
     NettyChannelBuilder channel =
-        NettyChannelBuilder.forAddress(host, port, PartTls.ofClient(tls))
+        NettyChannelBuilder.forAddress(host, port, ComponentTls.channelCredentials(tls))
             .withOption(
-                ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) KeepAlive.CONNECTED_WITHIN.toMillis())
-            .keepAliveTime(KeepAlive.ASKED_EVERY.toSeconds(), TimeUnit.SECONDS)
-            .keepAliveTimeout(ANSWERED_WITHIN_SECONDS, TimeUnit.SECONDS)
+                ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) KeepAlive.CONNECT_TIMEOUT.toMillis())
+            .keepAliveTime(KeepAlive.PING_INTERVAL.toSeconds(), TimeUnit.SECONDS)
+            .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
             .maxInboundMessageSize(MESSAGE_BYTES_MAX);
     if (tls != null) {
       channel.overrideAuthority(name);

@@ -21,13 +21,13 @@ final class NodeLease implements AutoCloseable {
    * A renewal times out after this fraction of the lease, which leaves time to retry before the
    * lease expires.
    */
-  private static final int PATIENCE = 3;
+  private static final int RENEW_TIMEOUT_DIVISOR = 3;
 
   /**
    * Retry interval until the first renewal succeeds. Short because an unregistered node gets no
    * queries, although some may be waiting for it.
    */
-  private static final long AGAIN_MILLIS = 500;
+  private static final long REGISTER_RETRY_MILLIS = 500;
 
   private final MetaServiceBlockingStub meta;
   private final ComputeConfig config;
@@ -40,10 +40,10 @@ final class NodeLease implements AutoCloseable {
   private volatile boolean accepting = true;
 
   /** Whether a renewal has ever succeeded. Accessed only by the timer thread. */
-  private boolean known;
+  private boolean registered;
 
   /** Whether the lease has been released. Guarded by {@code this}. */
-  private boolean left;
+  private boolean released;
 
   /**
    * Creates the lease.
@@ -71,15 +71,15 @@ final class NodeLease implements AutoCloseable {
       int port,
       IntSupplier running) {
     NodeLease lease = new NodeLease(meta, config, cluster, port, running);
-    lease.timer.execute(lease::keep);
+    lease.timer.execute(lease::renewAndReschedule);
     return lease;
   }
 
-  private void keep() {
-    known |= renew(config.leaseMillis());
-    long pause = known ? config.renewMillis() : AGAIN_MILLIS;
+  private void renewAndReschedule() {
+    registered |= renew(config.leaseMillis());
+    long pause = registered ? config.renewMillis() : REGISTER_RETRY_MILLIS;
     try {
-      var unused = timer.schedule(this::keep, pause, TimeUnit.MILLISECONDS);
+      var unused = timer.schedule(this::renewAndReschedule, pause, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
       // The lease was closed concurrently.
     }
@@ -99,10 +99,10 @@ final class NodeLease implements AutoCloseable {
    * reaches the meta service last.
    */
   private synchronized boolean renew(int ttlMillis) {
-    if (left) {
+    if (released) {
       return true;
     }
-    left = ttlMillis == 0;
+    released = ttlMillis == 0;
     ComputeNode node =
         ComputeNode.newBuilder()
             .setId(config.nodeId())
@@ -114,7 +114,8 @@ final class NodeLease implements AutoCloseable {
             .build();
     try {
       var unused =
-          meta.withDeadlineAfter(config.leaseMillis() / PATIENCE, TimeUnit.MILLISECONDS)
+          meta.withDeadlineAfter(
+                  config.leaseMillis() / RENEW_TIMEOUT_DIVISOR, TimeUnit.MILLISECONDS)
               .renewNode(
                   RenewNodeRequest.newBuilder().setNode(node).setTtlMillis(ttlMillis).build());
       return true;

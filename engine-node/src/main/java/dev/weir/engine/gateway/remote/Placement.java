@@ -25,20 +25,20 @@ final class Placement {
    * inherits the tables of its predecessor. A node that restarted at the same address appears only
    * once.
    */
-  static Map<String, ComputeNode> bySeat(Collection<ComputeNode> nodes) {
+  static Map<String, ComputeNode> bySlot(Collection<ComputeNode> nodes) {
     Map<String, ComputeNode> byAddress = new TreeMap<>();
     for (ComputeNode node : nodes) {
       byAddress.merge(address(node), node, Placement::newer);
     }
-    Map<String, ComputeNode> bySeat = new TreeMap<>();
+    Map<String, ComputeNode> bySlot = new TreeMap<>();
     byAddress.forEach(
         (address, node) -> {
           // Two nodes may briefly share a slot, and an older meta service assigns no slots.
-          if (bySeat.putIfAbsent("seat " + node.getSeat(), node) != null) {
-            bySeat.put(address, node);
+          if (bySlot.putIfAbsent("seat " + node.getSeat(), node) != null) {
+            bySlot.put(address, node);
           }
         });
-    return bySeat;
+    return bySlot;
   }
 
   private static ComputeNode newer(ComputeNode one, ComputeNode other) {
@@ -68,7 +68,7 @@ final class Placement {
    * Returns the peer most likely to have cached the query's files: the node that would run the
    * query if the chosen node had not just joined, or the preferred node if that was overloaded.
    */
-  static Optional<String> neighbour(String key, Collection<String> nodes, String chosen) {
+  static Optional<String> peer(String key, Collection<String> nodes, String chosen) {
     return order(key, nodes).filter(node -> !node.equals(chosen)).findFirst();
   }
 

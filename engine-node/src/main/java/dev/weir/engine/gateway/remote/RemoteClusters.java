@@ -2,7 +2,7 @@ package dev.weir.engine.gateway.remote;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.engine.gateway.Admission;
+import dev.weir.engine.gateway.AdmissionController;
 import dev.weir.engine.gateway.Cluster;
 import dev.weir.engine.gateway.ClusterDefinitions;
 import dev.weir.engine.gateway.Clusters;
@@ -32,13 +32,13 @@ public final class RemoteClusters implements Clusters {
   /** How long channels to the nodes of a deleted cluster stay open after its last query. */
   private static final Duration DELETED_IDLE_MAX = Duration.ofMinutes(1);
 
-  private record Remote(Cluster cluster, ComputeNodes nodes) {}
+  private record Remote(Cluster cluster, ComputeNodePool nodes) {}
 
   private final MetaServiceBlockingStub meta;
   private final NodeAccess access;
   private final ClusterDefinitions definitions;
   private final BufferAllocator allocator;
-  private final Admission commands;
+  private final AdmissionController commands;
   private final Map<String, Remote> clusters = new ConcurrentHashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -65,7 +65,7 @@ public final class RemoteClusters implements Clusters {
     this.definitions = definitions;
     this.allocator = allocator;
     EngineConfig.Admission limits = config.admission();
-    this.commands = new Admission(limits.runningMax(), limits.queuedMax());
+    this.commands = new AdmissionController(limits.runningMax(), limits.queuedMax());
     // Register the default cluster before its first query, so that the autoscaler sees zero demand
     // for it.
     clusters.put(config.cluster(), open(config.cluster()));
@@ -75,17 +75,18 @@ public final class RemoteClusters implements Clusters {
   }
 
   private Remote open(String name) {
-    ComputeNodes nodes = new ComputeNodes(meta, name, access);
-    Admission admission = new Admission(() -> definitions.limits(name), nodes::accepting);
-    RemoteRunner runner = new RemoteRunner(nodes, admission::changed, allocator);
+    ComputeNodePool nodes = new ComputeNodePool(meta, name, access);
+    AdmissionController admission =
+        new AdmissionController(() -> definitions.limits(name), nodes::accepting);
+    RemoteRunner runner = new RemoteRunner(nodes, admission::capacityChanged, allocator);
     return new Remote(new Cluster(name, admission, runner, nodes::accepting), nodes);
   }
 
   @Override
   public Cluster find(@Nullable String name) {
     Remote remote = clusters.computeIfAbsent(definitions.resolve(name), this::open);
-    remote.nodes().refreshIfOld();
-    remote.cluster().admission().changed();
+    remote.nodes().refreshIfStale();
+    remote.cluster().admission().capacityChanged();
     return remote.cluster();
   }
 
@@ -96,16 +97,16 @@ public final class RemoteClusters implements Clusters {
 
   private void refresh() {
     for (Remote remote : clusters.values()) {
-      Admission admission = remote.cluster().admission();
+      AdmissionController admission = remote.cluster().admission();
       if (admission.queued() + admission.running() > 0) {
         try {
           definitions.refresh();
           if (admission.queued() > 0 && remote.nodes().accepting() == 0) {
             remote.nodes().refresh();
           } else {
-            remote.nodes().refreshIfOld();
+            remote.nodes().refreshIfStale();
           }
-          admission.changed();
+          admission.capacityChanged();
         } catch (RuntimeException e) {
           // The next scheduled refresh retries.
           LOG.error("compute.refresh", e);
@@ -127,7 +128,7 @@ public final class RemoteClusters implements Clusters {
    * Returns the admission queue for commands, which run in the gateway regardless of cluster load.
    */
   @Override
-  public Admission commands() {
+  public AdmissionController commands() {
     return commands;
   }
 

@@ -30,33 +30,33 @@ final class RemoteRunner implements StatementRunner {
    */
   private static final long GRACE_MILLIS = 5_000;
 
-  private final ComputeNodes nodes;
-  private final Runnable changed;
+  private final ComputeNodePool nodes;
+  private final Runnable onNodeLost;
   private final BufferAllocator allocator;
 
   /**
    * Creates the runner.
    *
    * @param nodes closed with this runner
-   * @param changed invoked when a node is lost
+   * @param onNodeLost invoked when a node is lost
    * @param allocator allocates result batches
    */
-  RemoteRunner(ComputeNodes nodes, Runnable changed, BufferAllocator allocator) {
+  RemoteRunner(ComputeNodePool nodes, Runnable onNodeLost, BufferAllocator allocator) {
     this.nodes = nodes;
-    this.changed = changed;
+    this.onNodeLost = onNodeLost;
     this.allocator = allocator;
   }
 
   @Override
   public void run(StatementTask task, Watcher watcher, BatchSink sink)
       throws IOException, NodeLostException {
-    ComputeNodes.Place place = nodes.choose(key(task));
-    if (place == null) {
+    ComputeNodePool.Assignment assignment = nodes.choose(key(task));
+    if (assignment == null) {
       throw NodeLostException.none();
     }
-    try (place;
+    try (assignment;
         ResultReader result = new ResultReader(allocator, sink)) {
-      run(task, watcher, place, result);
+      run(task, watcher, assignment, result);
     }
   }
 
@@ -75,7 +75,10 @@ final class RemoteRunner implements StatementRunner {
   }
 
   private void run(
-      StatementTask task, Watcher watcher, ComputeNodes.Place place, ResultReader result)
+      StatementTask task,
+      Watcher watcher,
+      ComputeNodePool.Assignment assignment,
+      ResultReader result)
       throws IOException, NodeLostException {
     long millis =
         Duration.between(Instant.now(), task.context().deadline()).toMillis() + GRACE_MILLIS;
@@ -84,15 +87,16 @@ final class RemoteRunner implements StatementRunner {
     try {
       watcher.stopper().enterSession(() -> call.cancel(null));
       Iterator<RunEvent> events =
-          place
+          assignment
               .stub()
               .withDeadlineAfter(Math.max(1, millis), TimeUnit.MILLISECONDS)
-              .run(TaskMessages.message(task, place.neighbour()));
+              .run(TaskMessages.message(task, assignment.peer()));
       if (!read(events, watcher, result)) {
-        throw lost(place, result, new IOException("the result stream ended without a final event"));
+        throw nodeLost(
+            assignment, result, new IOException("the result stream ended without a final event"));
       }
     } catch (StatusRuntimeException e) {
-      throw failure(e, watcher, place, result);
+      throw failure(e, watcher, assignment, result);
     } finally {
       watcher.stopper().leaveSession();
       call.detach(before);
@@ -113,7 +117,7 @@ final class RemoteRunner implements StatementRunner {
         case BATCH -> result.batch(event.getBatch());
         case PERCENT -> progress.percent = event.getPercent();
         case DONE -> {
-          watcher.ran(totals(event.getDone()));
+          watcher.completed(totals(event.getDone()));
           result.end();
           return true;
         }
@@ -141,7 +145,10 @@ final class RemoteRunner implements StatementRunner {
   }
 
   private WeirException failure(
-      StatusRuntimeException e, Watcher watcher, ComputeNodes.Place place, ResultReader result)
+      StatusRuntimeException e,
+      Watcher watcher,
+      ComputeNodePool.Assignment assignment,
+      ResultReader result)
       throws NodeLostException {
     WeirException reason = watcher.stopper().reason();
     if (reason != null) {
@@ -152,7 +159,7 @@ final class RemoteRunner implements StatementRunner {
       case UNAUTHENTICATED ->
           new WeirException(
               ErrorCode.UNAVAILABLE,
-              "compute node " + place.node() + " rejected this gateway's internal token",
+              "compute node " + assignment.node() + " rejected this gateway's internal token",
               "Restart the warehouse components that were started with an older token.",
               e);
       case DEADLINE_EXCEEDED ->
@@ -165,22 +172,23 @@ final class RemoteRunner implements StatementRunner {
           new WeirException(
               ErrorCode.INTERNAL,
               "protocol error between this gateway and compute node "
-                  + place.node()
+                  + assignment.node()
                   + ": "
                   + e.getStatus(),
               "See the compute node's log for details.",
               e);
-      default -> throw lost(place, result, e);
+      default -> throw nodeLost(assignment, result, e);
     };
   }
 
-  private NodeLostException lost(ComputeNodes.Place place, ResultReader result, Exception cause) {
+  private NodeLostException nodeLost(
+      ComputeNodePool.Assignment assignment, ResultReader result, Exception cause) {
     // Refresh first, so that a lease renewal sent before the node failed does not mark it as alive
     // again.
     nodes.refresh();
-    place.lost();
-    changed.run();
-    return NodeLostException.of(place.node(), result.started(), cause);
+    assignment.markLost();
+    onNodeLost.run();
+    return NodeLostException.of(assignment.node(), result.started(), cause);
   }
 
   @Override

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class TaskMessages {
   private TaskMessages() {}
 
-  static Task message(StatementTask task, @Nullable Neighbour neighbour) {
+  static Task message(StatementTask task, @Nullable Neighbour peer) {
     QueryContext context = task.context();
     QueryRequest request = context.request();
     Task.Builder message =
@@ -56,8 +56,8 @@ final class TaskMessages {
     if (task.cluster() != null) {
       message.setCluster(task.cluster());
     }
-    if (neighbour != null) {
-      message.setNeighbour(neighbour);
+    if (peer != null) {
+      message.setNeighbour(peer);
     }
     return message.build();
   }

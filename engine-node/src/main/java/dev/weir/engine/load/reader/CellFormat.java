@@ -53,18 +53,18 @@ enum CellFormat {
 
   /** Classifies a custom format code, such as {@code yyyy-mm-dd}. */
   static CellFormat ofCode(String code) {
-    String letters = DECORATION.matcher(code.toLowerCase(Locale.ROOT)).replaceAll("");
-    if (letters.contains("[")) {
+    String symbols = DECORATION.matcher(code.toLowerCase(Locale.ROOT)).replaceAll("");
+    if (symbols.contains("[")) {
       return DURATION;
     }
-    boolean time = letters.contains("h") || letters.contains("s");
-    if (letters.contains("y") || letters.contains("d")) {
+    boolean time = symbols.contains("h") || symbols.contains("s");
+    if (symbols.contains("y") || symbols.contains("d")) {
       return time ? DATE_TIME : DATE;
     }
     if (time) {
       return TIME;
     }
-    return letters.contains("m") ? DATE : NUMBER;
+    return symbols.contains("m") ? DATE : NUMBER;
   }
 
   /** Returns whether the value is displayed as a plain number in this format. */

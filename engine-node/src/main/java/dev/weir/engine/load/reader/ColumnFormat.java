@@ -66,11 +66,12 @@ public record ColumnFormat(
    */
   @Nullable String read(String text) {
     return switch (family()) {
-      case "BOOLEAN" -> truth(text);
-      case "INTEGER" -> whole(text, Integer.MIN_VALUE, Integer.MAX_VALUE);
-      case "BIGINT" -> whole(text, Long.MIN_VALUE, Long.MAX_VALUE);
-      case "FLOAT", "DOUBLE" -> isSpecialNumber(text) ? text : NumberText.plain(text, decimal);
-      case "DECIMAL" -> exact(text);
+      case "BOOLEAN" -> parseBoolean(text);
+      case "INTEGER" -> parseInteger(text, Integer.MIN_VALUE, Integer.MAX_VALUE);
+      case "BIGINT" -> parseInteger(text, Long.MIN_VALUE, Long.MAX_VALUE);
+      case "FLOAT", "DOUBLE" ->
+          isSpecialNumber(text) ? text : NumberParser.normalize(text, decimal);
+      case "DECIMAL" -> parseDecimal(text);
       case "DATE" -> date(text);
       case "TIME" -> time(text);
       case "BLOB" -> base64 ? bytes(text) : text;
@@ -113,7 +114,7 @@ public record ColumnFormat(
     return text.length() < 10 && SPECIAL.contains(text.toLowerCase(Locale.ROOT));
   }
 
-  private static @Nullable String truth(String text) {
+  private static @Nullable String parseBoolean(String text) {
     String word = text.toLowerCase(Locale.ROOT);
     if (TRUE.contains(word)) {
       return "true";
@@ -121,11 +122,11 @@ public record ColumnFormat(
     return FALSE.contains(word) ? "false" : null;
   }
 
-  private @Nullable String whole(String text, long min, long max) {
-    if (text.length() < SHORT_LENGTH && IsoText.isWhole(text)) {
+  private @Nullable String parseInteger(String text, long min, long max) {
+    if (text.length() < SHORT_LENGTH && CanonicalValues.isInteger(text)) {
       return text;
     }
-    String plain = NumberText.plain(text, decimal);
+    String plain = NumberParser.normalize(text, decimal);
     if (plain == null) {
       return null;
     }
@@ -140,8 +141,8 @@ public record ColumnFormat(
     }
   }
 
-  private @Nullable String exact(String text) {
-    String plain = NumberText.plain(text, decimal);
+  private @Nullable String parseDecimal(String text) {
+    String plain = NumberParser.normalize(text, decimal);
     if (plain == null) {
       return null;
     }
@@ -155,50 +156,52 @@ public record ColumnFormat(
     return number.precision() <= precision ? number.toPlainString() : null;
   }
 
-  @Nullable Moment moment(String text) {
-    return pattern == null ? Moment.parse(text, order) : pattern.parse(text);
+  @Nullable ParsedDateTime parseDateTime(String text) {
+    return pattern == null ? ParsedDateTime.parse(text, order) : pattern.parse(text);
   }
 
   private @Nullable String date(String text) {
-    if (pattern == null && IsoText.isDate(text)) {
+    if (pattern == null && CanonicalValues.isDate(text)) {
       return text;
     }
-    Moment moment = moment(text);
-    if (moment == null) {
-      return special(text);
+    ParsedDateTime dateTime = parseDateTime(text);
+    if (dateTime == null) {
+      return infinity(text);
     }
-    boolean midnight = moment.time() == null || moment.time().matches("[0:.]+");
-    return moment.date() != null && midnight ? iso(moment.date()) : null;
+    boolean midnight = dateTime.time() == null || dateTime.time().matches("[0:.]+");
+    return dateTime.date() != null && midnight ? iso(dateTime.date()) : null;
   }
 
   private @Nullable String time(String text) {
-    Moment moment = moment(text);
-    return moment == null || moment.date() != null ? null : moment.time();
+    ParsedDateTime dateTime = parseDateTime(text);
+    return dateTime == null || dateTime.date() != null ? null : dateTime.time();
   }
 
   private @Nullable String timestamp(String text) {
     boolean instant = !type.equals("TIMESTAMP");
     boolean local = zone == null || !instant;
-    if (local && pattern == null && (IsoText.isTimestamp(text) || IsoText.isDate(text))) {
+    if (local
+        && pattern == null
+        && (CanonicalValues.isTimestamp(text) || CanonicalValues.isDate(text))) {
       return text;
     }
-    Moment moment = moment(text);
-    if (moment == null) {
-      return special(text);
+    ParsedDateTime dateTime = parseDateTime(text);
+    if (dateTime == null) {
+      return infinity(text);
     }
-    if (moment.date() == null) {
+    if (dateTime.date() == null) {
       return null;
     }
-    String time = moment.time() == null ? "00:00:00" : moment.time();
-    if (moment.zone() == null ? local : instant) {
-      return iso(moment.date()) + " " + time + (moment.zone() == null ? "" : moment.zone());
+    String time = dateTime.time() == null ? "00:00:00" : dateTime.time();
+    if (dateTime.zone() == null ? local : instant) {
+      return iso(dateTime.date()) + " " + time + (dateTime.zone() == null ? "" : dateTime.zone());
     }
     try {
-      LocalDateTime written = moment.date().atTime(LocalTime.parse(time));
+      LocalDateTime written = dateTime.date().atTime(LocalTime.parse(time));
       ZoneId ofColumn = zone == null ? ZoneOffset.UTC : zone;
-      return moment.zone() == null
+      return dateTime.zone() == null
           ? convert(written, ofColumn, ZoneOffset.UTC) + "+00:00"
-          : convert(written, ZoneOffset.of(moment.zone()), ofColumn);
+          : convert(written, ZoneOffset.of(dateTime.zone()), ofColumn);
     } catch (DateTimeException invalidOffset) {
       return null;
     }
@@ -209,7 +212,7 @@ public record ColumnFormat(
     return iso(converted.toLocalDate()) + " " + DateTimeFormatter.ISO_LOCAL_TIME.format(converted);
   }
 
-  private static @Nullable String special(String text) {
+  private static @Nullable String infinity(String text) {
     return text.equalsIgnoreCase("infinity") || text.equalsIgnoreCase("-infinity") ? text : null;
   }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Splits delimited text into rows. Unlike DuckDB's reader, it accepts all line endings, even mixed,
  * tracks the line number of each row, and continues after a malformed row.
  */
-final class CsvParser implements Rows {
+final class CsvParser implements RowCursor {
   /** Maximum characters per row. A longer row is probably caused by an unclosed quote. */
   static final int ROW_LENGTH_MAX = 32 << 20;
 

@@ -11,7 +11,7 @@ package dev.weir.engine.load.reader;
  * @param padded whether whitespace around values is ignored
  */
 public record CsvSyntax(String delimiter, char quote, char escape, char comment, boolean padded) {
-  static final CsvSyntax USUAL = new CsvSyntax(",", '"', '"', (char) 0, false);
+  static final CsvSyntax DEFAULT = new CsvSyntax(",", '"', '"', (char) 0, false);
 
   CsvSyntax withDelimiter(String other) {
     return new CsvSyntax(other, quote, escape, comment, padded);

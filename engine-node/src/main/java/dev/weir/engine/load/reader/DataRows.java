@@ -14,8 +14,8 @@ final class DataRows implements Closeable {
   /** Maximum number of skipped totals rows whose line numbers are reported. */
   private static final int TOTALS_LISTED_MAX = 10;
 
-  private final Rows rows;
-  private final Heading heading;
+  private final RowCursor rows;
+  private final FileHeader header;
   private final TextOptions options;
   private final long end;
   private final List<Long> totalsLines = new ArrayList<>();
@@ -25,21 +25,21 @@ final class DataRows implements Closeable {
   /**
    * @param end the number of rows after which the footer begins
    */
-  DataRows(RowOrigin origin, Heading heading, TextOptions options, long end) throws IOException {
-    this.rows = origin.open(heading.isThere() ? heading.line() - 1 : 0, heading.names().size());
-    this.heading = heading;
+  DataRows(RowOrigin origin, FileHeader header, TextOptions options, long end) throws IOException {
+    this.rows = origin.open(header.isPresent() ? header.line() - 1 : 0, header.names().size());
+    this.header = header;
     this.options = options;
     this.end = end;
   }
 
   /** Returns the current row. */
-  Rows row() {
+  RowCursor row() {
     return rows;
   }
 
   /** Advances to the next data row. Returns false at the end. */
   boolean next() throws IOException {
-    while (position < end && nextFilled()) {
+    while (position < end && nextNonBlank()) {
       if (position <= options.skipAfterHeader()) {
         continue;
       }
@@ -53,13 +53,13 @@ final class DataRows implements Closeable {
     return false;
   }
 
-  private boolean nextFilled() throws IOException {
+  private boolean nextNonBlank() throws IOException {
     while (rows.next()) {
-      if (rows.isBlank() || rows.line() < heading.firstLine()) {
+      if (rows.isBlank() || rows.line() < header.firstLine()) {
         continue;
       }
-      boolean odd = rows.size() != heading.names().size() || rows.line() == heading.firstLine();
-      if (!odd || rows.isQuoted(0) || !SampleRow.of(rows).isRule()) {
+      boolean odd = rows.size() != header.names().size() || rows.line() == header.firstLine();
+      if (!odd || rows.isQuoted(0) || !SampleRow.of(rows).isSeparatorLine()) {
         position++;
         return true;
       }
@@ -70,7 +70,7 @@ final class DataRows implements Closeable {
   /** Consumes and counts the remaining rows, up to {@code countMax}. */
   long countRemaining(long countMax) throws IOException {
     long count = 0;
-    while (count < countMax && position < end && nextFilled()) {
+    while (count < countMax && position < end && nextNonBlank()) {
       count++;
     }
     return count;
@@ -83,7 +83,7 @@ final class DataRows implements Closeable {
     if (rows.fault() != null) {
       return rows.fault();
     }
-    int expected = heading.names().size();
+    int expected = header.names().size();
     int size = rows.size();
     while (size > expected && rows.isMissing(size - 1)) {
       size--;
@@ -99,7 +99,7 @@ final class DataRows implements Closeable {
    * Returns a value for a non-string column: stripped and, if the file stores it as a number, with
    * the configured decimal separator.
    */
-  String bare(int index) {
+  String strippedValue(int index) {
     String value = rows.value(index).strip();
     boolean comma = options.decimal() != null && options.decimal() == ',';
     return comma && rows.isNumber(index) ? value.replace('.', ',') : value;

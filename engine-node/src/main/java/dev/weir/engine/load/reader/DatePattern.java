@@ -24,11 +24,11 @@ public record DatePattern(List<DateTimeFormatter> formatters) {
       DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS", Locale.ROOT);
 
   /**
-   * @param texts alternative formats, tried in order
+   * @param formats alternative formats, tried in order
    * @throws WeirException BAD_REQUEST for an unknown format specifier
    */
-  static DatePattern of(List<String> texts) {
-    return new DatePattern(texts.stream().map(DatePattern::formatter).toList());
+  static DatePattern of(List<String> formats) {
+    return new DatePattern(formats.stream().map(DatePattern::formatter).toList());
   }
 
   private static DateTimeFormatter formatter(String text) {
@@ -45,8 +45,8 @@ public record DatePattern(List<DateTimeFormatter> formatters) {
     return format.toFormatter(Locale.ENGLISH).withResolverStyle(ResolverStyle.STRICT);
   }
 
-  private static void append(DateTimeFormatterBuilder format, char letter, String text) {
-    switch (letter) {
+  private static void append(DateTimeFormatterBuilder format, char specifier, String text) {
+    switch (specifier) {
       case 'Y' -> format.appendValue(ChronoField.YEAR, 1, 7, SignStyle.NOT_NEGATIVE);
       case 'y' -> format.appendValueReduced(ChronoField.YEAR, 2, 2, 1969);
       case 'm' -> format.appendValue(ChronoField.MONTH_OF_YEAR, 1, 2, SignStyle.NOT_NEGATIVE);
@@ -66,7 +66,7 @@ public record DatePattern(List<DateTimeFormatter> formatters) {
       default ->
           throw new WeirException(
               ErrorCode.BAD_REQUEST,
-              "the date format " + text + " has the unknown specifier %" + letter,
+              "the date format " + text + " has the unknown specifier %" + specifier,
               "Use the specifiers %Y %y %m %b %B %d %H %I %M %S %f %p %z, or specify "
                   + "dmy, mdy or ymd.");
     }
@@ -76,25 +76,25 @@ public record DatePattern(List<DateTimeFormatter> formatters) {
    * Parses {@code value} with the first matching format, or else as ISO 8601. Returns null if it is
    * invalid.
    */
-  @Nullable Moment parse(String value) {
+  @Nullable ParsedDateTime parse(String value) {
     for (DateTimeFormatter formatter : formatters) {
       ParsePosition end = new ParsePosition(0);
       TemporalAccessor fields = formatter.parseUnresolved(value, end);
       if (fields != null && end.getErrorIndex() < 0 && end.getIndex() == value.length()) {
         try {
-          return moment(formatter.parse(value));
+          return toDateTime(formatter.parse(value));
         } catch (DateTimeException noSuchDay) {
           return null;
         }
       }
     }
-    return Moment.parse(value, DateOrder.YMD);
+    return ParsedDateTime.parse(value, DateOrder.YMD);
   }
 
-  private static Moment moment(TemporalAccessor parsed) {
+  private static ParsedDateTime toDateTime(TemporalAccessor parsed) {
     LocalTime time = parsed.query(TemporalQueries.localTime());
     ZoneOffset zone = parsed.query(TemporalQueries.offset());
-    return new Moment(
+    return new ParsedDateTime(
         parsed.query(TemporalQueries.localDate()),
         time == null ? null : CLOCK.format(time),
         zone == null ? null : zone.equals(ZoneOffset.UTC) ? "+00:00" : zone.getId());

@@ -53,12 +53,12 @@ record JsonObjects(
   static JsonObjects of(Path file, TextOptions options, boolean partial) throws IOException {
     TextSource source = TextSource.of(file, options.encoding());
     Map<String, String> all = new LinkedHashMap<>();
-    Set<String> together = new HashSet<>();
+    Set<String> conflicting = new HashSet<>();
     long count = 0;
     try (JsonParser parser = JSON.createParser(source.reader())) {
       try {
         for (; nextObject(parser); count++) {
-          readKeys(parser, all, together);
+          readKeys(parser, all, conflicting);
         }
       } catch (JsonProcessingException failure) {
         if (!partial || count == 0 || !(failure instanceof JsonEOFException)) {
@@ -66,25 +66,25 @@ record JsonObjects(
         }
       }
     } catch (IOException failure) {
-      throw source.unreadable(failure);
+      throw source.toReadError(failure);
     }
-    return new JsonObjects(source, columns(all, together), count, options.tool());
+    return new JsonObjects(source, columns(all, conflicting), count, options.tool());
   }
 
-  private static void readKeys(JsonParser parser, Map<String, String> all, Set<String> together)
+  private static void readKeys(JsonParser parser, Map<String, String> all, Set<String> conflicting)
       throws IOException {
     Set<String> ofRow = new HashSet<>();
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       String key = parser.currentName();
-      String plain = key.toLowerCase(Locale.ROOT);
-      all.putIfAbsent(key, plain);
-      if (!ofRow.add(plain)) {
-        together.add(plain);
+      String lowerCase = key.toLowerCase(Locale.ROOT);
+      all.putIfAbsent(key, lowerCase);
+      if (!ofRow.add(lowerCase)) {
+        conflicting.add(lowerCase);
       }
       if (all.size() > KEYS_MAX) {
         throw new WeirException(
             ErrorCode.TOO_MANY_COLUMNS,
-            Notes.place(parser.currentTokenLocation().getLineNr(), "")
+            FileNotes.positionPrefix(parser.currentTokenLocation().getLineNr(), "")
                 + "the objects have more than %d different keys".formatted(KEYS_MAX),
             "Nothing was loaded. Each key becomes a column; write one object for each row.");
       }
@@ -97,12 +97,12 @@ record JsonObjects(
    * Assigns keys to columns. Keys that differ only in case share a column, because writers are
    * often inconsistent, unless some object contains more than one of them.
    */
-  private static Map<String, Integer> columns(Map<String, String> keys, Set<String> together) {
+  private static Map<String, Integer> columns(Map<String, String> keys, Set<String> conflicting) {
     Map<String, Integer> columns = new LinkedHashMap<>();
     Map<String, Integer> shared = new HashMap<>();
     int count = 0;
     for (Map.Entry<String, String> key : keys.entrySet()) {
-      Integer known = together.contains(key.getValue()) ? null : shared.get(key.getValue());
+      Integer known = conflicting.contains(key.getValue()) ? null : shared.get(key.getValue());
       columns.put(key.getKey(), known == null ? count : known);
       if (known == null) {
         shared.put(key.getValue(), count++);
@@ -121,8 +121,8 @@ record JsonObjects(
     if (token != null && token != JsonToken.START_OBJECT) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
-          Notes.place(parser.currentTokenLocation().getLineNr(), "")
-              + Notes.quoted(parser.getText())
+          FileNotes.positionPrefix(parser.currentTokenLocation().getLineNr(), "")
+              + FileNotes.quoted(parser.getText())
               + " is not an object",
           "Nothing was loaded. Each row must be a JSON object, such as {\"id\": 1}.");
     }
@@ -137,12 +137,12 @@ record JsonObjects(
             names.add(key);
           }
         });
-    return Heading.unique(names);
+    return FileHeader.unique(names);
   }
 
   @Override
-  public Rows open(long linesAbove, int width) throws IOException {
-    return new JsonRows(source, columns, width, count);
+  public RowCursor open(long linesAbove, int width) throws IOException {
+    return new JsonRowCursor(source, columns, width, count);
   }
 
   /** Returns the column names as a synthetic header row. */
@@ -157,7 +157,7 @@ record JsonObjects(
   }
 
   @Override
-  public Map<FileOption, String> found() {
+  public Map<FileOption, String> effectiveOptions() {
     return Map.of(FileOption.ENCODING, source.charset().name().toLowerCase(Locale.ROOT));
   }
 
@@ -172,9 +172,9 @@ record JsonObjects(
   }
 
   @Override
-  public WeirException unreadable(IOException failure) {
+  public WeirException toReadError(IOException failure) {
     return failure instanceof JsonProcessingException json
         ? JsonSyntaxError.of(json, null)
-        : source.unreadable(failure);
+        : source.toReadError(failure);
   }
 }

@@ -48,7 +48,7 @@ final class PrecisionLoss {
     if (text.equals(read)) {
       return false;
     }
-    String plain = NumberText.plain(text, format.decimal());
+    String plain = NumberParser.normalize(text, format.decimal());
     return plain != null && new BigDecimal(plain).compareTo(new BigDecimal(read)) != 0;
   }
 
@@ -82,17 +82,17 @@ final class PrecisionLoss {
     }
     boolean time = format.type().equals("TIME");
     boolean zoned = format.zone() != null && !time && !format.type().equals("TIMESTAMP");
-    Moment moment = time || zoned ? format.moment(text) : null;
-    if (moment == null || moment.time() == null) {
+    ParsedDateTime dateTime = time || zoned ? format.parseDateTime(text) : null;
+    if (dateTime == null || dateTime.time() == null) {
       return null;
     }
     if (time) {
-      return moment.zone() == null ? null : "loses its UTC offset: the column is TIME.";
+      return dateTime.zone() == null ? null : "loses its UTC offset: the column is TIME.";
     }
-    if (moment.zone() != null || moment.date() == null || format.zone() == null) {
+    if (dateTime.zone() != null || dateTime.date() == null || format.zone() == null) {
       return null;
     }
-    LocalDateTime local = moment.date().atTime(LocalTime.parse(moment.time()));
+    LocalDateTime local = dateTime.date().atTime(LocalTime.parse(dateTime.time()));
     if (format.zone().getRules().getValidOffsets(local).size() == 1) {
       return null;
     }

@@ -41,19 +41,19 @@ final class RowConverter {
     }
     for (int i = 0; i < values.length; i++) {
       ColumnFormat format = formats.get(i);
-      String text = present(rows, i, format);
+      String text = valueOrNull(rows, i, format);
       String read = text == null ? null : format.read(text);
       values[i] = read;
       if (text == null) {
         continue;
       }
       if (read == null) {
-        return new Fault(names.get(i), Notes.quoted(text) + " is not a valid " + format.type());
+        return new Fault(names.get(i), FileNotes.quoted(text) + " is not a valid " + format.type());
       }
       String loss = losses.containsKey(i) ? null : PrecisionLoss.of(format, text, read);
       if (loss != null) {
-        String place = Notes.place(rows.row().line(), names.get(i));
-        losses.put(i, Notes.warning(place + Notes.quoted(text) + " " + loss, null));
+        String place = FileNotes.positionPrefix(rows.row().line(), names.get(i));
+        losses.put(i, FileNotes.warning(place + FileNotes.quoted(text) + " " + loss, null));
       }
     }
     return null;
@@ -69,23 +69,23 @@ final class RowConverter {
   }
 
   /** Returns the option that probably fixes an invalid value, or null. */
-  @Nullable String advice(DataRows rows, Fault fault) {
+  @Nullable String suggestOption(DataRows rows, Fault fault) {
     int index = names.indexOf(fault.column());
-    if (index < 0 || !ColumnStudy.isPlaceholder(rows.bare(index))) {
+    if (index < 0 || !ColumnProfile.isPlaceholder(rows.strippedValue(index))) {
       return null;
     }
-    return FileOption.NULL.with(rows.bare(index), options.tool());
+    return FileOption.NULL.with(rows.strippedValue(index), options.tool());
   }
 
   /** Returns the value, stripped unless the column is text, or null if it is missing. */
-  private @Nullable String present(DataRows rows, int index, ColumnFormat format) {
+  private @Nullable String valueOrNull(DataRows rows, int index, ColumnFormat format) {
     if (rows.row().isMissing(index)) {
       return null;
     }
-    String bare = rows.bare(index);
-    if (options.missing().contains(bare) || (bare.isEmpty() && !format.keepsEmpty())) {
+    String stripped = rows.strippedValue(index);
+    if (options.missing().contains(stripped) || (stripped.isEmpty() && !format.keepsEmpty())) {
       return null;
     }
-    return format.isText() ? rows.row().value(index) : bare;
+    return format.isText() ? rows.row().value(index) : stripped;
   }
 }

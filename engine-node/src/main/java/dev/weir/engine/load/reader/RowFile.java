@@ -34,37 +34,37 @@ public final class RowFile {
 
   private final RowOrigin origin;
   private final TextOptions options;
-  private final Heading heading;
-  private final Faults faults;
-  private @Nullable FileStudy study;
+  private final FileHeader header;
+  private final FaultPolicy faults;
+  private @Nullable FileProfile profile;
   private List<RowFile> siblings = List.of();
   private List<FileNote> formatNotes = List.of();
   private List<FileNote> rowNotes = List.of();
   private long copiedRows;
 
-  private RowFile(RowOrigin origin, TextOptions options, Heading heading, Faults faults) {
-    if (heading.names().isEmpty()) {
+  private RowFile(RowOrigin origin, TextOptions options, FileHeader header, FaultPolicy faults) {
+    if (header.names().isEmpty()) {
       throw new WeirException(ErrorCode.BAD_INPUT_FILE, "the file is empty", "Nothing was loaded.");
     }
     this.origin = origin;
     this.options = options;
-    this.heading = heading;
+    this.header = header;
     this.faults = faults;
   }
 
   /** How unreadable rows are handled. */
-  public enum Faults {
+  public enum FaultPolicy {
     /** The first unreadable row fails the whole file. */
-    REFUSE,
+    FAIL,
     /** Unreadable rows are skipped and counted. */
-    PUT_ASIDE,
+    SKIP,
     /** Unreadable rows are reported as notes, for a preview. */
-    TELL
+    REPORT
   }
 
   /** Receives the rejected rows. */
   @FunctionalInterface
-  public interface Rejects {
+  public interface RejectListener {
     /**
      * @param column empty if the reason concerns the whole row
      * @throws WeirException to fail the whole file
@@ -78,17 +78,18 @@ public final class RowFile {
    * @param known the expected column names, in lower case
    * @throws WeirException BAD_INPUT_FILE, BAD_REQUEST
    */
-  public static RowFile open(Path file, TextOptions options, Set<String> known, Faults faults) {
+  public static RowFile open(
+      Path file, TextOptions options, Set<String> known, FaultPolicy faults) {
     try {
       return of(TextRows.of(file, options), options, known, faults);
     } catch (IOException failure) {
-      throw Unreadable.because(failure, null);
+      throw ReadFailures.toWeirException(failure, null);
     }
   }
 
   /** Opens a workbook sheet and detects its header. See {@link #open}. */
   public static RowFile openWorkbook(
-      Path file, TextOptions options, Set<String> known, Faults faults) {
+      Path file, TextOptions options, Set<String> known, FaultPolicy faults) {
     try {
       return of(Workbook.of(file, options), options, known, faults);
     } catch (IOException failure) {
@@ -101,21 +102,23 @@ public final class RowFile {
    *
    * @param partial whether the file is only a prefix, which may end inside an object
    */
-  public static RowFile openJson(Path file, TextOptions options, Faults faults, boolean partial) {
+  public static RowFile openJson(
+      Path file, TextOptions options, FaultPolicy faults, boolean partial) {
     try {
       JsonObjects objects = JsonObjects.of(file, options, partial);
-      return new RowFile(objects, options, new Heading(0, 0, objects.names(), List.of()), faults);
+      return new RowFile(
+          objects, options, new FileHeader(0, 0, objects.names(), List.of()), faults);
     } catch (IOException failure) {
-      throw Unreadable.because(failure, null);
+      throw ReadFailures.toWeirException(failure, null);
     }
   }
 
   private static RowFile of(
-      RowOrigin origin, TextOptions options, Set<String> known, Faults faults) {
+      RowOrigin origin, TextOptions options, Set<String> known, FaultPolicy faults) {
     try {
-      return new RowFile(origin, options, HeaderSearch.find(origin, known, options), faults);
+      return new RowFile(origin, options, HeaderDetector.find(origin, known, options), faults);
     } catch (IOException failure) {
-      throw origin.unreadable(failure);
+      throw origin.toReadError(failure);
     }
   }
 
@@ -126,32 +129,32 @@ public final class RowFile {
 
   /** Returns the column names in order. They are generated if the file has none. */
   public List<String> names() {
-    return heading.names();
+    return header.names();
   }
 
   /** Returns whether the column names come from the file. */
   public boolean isNamed() {
-    return heading.isThere() || origin.isTyped();
+    return header.isPresent() || origin.isTyped();
   }
 
   /** Returns whether the file has any data rows. */
   public boolean hasRows() {
-    return study().rowCount() > 0;
+    return profile().rowCount() > 0;
   }
 
   /** Returns whether a column contains JSON arrays or objects. */
   public boolean isNested(int column) {
-    return study().columns().get(column).isNested();
+    return profile().columns().get(column).isNested();
   }
 
   /** Returns whether a column has any value. Without one, its type is unknown. */
   public boolean hasValues(int column) {
-    return study().columns().get(column).count() > 0;
+    return profile().columns().get(column).count() > 0;
   }
 
   /** Infers a column's SQL type from its values. */
   public String inferType(int column) {
-    return choice(List.of()).inferType(study().columns().get(column));
+    return formatResolver(List.of()).inferType(profile().columns().get(column));
   }
 
   /**
@@ -162,25 +165,25 @@ public final class RowFile {
    *     warning
    */
   public @Nullable FileNote explainText(int column, String otherType, String otherFile) {
-    return choice(List.of())
-        .explainText(names().get(column), study().columns().get(column), otherType, otherFile);
+    return formatResolver(List.of())
+        .explainText(names().get(column), profile().columns().get(column), otherType, otherFile);
   }
 
   /** Uses the other files of the load to resolve ambiguous decimal separators and date orders. */
-  public void consult(List<RowFile> files) {
+  public void useSiblings(List<RowFile> files) {
     siblings = files;
   }
 
   /**
    * Returns the specified and detected options, so that a later load can specify them explicitly.
    */
-  public Map<FileOption, String> found() {
+  public Map<FileOption, String> effectiveOptions() {
     Map<FileOption, String> found = new EnumMap<>(FileOption.class);
-    found.putAll(origin.found());
+    found.putAll(origin.effectiveOptions());
     if (!origin.isTyped()) {
       found.put(FileOption.HEADER, Boolean.toString(isNamed()));
     }
-    long above = heading.isThere() ? heading.line() - 1 : heading.firstLine() - 1;
+    long above = header.isPresent() ? header.line() - 1 : header.firstLine() - 1;
     if (above > 0) {
       found.put(FileOption.SKIP, Long.toString(above));
     }
@@ -190,9 +193,9 @@ public final class RowFile {
   /** Returns the warnings and errors found so far. */
   public List<FileNote> notes() {
     List<FileNote> notes = new ArrayList<>(origin.notes());
-    notes.addAll(heading.notes());
-    if (study != null) {
-      notes.addAll(study.notes());
+    notes.addAll(header.notes());
+    if (profile != null) {
+      notes.addAll(profile.notes());
     }
     notes.addAll(formatNotes);
     notes.addAll(rowNotes);
@@ -208,46 +211,47 @@ public final class RowFile {
    * @throws WeirException BAD_INPUT_FILE for the first malformed row, unless such rows are skipped
    */
   public List<ColumnFormat> formats(List<@Nullable String> types, boolean inferred) {
-    List<ColumnStudy> columns = study().columns();
-    FormatChoice choice = choice(siblings);
+    List<ColumnProfile> columns = profile().columns();
+    ColumnFormatResolver resolver = formatResolver(siblings);
     List<ColumnFormat> formats = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
-      formats.add(choice.of(names().get(i), columns.get(i), types.get(i), inferred));
+      formats.add(resolver.of(names().get(i), columns.get(i), types.get(i), inferred));
     }
-    formatNotes = choice.notes();
+    formatNotes = resolver.notes();
     return formats;
   }
 
-  private FormatChoice choice(List<RowFile> others) {
+  private ColumnFormatResolver formatResolver(List<RowFile> others) {
     // Files with a different delimiter probably come from a different tool, so their conventions do
     // not apply.
-    Evidence ofLoad =
-        Evidence.agreed(
+    LocaleEvidence loadEvidence =
+        LocaleEvidence.merge(
             others.stream()
                 .filter(other -> other.origin.delimiter().equals(origin.delimiter()))
-                .map(other -> other.study().evidence())
+                .map(other -> other.profile().evidence())
                 .toList());
-    return new FormatChoice(options, study(), ofLoad, origin.delimiter());
+    return new ColumnFormatResolver(options, profile(), loadEvidence, origin.delimiter());
   }
 
-  private FileStudy study() {
-    if (study == null) {
+  private FileProfile profile() {
+    if (profile == null) {
       try {
-        study = FileStudy.of(origin, heading, options, this::refuse);
+        profile = FileProfile.of(origin, header, options, this::handleFault);
       } catch (IOException failure) {
-        throw origin.unreadable(failure);
+        throw origin.toReadError(failure);
       }
     }
-    return study;
+    return profile;
   }
 
   private DataRows rows() throws IOException {
-    return new DataRows(origin, heading, options, study().end());
+    return new DataRows(origin, header, options, profile().end());
   }
 
-  private void refuse(DataRows rows, Fault fault, @Nullable String nullOption) throws IOException {
-    if (faults == Faults.REFUSE) {
-      String message = Notes.place(rows.row().line(), fault.column()) + fault.reason();
+  private void handleFault(DataRows rows, Fault fault, @Nullable String nullOption)
+      throws IOException {
+    if (faults == FaultPolicy.FAIL) {
+      String message = FileNotes.positionPrefix(rows.row().line(), fault.column()) + fault.reason();
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           message,
@@ -261,9 +265,10 @@ public final class RowFile {
   /** Suggests a more specific option than skipping unreadable rows. May consume rows. */
   private String advice(DataRows rows, @Nullable String nullOption) throws IOException {
     FileOption.Tool tool = options.tool();
-    DoubtfulRows.Doubt doubt = study == null ? null : study.doubts().find(rows.row().line());
-    if (doubt != null) {
-      return " It looks like " + doubt.kind() + ". " + doubt.advice(tool);
+    SuspectRows.SuspectRow suspect =
+        profile == null ? null : profile.suspectRows().find(rows.row().line());
+    if (suspect != null) {
+      return " It looks like " + suspect.kind() + ". " + suspect.advice(tool);
     }
     if (nullOption != null) {
       return " If the value means NULL, specify " + nullOption + ".";
@@ -294,17 +299,17 @@ public final class RowFile {
       while (notes.size() < FAULTS_MAX && rows.next()) {
         Fault fault = converter.convert(rows);
         if (fault != null) {
-          String place = Notes.place(rows.row().line(), fault.column());
-          notes.add(Notes.refusal(place + fault.reason(), FileOption.ON_ERROR));
+          String place = FileNotes.positionPrefix(rows.row().line(), fault.column());
+          notes.add(FileNotes.error(place + fault.reason(), FileOption.ON_ERROR));
           if (options.rejectRows()) {
-            study().doubts().reject(rows.row().line());
+            profile().suspectRows().reject(rows.row().line());
           }
         } else if (first.size() < rowsMax) {
           first.add(new ArrayList<>(converter.values()));
         }
       }
     } catch (IOException failure) {
-      throw origin.unreadable(failure);
+      throw origin.toReadError(failure);
     }
     notes.addAll(converter.losses());
     rowNotes = notes;
@@ -322,7 +327,7 @@ public final class RowFile {
       while (rows.next()) {
         StringJoiner object = new StringJoiner(",", "{", "}\n");
         for (int i : nested) {
-          String value = rows.bare(i);
+          String value = rows.strippedValue(i);
           boolean missing = value.isEmpty() || options.missing().contains(value);
           String json = rows.row().isQuoted(i) ? "\"text\"" : value;
           object.add("\"c" + i + "\":" + (missing ? "null" : json));
@@ -339,7 +344,7 @@ public final class RowFile {
    * @return the length of the longest row, in characters
    * @throws WeirException BAD_INPUT_FILE for the first unreadable row, unless such rows are skipped
    */
-  public int copy(List<ColumnFormat> formats, Path to, Rejects rejects) throws IOException {
+  public int copy(List<ColumnFormat> formats, Path to, RejectListener rejects) throws IOException {
     for (FileNote note : formatNotes) {
       if (note.refuses()) {
         throw new WeirException(ErrorCode.BAD_INPUT_FILE, note.message(), "Nothing was loaded.");
@@ -355,9 +360,9 @@ public final class RowFile {
         long line = rows.row().line();
         Fault fault = converter.convert(rows);
         if (fault != null) {
-          refuse(rows, fault, converter.advice(rows, fault));
+          handleFault(rows, fault, converter.suggestOption(rows, fault));
           rejects.add(line, fault.column(), fault.reason(), rows.row().row(ROW_SHOWN_MAX));
-          study().doubts().reject(line);
+          profile().suspectRows().reject(line);
           continue;
         }
         text.setLength(0);

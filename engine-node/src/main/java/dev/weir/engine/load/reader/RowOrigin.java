@@ -16,7 +16,7 @@ interface RowOrigin {
    * @param linesAbove the number of leading lines to skip without parsing
    * @param width the row width; shorter workbook rows are padded with empty cells
    */
-  Rows open(long linesAbove, int width) throws IOException;
+  RowCursor open(long linesAbove, int width) throws IOException;
 
   /** Returns up to 1,000 leading non-blank rows, after skipping {@code linesAbove} lines. */
   List<SampleRow> sample(long linesAbove) throws IOException;
@@ -27,7 +27,7 @@ interface RowOrigin {
   }
 
   /** Returns the specified and detected options. */
-  Map<FileOption, String> found();
+  Map<FileOption, String> effectiveOptions();
 
   /** Returns warnings for the user. */
   List<FileNote> notes();
@@ -36,5 +36,5 @@ interface RowOrigin {
   String delimiter();
 
   /** Converts a read failure to a user-facing error. */
-  WeirException unreadable(IOException failure);
+  WeirException toReadError(IOException failure);
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 record SampleRow(long line, List<String> values) {
   private static final Pattern RULE = Pattern.compile("[-=_+|*: ]{3,}");
 
-  static SampleRow of(Rows rows) {
+  static SampleRow of(RowCursor rows) {
     List<String> values = new ArrayList<>(rows.size());
     for (int i = 0; i < rows.size(); i++) {
       values.add(rows.value(i).strip());
@@ -23,7 +23,7 @@ record SampleRow(long line, List<String> values) {
   }
 
   /** Returns this row padded with empty values to {@code width}. */
-  SampleRow widened(int width) {
+  SampleRow padded(int width) {
     List<String> all = new ArrayList<>(values);
     while (all.size() < width) {
       all.add("");
@@ -36,21 +36,21 @@ record SampleRow(long line, List<String> values) {
   }
 
   /** Returns the number of non-empty values. */
-  int filled() {
+  int nonEmptyCount() {
     return (int) values.stream().filter(value -> !value.isEmpty()).count();
   }
 
   /** Returns whether the row is a separator line, such as dashes under a header. */
-  boolean isRule() {
-    return isRule(values);
+  boolean isSeparatorLine() {
+    return isSeparatorLine(values);
   }
 
-  static boolean isRule(List<String> values) {
+  static boolean isSeparatorLine(List<String> values) {
     return values.stream().allMatch(value -> RULE.matcher(value).matches());
   }
 
   /** Returns whether the row is a {@code #} comment, as many tools write above the data. */
-  boolean isRemark(int width) {
+  boolean isComment(int width) {
     String first = values.getFirst();
     // "# of orders" is a column name, where # means "number".
     boolean name = size() == width && first.toLowerCase(Locale.ROOT).startsWith("# of ");

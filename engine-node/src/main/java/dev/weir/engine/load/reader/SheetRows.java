@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A cursor over the rows of a workbook sheet. Numbers are returned in plain notation and dates in
  * ISO 8601.
  */
-final class SheetRows implements Rows {
+final class SheetRows implements RowCursor {
   /** Excel's column limit (A to XFD). */
   private static final int COLUMNS_MAX = 16_384;
 

@@ -58,22 +58,22 @@ public record TextOptions(
   /**
    * @throws WeirException BAD_REQUEST for an invalid option value
    */
-  public static TextOptions of(Map<FileOption, String> said, Tool tool) {
-    Parser parser = new Parser(said, tool);
+  public static TextOptions of(Map<FileOption, String> specified, Tool tool) {
+    Parser parser = new Parser(specified, tool);
     List<String> dates =
         Stream.of(FileOption.DATE_FORMAT, FileOption.TIMESTAMP_FORMAT)
-            .map(said::get)
+            .map(specified::get)
             .filter(Objects::nonNull)
             .toList();
     DateOrder order = dates.isEmpty() ? null : order(dates.getFirst());
     return new TextOptions(
-        parser.truth(FileOption.HEADER),
+        parser.bool(FileOption.HEADER),
         parser.delimiter(),
         parser.character(FileOption.QUOTE),
         parser.character(FileOption.ESCAPE),
         parser.character(FileOption.COMMENT),
         parser.missing(),
-        said.get(FileOption.ENCODING),
+        specified.get(FileOption.ENCODING),
         parser.decimal(),
         order,
         dates.isEmpty() || order != null ? null : DatePattern.of(dates),
@@ -83,8 +83,8 @@ public record TextOptions(
         parser.number(FileOption.SKIP_FOOTER),
         parser.skipTotals(),
         parser.zone(),
-        "report".equalsIgnoreCase(said.get(FileOption.ON_ERROR)),
-        said.get(FileOption.SHEET),
+        "report".equalsIgnoreCase(specified.get(FileOption.ON_ERROR)),
+        specified.get(FileOption.SHEET),
         tool);
   }
 
@@ -108,28 +108,28 @@ public record TextOptions(
     };
   }
 
-  private record Parser(Map<FileOption, String> said, Tool tool) {
+  private record Parser(Map<FileOption, String> specified, Tool tool) {
 
-    @Nullable Boolean truth(FileOption option) {
-      String value = said.get(option);
+    @Nullable Boolean bool(FileOption option) {
+      String value = specified.get(option);
       if (value == null) {
         return null;
       }
       return switch (value.toLowerCase(Locale.ROOT)) {
         case "true", "on", "1", "yes" -> true;
         case "false", "off", "0", "no" -> false;
-        default -> throw refused(option, value);
+        default -> throw invalid(option, value);
       };
     }
 
     @Nullable String delimiter() {
-      String value = said.get(FileOption.DELIMITER);
+      String value = specified.get(FileOption.DELIMITER);
       if (value == null) {
         return null;
       }
       String text = value.equalsIgnoreCase("tab") ? "\t" : value.replace("\\t", "\t");
       if (text.isEmpty() || text.length() > 8 || text.matches("(?s).*[\r\n\"].*")) {
-        throw refused(FileOption.DELIMITER, value);
+        throw invalid(FileOption.DELIMITER, value);
       }
       return text;
     }
@@ -139,47 +139,47 @@ public record TextOptions(
      * noncharacter.
      */
     @Nullable Character character(FileOption option) {
-      String value = said.get(option);
+      String value = specified.get(option);
       if (value == null) {
         return null;
       }
       if (value.length() > 1) {
-        throw refused(option, value);
+        throw invalid(option, value);
       }
       return value.isEmpty() ? Character.MAX_VALUE : value.charAt(0);
     }
 
     @Nullable Character decimal() {
-      String value = said.get(FileOption.DECIMAL);
+      String value = specified.get(FileOption.DECIMAL);
       if (value == null) {
         return null;
       }
       return switch (value.toLowerCase(Locale.ROOT)) {
         case "point", "." -> '.';
         case "comma", "," -> ',';
-        default -> throw refused(FileOption.DECIMAL, value);
+        default -> throw invalid(FileOption.DECIMAL, value);
       };
     }
 
     Set<String> missing() {
-      Set<String> texts = new HashSet<>();
-      if (said.containsKey(FileOption.NULL)) {
-        texts.add(said.get(FileOption.NULL));
+      Set<String> markers = new HashSet<>();
+      if (specified.containsKey(FileOption.NULL)) {
+        markers.add(specified.get(FileOption.NULL));
       }
-      if (said.containsKey(FileOption.NULL_VALUES)) {
-        Stream.of(said.get(FileOption.NULL_VALUES).split(",", -1))
+      if (specified.containsKey(FileOption.NULL_VALUES)) {
+        Stream.of(specified.get(FileOption.NULL_VALUES).split(",", -1))
             .map(String::strip)
-            .forEach(texts::add);
+            .forEach(markers::add);
       }
-      return Set.copyOf(texts);
+      return Set.copyOf(markers);
     }
 
     int headerLine() {
       int line = number(FileOption.HEADER_LINE);
-      if (line == 0 && said.containsKey(FileOption.HEADER_LINE)) {
-        throw refused(FileOption.HEADER_LINE, "0");
+      if (line == 0 && specified.containsKey(FileOption.HEADER_LINE)) {
+        throw invalid(FileOption.HEADER_LINE, "0");
       }
-      if (line > 0 && Boolean.FALSE.equals(truth(FileOption.HEADER))) {
+      if (line > 0 && Boolean.FALSE.equals(bool(FileOption.HEADER))) {
         throw new WeirException(
             ErrorCode.BAD_REQUEST,
             FileOption.HEADER_LINE.name(tool)
@@ -191,35 +191,35 @@ public record TextOptions(
     }
 
     @Nullable Boolean skipTotals() {
-      String value = said.get(FileOption.TOTALS);
+      String value = specified.get(FileOption.TOTALS);
       if (value == null) {
         return null;
       }
       return switch (value.toLowerCase(Locale.ROOT)) {
         case "skip" -> true;
         case "keep" -> false;
-        default -> throw refused(FileOption.TOTALS, value);
+        default -> throw invalid(FileOption.TOTALS, value);
       };
     }
 
     @Nullable ZoneId zone() {
-      String value = said.get(FileOption.TIME_ZONE);
+      String value = specified.get(FileOption.TIME_ZONE);
       try {
         return value == null ? null : ZoneId.of(value.equalsIgnoreCase("utc") ? "UTC" : value);
       } catch (DateTimeException unknown) {
-        throw refused(FileOption.TIME_ZONE, String.valueOf(value));
+        throw invalid(FileOption.TIME_ZONE, String.valueOf(value));
       }
     }
 
     int number(FileOption option) {
-      String value = said.getOrDefault(option, "0");
+      String value = specified.getOrDefault(option, "0");
       if (!value.matches("[0-9]{1,9}")) {
-        throw refused(option, value);
+        throw invalid(option, value);
       }
       return Integer.parseInt(value);
     }
 
-    private WeirException refused(FileOption option, String value) {
+    private WeirException invalid(FileOption option, String value) {
       return new WeirException(
           ErrorCode.BAD_REQUEST,
           option.name(tool) + " cannot be '" + value + "'",

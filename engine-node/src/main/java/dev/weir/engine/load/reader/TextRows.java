@@ -32,23 +32,23 @@ record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool t
     try {
       text = source.sample();
     } catch (IOException failure) {
-      throw source.unreadable(failure);
+      throw source.toReadError(failure);
     }
-    CsvSyntax said = options.syntax();
+    CsvSyntax specified = options.syntax();
     Matcher separator = SEPARATOR_LINE.matcher(text);
-    boolean named = options.delimiter() == null && options.skip() == 0 && separator.matches();
-    if (named) {
-      said = said.withDelimiter(separator.group(1));
+    boolean declared = options.delimiter() == null && options.skip() == 0 && separator.matches();
+    if (declared) {
+      specified = specified.withDelimiter(separator.group(1));
     }
     return new TextRows(
         source,
-        SyntaxFinder.find(text, said, named || options.delimiter() != null),
-        named ? 1 : options.skip(),
+        CsvSyntaxDetector.find(text, specified, declared || options.delimiter() != null),
+        declared ? 1 : options.skip(),
         options.tool());
   }
 
   @Override
-  public Rows open(long linesAbove, int width) throws IOException {
+  public RowCursor open(long linesAbove, int width) throws IOException {
     CsvParser parser = new CsvParser(source.reader(), syntax);
     parser.skipLines(Math.max(skip, linesAbove));
     return parser;
@@ -69,7 +69,7 @@ record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool t
   }
 
   @Override
-  public Map<FileOption, String> found() {
+  public Map<FileOption, String> effectiveOptions() {
     Map<FileOption, String> found = new EnumMap<>(FileOption.class);
     found.put(FileOption.ENCODING, source.charset().name().toLowerCase(Locale.ROOT));
     found.put(FileOption.DELIMITER, delimiter().replace("\t", "\\t"));
@@ -82,8 +82,8 @@ record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool t
   }
 
   /** {@link Character#MAX_VALUE} means that the option is disabled. */
-  private static String character(char one) {
-    return one == Character.MAX_VALUE ? "" : String.valueOf(one);
+  private static String character(char c) {
+    return c == Character.MAX_VALUE ? "" : String.valueOf(c);
   }
 
   @Override
@@ -97,7 +97,7 @@ record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool t
   }
 
   @Override
-  public WeirException unreadable(IOException failure) {
-    return source.unreadable(failure);
+  public WeirException toReadError(IOException failure) {
+    return source.toReadError(failure);
   }
 }

@@ -37,57 +37,57 @@ record TextSource(Path file, Charset charset, boolean guessed) {
    * Detects the character set, scanning the whole file because the first non-ASCII byte may come
    * late.
    *
-   * @param said the user-specified character set name; null to detect it
+   * @param encoding the user-specified character set name; null to detect it
    * @throws WeirException BAD_INPUT_FILE if the file is binary, BAD_REQUEST
    */
-  static TextSource of(Path file, @Nullable String said) throws IOException {
+  static TextSource of(Path file, @Nullable String encoding) throws IOException {
     byte[] start;
     try (InputStream in = open(file)) {
       start = in.readNBytes(SAMPLE_BYTES);
     }
-    if (said != null) {
-      Charset named = Charsets.named(said);
-      if (!Charsets.canHaveLines(named, start)) {
-        throw Unreadable.because(new CharacterCodingException(), named);
+    if (encoding != null) {
+      Charset named = CharsetDetector.forName(encoding);
+      if (!CharsetDetector.canHaveLines(named, start)) {
+        throw ReadFailures.toWeirException(new CharacterCodingException(), named);
       }
       return new TextSource(file, named, false);
     }
-    Optional<Charset> marked = Charsets.marked(start);
+    Optional<Charset> marked = CharsetDetector.detectFromPrefix(start);
     if (marked.isPresent()) {
       return new TextSource(file, marked.get(), false);
     }
-    if (Charsets.isBinary(start)) {
+    if (CharsetDetector.isBinary(start)) {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           "the file is not a text file: it contains binary data",
           "Nothing was loaded. Check that the file is not damaged and that its "
               + "extension matches its format.");
     }
-    byte[] foreign = firstNotUtf8(file);
-    return foreign.length == 0
+    byte[] invalidChunk = firstNotUtf8(file);
+    return invalidChunk.length == 0
         ? new TextSource(file, StandardCharsets.UTF_8, false)
-        : new TextSource(file, Charsets.guess(foreign), true);
+        : new TextSource(file, CharsetDetector.guess(invalidChunk), true);
   }
 
   /** Returns the first chunk of the file that is invalid UTF-8, or an empty array. */
   private static byte[] firstNotUtf8(Path file) throws IOException {
     try (InputStream in = open(file)) {
-      byte[] part = in.readNBytes(SAMPLE_BYTES);
-      while (part.length > 0) {
-        int end = Charsets.lastWhole(part);
-        if (!Charsets.canDecode(StandardCharsets.UTF_8, part, end)) {
-          return part;
+      byte[] chunk = in.readNBytes(SAMPLE_BYTES);
+      while (chunk.length > 0) {
+        int end = CharsetDetector.completeUtf8Length(chunk);
+        if (!CharsetDetector.canDecode(StandardCharsets.UTF_8, chunk, end)) {
+          return chunk;
         }
         byte[] more = in.readNBytes(SAMPLE_BYTES);
         if (more.length == 0) {
-          return end < part.length ? part : more;
+          return end < chunk.length ? chunk : more;
         }
-        byte[] next = new byte[part.length - end + more.length];
-        System.arraycopy(part, end, next, 0, part.length - end);
-        System.arraycopy(more, 0, next, part.length - end, more.length);
-        part = next;
+        byte[] next = new byte[chunk.length - end + more.length];
+        System.arraycopy(chunk, end, next, 0, chunk.length - end);
+        System.arraycopy(more, 0, next, chunk.length - end, more.length);
+        chunk = next;
       }
-      return part;
+      return chunk;
     }
   }
 
@@ -96,8 +96,8 @@ record TextSource(Path file, Charset charset, boolean guessed) {
     BufferedInputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
     in.mark(Integer.BYTES);
     int first = 0;
-    for (byte one : in.readNBytes(Integer.BYTES)) {
-      first = first << Byte.SIZE | Byte.toUnsignedInt(one);
+    for (byte b : in.readNBytes(Integer.BYTES)) {
+      first = first << Byte.SIZE | Byte.toUnsignedInt(b);
     }
     in.reset();
     if (first == ZSTD) {
@@ -148,14 +148,14 @@ record TextSource(Path file, Charset charset, boolean guessed) {
       return List.of();
     }
     return List.of(
-        Notes.warning(
+        FileNotes.warning(
             "The file is not UTF-8 and is read as %s. If characters are wrong, specify %s."
                 .formatted(charset.name(), FileOption.ENCODING.name(tool)),
             FileOption.ENCODING));
   }
 
   /** Converts a read failure to a user-facing error. */
-  WeirException unreadable(IOException failure) {
-    return Unreadable.because(failure, charset);
+  WeirException toReadError(IOException failure) {
+    return ReadFailures.toWeirException(failure, charset);
   }
 }

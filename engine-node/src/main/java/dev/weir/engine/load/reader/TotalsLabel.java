@@ -22,7 +22,7 @@ final class TotalsLabel {
   private TotalsLabel() {}
 
   /** Returns the label of the current row, or null if it is not a totals row. */
-  static @Nullable String of(Rows row) {
+  static @Nullable String of(RowCursor row) {
     for (int i = 0; i < Math.min(COLUMNS_MAX, row.size()); i++) {
       String value = row.value(i).strip();
       if (value.isEmpty() || value.length() > LENGTH_MAX || !Character.isLetter(value.charAt(0))) {
@@ -40,13 +40,15 @@ final class TotalsLabel {
     return null;
   }
 
-  private static boolean hasEmptyCell(Rows row) {
-    return SampleRow.of(row).filled() < row.size();
+  private static boolean hasEmptyCell(RowCursor row) {
+    return SampleRow.of(row).nonEmptyCount() < row.size();
   }
 
-  private static boolean hasNumber(Rows row) {
+  private static boolean hasNumber(RowCursor row) {
     return SampleRow.of(row).values().stream()
         .anyMatch(
-            value -> NumberText.plain(value, '.') != null || NumberText.plain(value, ',') != null);
+            value ->
+                NumberParser.normalize(value, '.') != null
+                    || NumberParser.normalize(value, ',') != null);
   }
 }

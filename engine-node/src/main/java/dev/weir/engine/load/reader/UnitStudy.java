@@ -1,6 +1,6 @@
 package dev.weir.engine.load.reader;
 
-import dev.weir.engine.load.reader.ColumnStudy.Place;
+import dev.weir.engine.load.reader.ColumnProfile.LocatedValue;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Set;
@@ -44,7 +44,7 @@ final class UnitStudy {
 
   private long quantities;
   private long misfits;
-  private @Nullable Place first;
+  private @Nullable LocatedValue first;
 
   /** An unknown word counts as a unit if every value repeats it. */
   private @Nullable String word;
@@ -56,18 +56,18 @@ final class UnitStudy {
     // Also keeps the pattern away from all but the first rows of an ordinary column.
     if (misfits > MISFITS_FEW + quantities / MISFITS_SHARE
         || isNumber(value)
-        || ColumnStudy.NULL_MARKERS.contains(value.toLowerCase(Locale.ROOT))) {
+        || ColumnProfile.NULL_MARKERS.contains(value.toLowerCase(Locale.ROOT))) {
       return;
     }
     if (value.length() > VALUE_LENGTH_MAX || !isQuantity(value)) {
       misfits++;
     } else if (quantities++ == 0) {
-      first = new Place(line, value);
+      first = new LocatedValue(line, value);
     }
   }
 
   /** The first number with a unit, if most values that are not plain numbers have one. */
-  @Nullable Place first() {
+  @Nullable LocatedValue first() {
     boolean few = misfits <= MISFITS_FEW + quantities / MISFITS_SHARE;
     return few && quantities > misfits + (word == null ? 0 : 1) ? first : null;
   }
@@ -95,8 +95,8 @@ final class UnitStudy {
   }
 
   private static boolean isNumber(String text) {
-    return IsoText.isWhole(text)
-        || NumberText.plain(text, '.') != null
-        || NumberText.plain(text, ',') != null;
+    return CanonicalValues.isInteger(text)
+        || NumberParser.normalize(text, '.') != null
+        || NumberParser.normalize(text, ',') != null;
   }
 }

@@ -87,7 +87,7 @@ final class Workbook implements RowOrigin {
   }
 
   @Override
-  public Rows open(long linesAbove, int width) throws IOException {
+  public RowCursor open(long linesAbove, int width) throws IOException {
     WorkbookArchive archive = WorkbookArchive.open(file);
     try {
       return new SheetRows(
@@ -105,7 +105,7 @@ final class Workbook implements RowOrigin {
   @Override
   public List<SampleRow> sample(long linesAbove) throws IOException {
     List<SampleRow> rows = new ArrayList<>();
-    try (Rows all = open(linesAbove, 0)) {
+    try (RowCursor all = open(linesAbove, 0)) {
       while (rows.size() < SAMPLE_ROWS && all.next()) {
         if (!all.isBlank()) {
           rows.add(SampleRow.of(all));
@@ -113,11 +113,11 @@ final class Workbook implements RowOrigin {
       }
     }
     int width = rows.stream().mapToInt(SampleRow::size).max().orElse(0);
-    return rows.stream().map(row -> row.widened(width)).toList();
+    return rows.stream().map(row -> row.padded(width)).toList();
   }
 
   @Override
-  public Map<FileOption, String> found() {
+  public Map<FileOption, String> effectiveOptions() {
     return Map.of(FileOption.SHEET, sheet.name());
   }
 
@@ -127,7 +127,7 @@ final class Workbook implements RowOrigin {
     List<String> visible = sheets.stream().filter(each -> !each.hidden()).map(Sheet::name).toList();
     if (options.sheet() == null && visible.size() > 1) {
       notes.add(
-          Notes.warning(
+          FileNotes.warning(
               "The workbook has %d sheets, and only '%s' is read. Select a sheet with %s."
                   .formatted(
                       visible.size(),
@@ -137,7 +137,7 @@ final class Workbook implements RowOrigin {
     }
     if (uncalculated != null) {
       notes.add(
-          Notes.warning(
+          FileNotes.warning(
               uncalculated
                   + ": the formula has no stored result and is read as NULL. Open and save the"
                   + " workbook in a spreadsheet application to calculate its formulas.",
@@ -152,13 +152,13 @@ final class Workbook implements RowOrigin {
   }
 
   @Override
-  public WeirException unreadable(IOException failure) {
+  public WeirException toReadError(IOException failure) {
     return damaged(failure);
   }
 
   static WeirException damaged(IOException failure) {
     return failure instanceof ClosedByInterruptException
-        ? Unreadable.because(failure, null)
+        ? ReadFailures.toWeirException(failure, null)
         : new WeirException(
             ErrorCode.BAD_INPUT_FILE,
             "the file is not an .xlsx workbook, or it is damaged",

@@ -37,7 +37,7 @@ final class WorkbookArchive implements Closeable {
    */
   private static final int ENTRIES_MAX = 1 << 20;
 
-  private static final String USUAL_WORKBOOK = "xl/workbook.xml";
+  private static final String DEFAULT_WORKBOOK_PATH = "xl/workbook.xml";
 
   /** A sheet and the path of its XML file. */
   record Sheet(String name, String path, boolean hidden) {}
@@ -69,7 +69,7 @@ final class WorkbookArchive implements Closeable {
   }
 
   private void readWorkbook() throws IOException {
-    String path = find(readRelationships(""), "officeDocument", USUAL_WORKBOOK).orElse("");
+    String path = find(readRelationships(""), "officeDocument", DEFAULT_WORKBOOK_PATH).orElse("");
     relationships = readRelationships(path);
     Map<String, Relationship> byId = new HashMap<>();
     relationships.forEach(relationship -> byId.put(relationship.id(), relationship));
@@ -113,12 +113,12 @@ final class WorkbookArchive implements Closeable {
    * Returns the path of the related part of this type, or else the default path; empty if that part
    * is missing.
    */
-  private Optional<String> find(List<Relationship> among, String type, String usual) {
-    return among.stream()
+  private Optional<String> find(List<Relationship> candidates, String type, String defaultPath) {
+    return candidates.stream()
         .filter(relationship -> relationship.type().endsWith("/" + type))
         .map(Relationship::path)
         .findFirst()
-        .or(() -> Optional.of(usual))
+        .or(() -> Optional.of(defaultPath))
         .filter(entries::containsKey);
   }
 

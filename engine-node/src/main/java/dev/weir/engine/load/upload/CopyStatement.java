@@ -32,7 +32,8 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
   static final String ARCHIVE = "archive";
 
   private static final String COLUMNS = "columns";
-  private static final Set<String> NOT_OPTIONS = Set.of("format", "name", ORIGIN, COLUMNS, ARCHIVE);
+  private static final Set<String> RESERVED_PARAMETERS =
+      Set.of("format", "name", ORIGIN, COLUMNS, ARCHIVE);
 
   /**
    * @param table {@code namespace.table}
@@ -47,7 +48,7 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
     new TreeMap<>(parameters)
         .forEach(
             (name, values) -> {
-              if (!NOT_OPTIONS.contains(name)) {
+              if (!RESERVED_PARAMETERS.contains(name)) {
                 options.add(optionName(name) + " " + SqlText.string(values.getLast()));
               }
             });
@@ -79,14 +80,14 @@ public record CopyStatement(String table, List<String> columns, List<String> opt
 
   /** Quotes {@code namespace.table}, splitting it at the last dot. */
   private static String tableName(String table) {
-    int point = table.lastIndexOf('.');
-    if (point <= 0 || point == table.length() - 1) {
+    int dot = table.lastIndexOf('.');
+    if (dot <= 0 || dot == table.length() - 1) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'" + table + "' is not a valid table name.",
           "Write it as namespace.table.");
     }
-    return SqlText.name(table.substring(0, point)) + "." + SqlText.name(table.substring(point + 1));
+    return SqlText.name(table.substring(0, dot)) + "." + SqlText.name(table.substring(dot + 1));
   }
 
   /**

@@ -24,10 +24,10 @@ public final class LocalUploads implements FileUploads {
   private static final Logger LOG = LoggerFactory.getLogger(LocalUploads.class);
 
   private final QueryGateway gateway;
-  private final UploadFolder uploads;
+  private final UploadDirectory uploads;
   private final Previewer previewer;
 
-  public LocalUploads(QueryGateway gateway, UploadFolder uploads, Previewer previewer) {
+  public LocalUploads(QueryGateway gateway, UploadDirectory uploads, Previewer previewer) {
     this.gateway = gateway;
     this.uploads = uploads;
     this.previewer = previewer;
@@ -39,29 +39,29 @@ public final class LocalUploads implements FileUploads {
     /**
      * @throws InterruptedException if the process is shutting down
      */
-    FilePreview preview(FileUpload sent, Upload file) throws InterruptedException;
+    FilePreview preview(FileUpload request, Upload file) throws InterruptedException;
   }
 
   @Override
-  public QueryStatus load(FileUpload sent, InputStream body) throws IOException {
-    CopyStatement copy = CopyStatement.of(sent.table(), sent.format(), sent.options());
-    List<Upload> files = receive(sent, body);
+  public QueryStatus load(FileUpload request, InputStream body) throws IOException {
+    CopyStatement copy = CopyStatement.of(request.table(), request.format(), request.options());
+    List<Upload> files = receive(request, body);
     try {
       String sql = copy.from(files.stream().map(Upload::reference).toList());
       QueryHandle query =
-          gateway.submit(QueryRequest.of(sent.caller(), sql, Origin.of(originOf(sent))));
+          gateway.submit(QueryRequest.of(request.caller(), sql, Origin.of(originOf(request))));
       discardAtEnd(query, files);
       return query.status();
-    } catch (RuntimeException refused) {
+    } catch (RuntimeException failure) {
       files.forEach(this::discard);
-      throw refused;
+      throw failure;
     }
   }
 
-  private List<Upload> receive(FileUpload sent, InputStream body) throws IOException {
-    List<String> archive = sent.options().getOrDefault(CopyStatement.ARCHIVE, List.of());
+  private List<Upload> receive(FileUpload request, InputStream body) throws IOException {
+    List<String> archive = request.options().getOrDefault(CopyStatement.ARCHIVE, List.of());
     if (archive.isEmpty()) {
-      return List.of(uploads.receive(sent.caller(), sent.fileName(), sent.bytes(), body));
+      return List.of(uploads.receive(request.caller(), request.fileName(), request.bytes(), body));
     }
     if (!archive.getLast().equals("tar")) {
       throw new WeirException(
@@ -69,14 +69,14 @@ public final class LocalUploads implements FileUploads {
           "unsupported archive format " + archive.getLast(),
           "Send several files as a tar archive, with archive=tar.");
     }
-    return uploads.receiveTar(sent.caller(), body);
+    return uploads.receiveTar(request.caller(), body);
   }
 
   @Override
-  public FilePreview preview(FileUpload sent, InputStream body) throws IOException {
-    Upload upload = uploads.receive(sent.caller(), sent.fileName(), sent.bytes(), body);
+  public FilePreview preview(FileUpload request, InputStream body) throws IOException {
+    Upload upload = uploads.receive(request.caller(), request.fileName(), request.bytes(), body);
     try {
-      return previewer.preview(sent, upload);
+      return previewer.preview(request, upload);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WeirException(ErrorCode.UNAVAILABLE, "the server is shutting down");
@@ -86,9 +86,9 @@ public final class LocalUploads implements FileUploads {
   }
 
   /** The CLI identifies itself with a parameter; any other request counts as a REST client. */
-  private static Origin.Kind originOf(FileUpload sent) {
-    List<String> said = sent.options().getOrDefault(CopyStatement.ORIGIN, List.of());
-    return said.contains(Origin.Kind.CLI.name()) ? Origin.Kind.CLI : Origin.Kind.REST;
+  private static Origin.Kind originOf(FileUpload request) {
+    List<String> origins = request.options().getOrDefault(CopyStatement.ORIGIN, List.of());
+    return origins.contains(Origin.Kind.CLI.name()) ? Origin.Kind.CLI : Origin.Kind.REST;
   }
 
   private void discardAtEnd(QueryHandle query, List<Upload> files) {
@@ -104,8 +104,8 @@ public final class LocalUploads implements FileUploads {
   private void discard(Upload upload) {
     try {
       uploads.discard(upload);
-    } catch (IOException left) {
-      LOG.warn("upload.not_deleted id=" + upload.id(), left);
+    } catch (IOException failure) {
+      LOG.warn("upload.not_deleted id=" + upload.id(), failure);
     }
   }
 }

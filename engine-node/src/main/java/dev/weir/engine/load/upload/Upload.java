@@ -16,6 +16,6 @@ public record Upload(String id, Caller owner, String fileName, Path file, long b
 
   /** Returns the reference used in {@code COPY … FROM}. */
   public String reference() {
-    return UploadFolder.REFERENCE_PREFIX + id;
+    return UploadDirectory.REFERENCE_PREFIX + id;
   }
 }

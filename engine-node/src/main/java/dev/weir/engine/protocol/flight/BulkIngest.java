@@ -38,7 +38,7 @@ final class BulkIngest {
   CopyStatement copy(
       CommandStatementIngest command, Caller caller, String schema, List<String> columns) {
     requireSupported(command);
-    TableDefinitionOptions wanted = command.getTableDefinitionOptions();
+    TableDefinitionOptions definition = command.getTableDefinitionOptions();
     String namespace = command.hasSchema() ? command.getSchema() : schema;
     // As in SQL, the table name may include the namespace.
     boolean qualified = !command.hasSchema() && command.getTable().contains(".");
@@ -46,31 +46,32 @@ final class BulkIngest {
         qualified
             ? command.getTable()
             : (namespace.isEmpty() ? "default" : namespace) + "." + command.getTable();
-    Optional<CatalogRelation> there =
+    Optional<CatalogRelation> target =
         catalog.relations(caller).stream()
             .filter(each -> (each.namespace() + "." + each.name()).equalsIgnoreCase(table))
             .findFirst();
-    if (there.isEmpty()
-        && wanted.getIfNotExist() == TableNotExistOption.TABLE_NOT_EXIST_OPTION_FAIL) {
+    if (target.isEmpty()
+        && definition.getIfNotExist() == TableNotExistOption.TABLE_NOT_EXIST_OPTION_FAIL) {
       throw new WeirException(
           ErrorCode.TABLE_NOT_FOUND,
           "table " + table + " does not exist",
           "Use the ingest mode create.");
     }
-    TableExistsOption existing = wanted.getIfExists();
-    if (there.isPresent() && word(existing).equals("fail")) {
+    TableExistsOption existing = definition.getIfExists();
+    if (target.isPresent() && modeName(existing).equals("fail")) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
           "table " + table + " already exists",
           "Use the ingest mode append or replace, or choose another table name.");
     }
     Map<String, List<String>> options = new HashMap<>();
-    List<String> key = there.map(relation -> relation.primaryKey().get()).orElse(List.of());
-    options.put("if_exists", List.of(word(existing)));
-    boolean appends = there.isPresent() && existing == TableExistsOption.TABLE_EXISTS_OPTION_APPEND;
+    List<String> key = target.map(relation -> relation.primaryKey().get()).orElse(List.of());
+    options.put("if_exists", List.of(modeName(existing)));
+    boolean appends =
+        target.isPresent() && existing == TableExistsOption.TABLE_EXISTS_OPTION_APPEND;
     if (!appends) {
-      boolean kept = !key.isEmpty() && key.stream().allMatch(name -> contains(columns, name));
-      key = kept ? key : List.of(ROW_ID);
+      boolean keyPresent = !key.isEmpty() && key.stream().allMatch(name -> contains(columns, name));
+      key = keyPresent ? key : List.of(ROW_ID);
       options.put("primary_key", List.of(String.join(",", key)));
     }
     if (key.equals(List.of(ROW_ID)) && !contains(columns, ROW_ID)) {
@@ -91,7 +92,7 @@ final class BulkIngest {
           "multi-statement transactions are not supported",
           "Enable auto-commit: every ingest commits on its own.");
     }
-    if (command.hasCatalog() && !command.getCatalog().equals(CatalogCalls.CATALOG)) {
+    if (command.hasCatalog() && !command.getCatalog().equals(FlightMetadataCalls.CATALOG)) {
       throw notSupported(
           "catalog " + command.getCatalog() + " does not exist",
           "Omit the catalog, or use the catalog weir.");
@@ -106,7 +107,7 @@ final class BulkIngest {
     return columns.stream().anyMatch(column -> column.equalsIgnoreCase(name));
   }
 
-  private static String word(TableExistsOption existing) {
+  private static String modeName(TableExistsOption existing) {
     return switch (existing) {
       case TABLE_EXISTS_OPTION_APPEND -> "append";
       case TABLE_EXISTS_OPTION_REPLACE -> "replace";

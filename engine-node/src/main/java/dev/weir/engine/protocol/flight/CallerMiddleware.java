@@ -76,7 +76,7 @@ final class CallerMiddleware implements FlightServerMiddleware {
         String token = password(header.substring(BASIC.length()).strip());
         return new CallerMiddleware(authenticator.authenticate(token), token);
       }
-      throw refused("The request has no access token.");
+      throw unauthenticated("The request has no access token.");
     }
 
     private static String password(String credentials) {
@@ -85,15 +85,15 @@ final class CallerMiddleware implements FlightServerMiddleware {
         byte[] decoded = Base64.getDecoder().decode(credentials);
         parts = new String(decoded, StandardCharsets.UTF_8).split(":", 2);
       } catch (IllegalArgumentException malformed) {
-        throw refused("The credentials are malformed.");
+        throw unauthenticated("The credentials are malformed.");
       }
       if (parts.length != 2 || !parts[0].equals(USER)) {
-        throw refused("Password authentication requires the user name 'token'.");
+        throw unauthenticated("Password authentication requires the user name 'token'.");
       }
       return parts[1];
     }
 
-    private static WeirException refused(String message) {
+    private static WeirException unauthenticated(String message) {
       return new WeirException(
           ErrorCode.UNAUTHENTICATED,
           message,

@@ -28,7 +28,7 @@ final class FlightErrors {
 
   static FlightRuntimeException translate(Throwable failure) {
     return switch (failure) {
-      case FlightRuntimeException done -> done;
+      case FlightRuntimeException translated -> translated;
       case WeirException known -> translate(known);
       default -> {
         LOG.error("flight.unexpected_failure", failure);

@@ -5,8 +5,8 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
-import dev.weir.engine.analyzer.resolve.MetadataCache;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -16,9 +16,9 @@ import org.apache.iceberg.types.Types.NestedField;
 /** A {@link RelationCatalog} backed by the meta service and the Iceberg metadata files. */
 public final class MetaRelationCatalog implements RelationCatalog {
   private final MetaClient meta;
-  private final MetadataCache metadata;
+  private final IcebergMetadataCache metadata;
 
-  public MetaRelationCatalog(MetaClient meta, MetadataCache metadata) {
+  public MetaRelationCatalog(MetaClient meta, IcebergMetadataCache metadata) {
     this.meta = meta;
     this.metadata = metadata;
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class RunningStatements {
   private final int max;
   private final Set<Run> runs = ConcurrentHashMap.newKeySet();
-  private final AbsentClients absent = new AbsentClients();
+  private final NonFetchingClients nonFetching = new NonFetchingClients();
 
   RunningStatements(int max) {
     this.max = max;
@@ -43,8 +43,8 @@ final class RunningStatements {
    * use, the rest being reserved for actual fetches, or if the principal recently failed to fetch a
    * result.
    */
-  @Nullable Run beginAhead(StatementTicket ticket, Caller caller) {
-    return runs.size() >= max / 2 || absent.contains(caller) ? null : add(ticket, caller);
+  @Nullable Run beginEager(StatementTicket ticket, Caller caller) {
+    return runs.size() >= max / 2 || nonFetching.contains(caller) ? null : add(ticket, caller);
   }
 
   private Run add(StatementTicket ticket, Caller caller) {
@@ -57,7 +57,7 @@ final class RunningStatements {
    * Attaches a sink to the caller's existing run of exactly this ticket. Returns whether a run
    * accepted the sink.
    */
-  boolean handOver(StatementTicket ticket, Caller caller, Function<Run, StreamSink> sink) {
+  boolean attach(StatementTicket ticket, Caller caller, Function<Run, StreamSink> sink) {
     return runs.stream()
         .filter(run -> run.ticket.isSame(ticket) && run.belongsTo(caller))
         .anyMatch(run -> run.sink.sendTo(sink.apply(run)));
@@ -77,7 +77,7 @@ final class RunningStatements {
   final class Run implements AutoCloseable {
     private final StatementTicket ticket;
     private final Caller caller;
-    private final AwaitedSink sink = new AwaitedSink(this::forget);
+    private final DeferredSink sink = new DeferredSink(this::onFetchTimeout);
     // Guarded by this.
     private @Nullable QueryHandle query;
     private boolean cancelled;
@@ -96,7 +96,7 @@ final class RunningStatements {
     }
 
     /** Returns the sink that receives the rows. */
-    AwaitedSink sink() {
+    DeferredSink sink() {
       return sink;
     }
 
@@ -131,8 +131,8 @@ final class RunningStatements {
       cancel();
     }
 
-    private void forget() {
-      absent.add(caller);
+    private void onFetchTimeout() {
+      nonFetching.add(caller);
       cancel();
     }
 

@@ -147,7 +147,7 @@ final class SessionMiddleware implements FlightServerMiddleware {
   private static String decode(String value) {
     try {
       return new String(Base64.getUrlDecoder().decode(value), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException notOurs) {
+    } catch (IllegalArgumentException malformed) {
       return "";
     }
   }

@@ -60,13 +60,13 @@ final class SqlProducer implements FlightSqlProducer {
   private static final String OPTION_CLUSTER = "cluster";
 
   private final StatementCalls statements;
-  private final CatalogCalls catalog;
+  private final FlightMetadataCalls catalog;
   private final SqlInfoBuilder serverInfo;
   private final BufferAllocator allocator;
 
   SqlProducer(
       StatementCalls statements,
-      CatalogCalls catalog,
+      FlightMetadataCalls catalog,
       SqlInfoBuilder serverInfo,
       BufferAllocator allocator) {
     this.statements = statements;
@@ -103,10 +103,10 @@ final class SqlProducer implements FlightSqlProducer {
       CommandStatementUpdate command,
       CallContext context,
       FlightStream rows,
-      StreamListener<PutResult> answer) {
+      StreamListener<PutResult> response) {
     Caller caller = caller(context);
     SessionMiddleware session = SessionMiddleware.of(context);
-    return () -> answerCount(statements.update(caller, command.getQuery(), session), answer);
+    return () -> respondWithCount(statements.update(caller, command.getQuery(), session), response);
   }
 
   @Override
@@ -114,10 +114,10 @@ final class SqlProducer implements FlightSqlProducer {
       CommandStatementIngest command,
       CallContext context,
       FlightStream rows,
-      StreamListener<PutResult> answer) {
+      StreamListener<PutResult> response) {
     Caller caller = caller(context);
     ClientSession session = session(context);
-    return () -> answerCount(statements.ingest(caller, command, session, rows), answer);
+    return () -> respondWithCount(statements.ingest(caller, command, session, rows), response);
   }
 
   // Prepared statements
@@ -127,8 +127,8 @@ final class SqlProducer implements FlightSqlProducer {
       ActionCreatePreparedStatementRequest request,
       CallContext context,
       StreamListener<Result> listener) {
-    Message made = statements.prepare(caller(context), request.getQuery(), session(context));
-    listener.onNext(new Result(Any.pack(made).toByteArray()));
+    Message result = statements.prepare(caller(context), request.getQuery(), session(context));
+    listener.onNext(new Result(Any.pack(result).toByteArray()));
     listener.onCompleted();
   }
 
@@ -172,11 +172,11 @@ final class SqlProducer implements FlightSqlProducer {
       CommandPreparedStatementQuery command,
       CallContext context,
       FlightStream rows,
-      StreamListener<PutResult> answer) {
+      StreamListener<PutResult> response) {
     Caller caller = caller(context);
     return () -> {
       statements.bind(caller, command.getPreparedStatementHandle(), rows);
-      answer.onCompleted();
+      response.onCompleted();
     };
   }
 
@@ -185,13 +185,13 @@ final class SqlProducer implements FlightSqlProducer {
       CommandPreparedStatementUpdate command,
       CallContext context,
       FlightStream rows,
-      StreamListener<PutResult> answer) {
+      StreamListener<PutResult> response) {
     Caller caller = caller(context);
     SessionMiddleware session = SessionMiddleware.of(context);
     return () ->
-        answerCount(
+        respondWithCount(
             statements.updatePrepared(caller, command.getPreparedStatementHandle(), session, rows),
-            answer);
+            response);
   }
 
   // Cancellation
@@ -240,7 +240,8 @@ final class SqlProducer implements FlightSqlProducer {
       StreamListener<GetSessionOptionsResult> listener) {
     Map<String, SessionOptionValue> options = new HashMap<>();
     options.put(
-        OPTION_CATALOG, SessionOptionValueFactory.makeSessionOptionValue(CatalogCalls.CATALOG));
+        OPTION_CATALOG,
+        SessionOptionValueFactory.makeSessionOptionValue(FlightMetadataCalls.CATALOG));
     String schema = SessionMiddleware.of(context).schema();
     if (schema != null) {
       options.put(OPTION_SCHEMA, SessionOptionValueFactory.makeSessionOptionValue(schema));
@@ -269,18 +270,18 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public FlightInfo getFlightInfoCatalogs(
       CommandGetCatalogs command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(command, descriptor, Schemas.GET_CATALOGS_SCHEMA);
+    return FlightMetadataCalls.info(command, descriptor, Schemas.GET_CATALOGS_SCHEMA);
   }
 
   @Override
   public void getStreamCatalogs(CallContext context, ServerStreamListener listener) {
-    CatalogCalls.catalogs().send(listener, allocator);
+    FlightMetadataCalls.catalogs().send(listener, allocator);
   }
 
   @Override
   public FlightInfo getFlightInfoSchemas(
       CommandGetDbSchemas command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(command, descriptor, Schemas.GET_SCHEMAS_SCHEMA);
+    return FlightMetadataCalls.info(command, descriptor, Schemas.GET_SCHEMAS_SCHEMA);
   }
 
   @Override
@@ -292,7 +293,7 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public FlightInfo getFlightInfoTables(
       CommandGetTables command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(
+    return FlightMetadataCalls.info(
         command,
         descriptor,
         command.getIncludeSchema()
@@ -309,18 +310,18 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public FlightInfo getFlightInfoTableTypes(
       CommandGetTableTypes command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(command, descriptor, Schemas.GET_TABLE_TYPES_SCHEMA);
+    return FlightMetadataCalls.info(command, descriptor, Schemas.GET_TABLE_TYPES_SCHEMA);
   }
 
   @Override
   public void getStreamTableTypes(CallContext context, ServerStreamListener listener) {
-    CatalogCalls.tableTypes().send(listener, allocator);
+    FlightMetadataCalls.tableTypes().send(listener, allocator);
   }
 
   @Override
   public FlightInfo getFlightInfoPrimaryKeys(
       CommandGetPrimaryKeys command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(command, descriptor, Schemas.GET_PRIMARY_KEYS_SCHEMA);
+    return FlightMetadataCalls.info(command, descriptor, Schemas.GET_PRIMARY_KEYS_SCHEMA);
   }
 
   @Override
@@ -334,37 +335,37 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public FlightInfo getFlightInfoExportedKeys(
       CommandGetExportedKeys command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(command, descriptor, Schemas.GET_EXPORTED_KEYS_SCHEMA);
+    return FlightMetadataCalls.info(command, descriptor, Schemas.GET_EXPORTED_KEYS_SCHEMA);
   }
 
   @Override
   public void getStreamExportedKeys(
       CommandGetExportedKeys command, CallContext context, ServerStreamListener listener) {
-    new AnswerRows(Schemas.GET_EXPORTED_KEYS_SCHEMA).send(listener, allocator);
+    new MetadataRows(Schemas.GET_EXPORTED_KEYS_SCHEMA).send(listener, allocator);
   }
 
   @Override
   public FlightInfo getFlightInfoImportedKeys(
       CommandGetImportedKeys command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(command, descriptor, Schemas.GET_IMPORTED_KEYS_SCHEMA);
+    return FlightMetadataCalls.info(command, descriptor, Schemas.GET_IMPORTED_KEYS_SCHEMA);
   }
 
   @Override
   public void getStreamImportedKeys(
       CommandGetImportedKeys command, CallContext context, ServerStreamListener listener) {
-    new AnswerRows(Schemas.GET_IMPORTED_KEYS_SCHEMA).send(listener, allocator);
+    new MetadataRows(Schemas.GET_IMPORTED_KEYS_SCHEMA).send(listener, allocator);
   }
 
   @Override
   public FlightInfo getFlightInfoCrossReference(
       CommandGetCrossReference command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(command, descriptor, Schemas.GET_CROSS_REFERENCE_SCHEMA);
+    return FlightMetadataCalls.info(command, descriptor, Schemas.GET_CROSS_REFERENCE_SCHEMA);
   }
 
   @Override
   public void getStreamCrossReference(
       CommandGetCrossReference command, CallContext context, ServerStreamListener listener) {
-    new AnswerRows(Schemas.GET_CROSS_REFERENCE_SCHEMA).send(listener, allocator);
+    new MetadataRows(Schemas.GET_CROSS_REFERENCE_SCHEMA).send(listener, allocator);
   }
 
   // Server information
@@ -372,7 +373,7 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public FlightInfo getFlightInfoSqlInfo(
       CommandGetSqlInfo command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(command, descriptor, Schemas.GET_SQL_INFO_SCHEMA);
+    return FlightMetadataCalls.info(command, descriptor, Schemas.GET_SQL_INFO_SCHEMA);
   }
 
   @Override
@@ -384,7 +385,7 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public FlightInfo getFlightInfoTypeInfo(
       CommandGetXdbcTypeInfo command, CallContext context, FlightDescriptor descriptor) {
-    return CatalogCalls.info(command, descriptor, Schemas.GET_TYPE_INFO_SCHEMA);
+    return FlightMetadataCalls.info(command, descriptor, Schemas.GET_TYPE_INFO_SCHEMA);
   }
 
   @Override
@@ -412,19 +413,19 @@ final class SqlProducer implements FlightSqlProducer {
     return SessionMiddleware.of(context).session();
   }
 
-  private void answerCount(long rows, StreamListener<PutResult> answer) {
+  private void respondWithCount(long rows, StreamListener<PutResult> response) {
     byte[] result = DoPutUpdateResult.newBuilder().setRecordCount(rows).build().toByteArray();
     try (ArrowBuf buffer = allocator.buffer(result.length)) {
       buffer.writeBytes(result);
-      answer.onNext(PutResult.metadata(buffer));
+      response.onNext(PutResult.metadata(buffer));
     }
-    answer.onCompleted();
+    response.onCompleted();
   }
 
   private @Nullable ErrorValue setOption(
       String name, SessionOptionValue value, CallContext context) {
     SessionMiddleware session = SessionMiddleware.of(context);
-    String text = value.acceptVisitor(new TextOption());
+    String text = value.acceptVisitor(new StringOptionVisitor());
     return switch (name) {
       case OPTION_SCHEMA -> {
         if (text == null && !value.isEmpty()) {
@@ -445,7 +446,8 @@ final class SqlProducer implements FlightSqlProducer {
         }
         yield null;
       }
-      case OPTION_CATALOG -> CatalogCalls.CATALOG.equals(text) ? null : ErrorValue.INVALID_VALUE;
+      case OPTION_CATALOG ->
+          FlightMetadataCalls.CATALOG.equals(text) ? null : ErrorValue.INVALID_VALUE;
       default -> ErrorValue.INVALID_NAME;
     };
   }

@@ -13,8 +13,8 @@ import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.UseClusterCommand;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.CopyStatement;
-import dev.weir.engine.protocol.flight.PreparedStatements.PreparedStatement;
-import dev.weir.engine.result.SqlTypes;
+import dev.weir.engine.protocol.flight.PreparedStatementRegistry.PreparedStatement;
+import dev.weir.engine.result.ArrowTypeMapping;
 import dev.weir.sql.SqlText;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -43,15 +43,15 @@ final class StatementCalls {
   private final BufferAllocator allocator;
   private final Executor streams;
   private final RunningStatements running;
-  private final PreparedStatements prepared;
+  private final PreparedStatementRegistry prepared;
   private final BulkIngest ingest;
-  private final SentRows sent;
+  private final IngestStager stager;
 
   /**
    * Creates the handler.
    *
    * @param catalog looks up the target table of an ingest
-   * @param sent stages incoming rows
+   * @param stager stages incoming rows
    * @param allocator allocates outgoing batches
    * @param streams threads that may block for as long as a client takes to read
    */
@@ -59,7 +59,7 @@ final class StatementCalls {
       FlightConfig config,
       EngineGateway gateway,
       RelationCatalog catalog,
-      SentRows sent,
+      IngestStager stager,
       BufferAllocator allocator,
       Executor streams) {
     this.config = config;
@@ -67,10 +67,11 @@ final class StatementCalls {
     this.allocator = allocator;
     this.streams = streams;
     this.ingest = new BulkIngest(catalog);
-    this.sent = sent;
+    this.stager = stager;
     this.running = new RunningStatements(config.streamsMax());
     this.prepared =
-        new PreparedStatements(config.preparedMaxPerPrincipal(), config.preparedIdleMillis());
+        new PreparedStatementRegistry(
+            config.preparedMaxPerPrincipal(), config.preparedIdleMillis());
   }
 
   /** Returns a statement's schema and ticket. An update is executed immediately instead. */
@@ -79,18 +80,19 @@ final class StatementCalls {
     ClientSession session = client.session();
     QueryRequest request = request(caller, sql, session, List.of());
     String kind = gateway.kind(request);
-    if (!StatementKind.answersRows(kind)) {
-      return changed(execute(request, kind, client), descriptor);
+    if (!StatementKind.returnsRows(kind)) {
+      return updateInfo(execute(request, kind, client), descriptor);
     }
     StatementTicket ticket = StatementTicket.of(sql, session, new byte[0]);
-    RunningStatements.Run ahead = runAhead(caller, ticket);
+    RunningStatements.Run eager = startEagerly(caller, ticket);
     try {
-      return info(ticket, SqlTypes.schemaOf(gateway.describe(request).columns()), descriptor);
-    } catch (WeirException refused) {
-      if (ahead != null) {
-        ahead.abandon();
+      return info(
+          ticket, ArrowTypeMapping.schemaOf(gateway.describe(request).columns()), descriptor);
+    } catch (WeirException failure) {
+      if (eager != null) {
+        eager.abandon();
       }
-      throw refused;
+      throw failure;
     }
   }
 
@@ -102,24 +104,25 @@ final class StatementCalls {
     PreparedStatement statement = prepared.find(handle, caller);
     StatementTicket ticket = statement.ticket(client.cluster());
     String kind = statement.description().kind();
-    if (!StatementKind.answersRows(kind)) {
-      List<@Nullable Object> parameters = Parameters.unpack(ticket.parameters(), allocator);
-      return changed(
+    if (!StatementKind.returnsRows(kind)) {
+      List<@Nullable Object> parameters = FlightParameters.unpack(ticket.parameters(), allocator);
+      return updateInfo(
           execute(request(caller, ticket.sql(), ticket.session(), parameters), kind, client),
           descriptor);
     }
-    var unused = runAhead(caller, ticket);
-    return info(ticket, SqlTypes.schemaOf(statement.columns()), descriptor);
+    var unused = startEagerly(caller, ticket);
+    return info(ticket, ArrowTypeMapping.schemaOf(statement.columns()), descriptor);
   }
 
   /** Returns the schema of a statement's result. */
   Schema schema(Caller caller, String sql, ClientSession session) {
-    return SqlTypes.schemaOf(gateway.describe(request(caller, sql, session, List.of())).columns());
+    return ArrowTypeMapping.schemaOf(
+        gateway.describe(request(caller, sql, session, List.of())).columns());
   }
 
   /** Returns the schema of a prepared statement's result. */
   Schema preparedSchema(Caller caller, ByteString handle) {
-    return SqlTypes.schemaOf(prepared.find(handle, caller).columns());
+    return ArrowTypeMapping.schemaOf(prepared.find(handle, caller).columns());
   }
 
   /** Returns the ticket for a prepared statement that the client fetches by handle. */
@@ -135,15 +138,15 @@ final class StatementCalls {
     StatementDescription description = gateway.describe(request(caller, sql, session, List.of()));
     ByteString handle = prepared.add(caller, sql, session, description);
     Schema result =
-        StatementKind.answersRows(description.kind())
-            ? SqlTypes.schemaOf(description.columns())
+        StatementKind.returnsRows(description.kind())
+            ? ArrowTypeMapping.schemaOf(description.columns())
             : new Schema(List.of());
     return ActionCreatePreparedStatementResult.newBuilder()
         .setPreparedStatementHandle(handle)
         .setDatasetSchema(ByteString.copyFrom(result.serializeAsMessage()))
         .setParameterSchema(
             ByteString.copyFrom(
-                Parameters.schemaOf(description.parameterTypes()).serializeAsMessage()))
+                FlightParameters.schemaOf(description.parameterTypes()).serializeAsMessage()))
         .build();
   }
 
@@ -166,7 +169,7 @@ final class StatementCalls {
                 + "for updates.");
       }
       if (batch.getRowCount() == 1) {
-        statement.bind(Parameters.pack(batch), columns(caller, statement, batch));
+        statement.bind(FlightParameters.pack(batch), columns(caller, statement, batch));
       }
     }
   }
@@ -174,19 +177,20 @@ final class StatementCalls {
   /** Returns the result columns, which can depend on the parameter types that the client chose. */
   private List<ResultColumn> columns(
       Caller caller, PreparedStatement statement, VectorSchemaRoot row) {
-    requireAll(statement, row);
-    return Parameters.isAnnounced(row.getSchema(), statement.description().parameterTypes())
+    requireAllParameters(statement, row);
+    return FlightParameters.matchesAdvertised(
+            row.getSchema(), statement.description().parameterTypes())
         ? statement.description().columns()
-        : gateway.describe(request(caller, statement, Parameters.row(row, 0))).columns();
+        : gateway.describe(request(caller, statement, FlightParameters.row(row, 0))).columns();
   }
 
-  private static void requireAll(PreparedStatement statement, VectorSchemaRoot bound) {
-    int wanted = statement.description().parameterTypes().size();
-    int given = bound.getFieldVectors().size();
-    if (given != wanted) {
+  private static void requireAllParameters(PreparedStatement statement, VectorSchemaRoot bound) {
+    int expected = statement.description().parameterTypes().size();
+    int actual = bound.getFieldVectors().size();
+    if (actual != expected) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "the statement has " + wanted + " parameters but received " + given + " values",
+          "the statement has " + expected + " parameters but received " + actual + " values",
           "Bind a value, which may be NULL, to every ? placeholder.");
     }
   }
@@ -233,14 +237,15 @@ final class StatementCalls {
       return execute(request, statement.description().kind(), client);
     }
     VectorSchemaRoot batch = rows.getRoot();
-    requireAll(statement, batch);
-    if (batch.getRowCount() > 1 && gateway.takesRows(request)) {
-      return sent.with(caller, rows, true, file -> update(request.withParameterRows(file)));
+    requireAllParameters(statement, batch);
+    if (batch.getRowCount() > 1 && gateway.supportsBatch(request)) {
+      return stager.withStagedFile(
+          caller, rows, true, file -> update(request.withParameterRows(file)));
     }
     long changed = 0;
     do {
       for (int row = 0; row < batch.getRowCount(); row++) {
-        changed += update(request.withParameters(Parameters.row(batch, row)));
+        changed += update(request.withParameters(FlightParameters.row(batch, row)));
       }
     } while (rows.next());
     return changed;
@@ -251,7 +256,7 @@ final class StatementCalls {
       Caller caller, CommandStatementIngest command, ClientSession session, FlightStream rows) {
     List<String> columns = rows.getSchema().getFields().stream().map(Field::getName).toList();
     CopyStatement copy = ingest.copy(command, caller, session.namespace(), columns);
-    return sent.with(
+    return stager.withStagedFile(
         caller, rows, false, file -> update(request(caller, copy.from(file), session, List.of())));
   }
 
@@ -260,7 +265,7 @@ final class StatementCalls {
    * is started now unless GetFlightInfo already started it.
    */
   void stream(Caller caller, StatementTicket ticket, ServerStreamListener listener) {
-    if (!running.handOver(ticket, caller, run -> sinkOf(listener, run))) {
+    if (!running.attach(ticket, caller, run -> sinkOf(listener, run))) {
       RunningStatements.Run run = running.begin(ticket, caller);
       boolean unused = run.sink().sendTo(sinkOf(listener, run));
       start(run);
@@ -271,8 +276,8 @@ final class StatementCalls {
     return new StreamSink(listener, allocator, config.stalledMillisMax(), run);
   }
 
-  private RunningStatements.@Nullable Run runAhead(Caller caller, StatementTicket ticket) {
-    RunningStatements.Run run = running.beginAhead(ticket, caller);
+  private RunningStatements.@Nullable Run startEagerly(Caller caller, StatementTicket ticket) {
+    RunningStatements.Run run = running.beginEager(ticket, caller);
     if (run != null) {
       start(run);
     }
@@ -282,9 +287,9 @@ final class StatementCalls {
   private void start(RunningStatements.Run run) {
     try {
       streams.execute(() -> run(run));
-    } catch (RuntimeException refused) {
+    } catch (RuntimeException failure) {
       run.close();
-      throw refused;
+      throw failure;
     }
   }
 
@@ -300,11 +305,11 @@ final class StatementCalls {
 
   private void run(RunningStatements.Run run) {
     StatementTicket ticket = run.ticket();
-    AwaitedSink sink = run.sink();
+    DeferredSink sink = run.sink();
     // The run must stay registered until its outcome has been reported to the client.
     try (run) {
       try {
-        List<@Nullable Object> parameters = Parameters.unpack(ticket.parameters(), allocator);
+        List<@Nullable Object> parameters = FlightParameters.unpack(ticket.parameters(), allocator);
         gateway.stream(
             request(run.caller(), ticket.sql(), ticket.session(), parameters), sink, run::started);
         sink.end();
@@ -325,7 +330,7 @@ final class StatementCalls {
    * statement. It has no endpoints because the update has already run. Deferring the update to the
    * fetch would lose it, since such clients never fetch.
    */
-  private static FlightInfo changed(long rows, FlightDescriptor descriptor) {
+  private static FlightInfo updateInfo(long rows, FlightDescriptor descriptor) {
     return new FlightInfo(new Schema(List.of()), descriptor, List.of(), -1, rows);
   }
 

@@ -15,7 +15,7 @@ final class StatementKind {
    * @param kind as reported by the gateway, such as {@code SELECT}, {@code CREATE TABLE} or {@code
    *     SHOW TABLES}
    */
-  static boolean answersRows(String kind) {
+  static boolean returnsRows(String kind) {
     int space = kind.indexOf(' ');
     return ROWS.contains(space < 0 ? kind : kind.substring(0, space));
   }

@@ -65,13 +65,13 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
 
   static StatementTicket unpack(ByteString handle) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(handle.toByteArray()))) {
-      String id = text(part(in));
-      String sql = text(part(in));
-      String namespace = text(part(in));
-      byte[] parameters = part(in);
+      String id = text(readField(in));
+      String sql = text(readField(in));
+      String namespace = text(readField(in));
+      byte[] parameters = readField(in);
       // Tickets of earlier releases lack the remaining fields.
       long timeoutMillis = in.available() == 0 ? 0 : in.readLong();
-      String cluster = in.available() == 0 ? "" : text(part(in));
+      String cluster = in.available() == 0 ? "" : text(readField(in));
       return new StatementTicket(
           id, sql, new ClientSession(namespace, timeoutMillis, cluster), parameters);
     } catch (IOException malformed) {
@@ -88,7 +88,7 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
     }
   }
 
-  private static byte[] part(DataInputStream in) throws IOException {
+  private static byte[] readField(DataInputStream in) throws IOException {
     int length = in.readInt();
     if (length < 0 || length > in.available()) {
       throw new IOException("A field length exceeds the size of the ticket");

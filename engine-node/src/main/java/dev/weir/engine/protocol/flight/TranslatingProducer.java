@@ -50,12 +50,12 @@ record TranslatingProducer(FlightProducer producer) implements FlightProducer {
 
   @Override
   public Runnable acceptPut(
-      CallContext context, FlightStream rows, StreamListener<PutResult> answer) {
+      CallContext context, FlightStream rows, StreamListener<PutResult> response) {
     return () -> {
       try {
-        producer.acceptPut(context, rows, answer).run();
+        producer.acceptPut(context, rows, response).run();
       } catch (RuntimeException failure) {
-        answer.onError(FlightErrors.translate(failure));
+        response.onError(FlightErrors.translate(failure));
       }
     };
   }

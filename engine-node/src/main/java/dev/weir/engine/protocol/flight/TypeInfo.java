@@ -58,8 +58,8 @@ record TypeInfo(
           text("TIMESTAMP WITH TIME ZONE", Types.TIMESTAMP, 32));
 
   /** Returns the type information rows, ordered by type code. */
-  static AnswerRows rows(@Nullable Integer code) {
-    AnswerRows rows = new AnswerRows(Schemas.GET_TYPE_INFO_SCHEMA);
+  static MetadataRows rows(@Nullable Integer code) {
+    MetadataRows rows = new MetadataRows(Schemas.GET_TYPE_INFO_SCHEMA);
     ALL.stream()
         .filter(type -> code == null || type.code == code)
         .sorted(java.util.Comparator.comparingInt(TypeInfo::code))
@@ -67,7 +67,7 @@ record TypeInfo(
     return rows;
   }
 
-  private void addTo(AnswerRows rows) {
+  private void addTo(MetadataRows rows) {
     String quote = quoted ? "'" : null;
     rows.add(
         name,

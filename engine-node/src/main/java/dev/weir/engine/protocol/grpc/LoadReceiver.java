@@ -16,30 +16,30 @@ import org.jspecify.annotations.Nullable;
  * is requested only when one is consumed, so at most a few are buffered.
  */
 final class LoadReceiver extends InputStream implements StreamObserver<LoadPart> {
-  private static final int WAITING_MAX = 4;
+  private static final int BUFFERED_CHUNKS_MAX = 4;
 
   private final ServerCallStreamObserver<?> client;
-  private final Deque<LoadPart> parts = new ArrayDeque<>();
+  private final Deque<LoadPart> chunks = new ArrayDeque<>();
   private InputStream current = InputStream.nullInputStream();
   private boolean ended;
-  private @Nullable Throwable broken;
+  private @Nullable Throwable clientError;
 
   /** Must be called on the gRPC call's thread before the handler returns. */
   LoadReceiver(ServerCallStreamObserver<?> client) {
     this.client = client;
     client.disableAutoRequest();
-    client.request(WAITING_MAX);
+    client.request(BUFFERED_CHUNKS_MAX);
   }
 
   @Override
-  public synchronized void onNext(LoadPart part) {
-    parts.add(part);
+  public synchronized void onNext(LoadPart chunk) {
+    chunks.add(chunk);
     notifyAll();
   }
 
   @Override
   public synchronized void onError(Throwable failure) {
-    broken = failure;
+    clientError = failure;
     notifyAll();
   }
 
@@ -56,21 +56,21 @@ final class LoadReceiver extends InputStream implements StreamObserver<LoadPart>
    */
   synchronized @Nullable LoadPart take() throws IOException {
     try {
-      while (parts.isEmpty() && !ended && broken == null) {
+      while (chunks.isEmpty() && !ended && clientError == null) {
         wait();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the gateway is shutting down");
     }
-    if (broken != null) {
-      throw new IOException("the client disconnected during the upload", broken);
+    if (clientError != null) {
+      throw new IOException("the client disconnected during the upload", clientError);
     }
-    LoadPart part = parts.poll();
-    if (part != null) {
+    LoadPart chunk = chunks.poll();
+    if (chunk != null) {
       client.request(1);
     }
-    return part;
+    return chunk;
   }
 
   @Override
@@ -83,11 +83,11 @@ final class LoadReceiver extends InputStream implements StreamObserver<LoadPart>
   public int read(byte[] into, int offset, int length) throws IOException {
     int read = current.read(into, offset, length);
     while (read < 0) {
-      LoadPart part = take();
-      if (part == null) {
+      LoadPart chunk = take();
+      if (chunk == null) {
         return -1;
       }
-      ByteString content = part.getContent();
+      ByteString content = chunk.getContent();
       current = content.newInput();
       read = content.isEmpty() ? -1 : current.read(into, offset, length);
     }

@@ -82,9 +82,10 @@ public class QueryEndpoint {
       throws IOException {
     var caller = RequestCaller.of(request);
     SubmitQuery query = RequestBodies.read(body, SubmitQuery.class);
-    QueryRequest wanted = QueryRequests.of(caller, query);
+    QueryRequest queryRequest = QueryRequests.of(caller, query);
     boolean async = Boolean.TRUE.equals(query.async());
-    return accepted((async ? gateway.submitInBackground(wanted) : gateway.submit(wanted)).status());
+    return accepted(
+        (async ? gateway.submitInBackground(queryRequest) : gateway.submit(queryRequest)).status());
   }
 
   /** Lists the caller's queries, newest first. Administrators see the queries of all users. */
@@ -264,11 +265,11 @@ public class QueryEndpoint {
     WarmQueries queries = RequestBodies.read(body, WarmQueries.class);
     // Validate the original text first, so that error positions are not shifted by the EXPLAIN
     // prefix.
-    for (DescribeStatement query : QueryRequests.each(queries)) {
+    for (DescribeStatement query : QueryRequests.describeRequests(queries)) {
       QueryRequests.requireQuery(gateway.describe(QueryRequests.of(caller, query)));
     }
     List<QueryStatus> explained =
-        QueryRequests.explained(caller, queries).stream()
+        QueryRequests.explainRequests(caller, queries).stream()
             .map(explain -> gateway.submit(explain).status())
             .toList();
     return Response.accepted(explained).type(MediaType.APPLICATION_JSON_TYPE).build();

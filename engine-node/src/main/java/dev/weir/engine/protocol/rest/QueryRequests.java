@@ -57,7 +57,7 @@ final class QueryRequests {
         true);
   }
 
-  static List<DescribeStatement> each(WarmQueries body) {
+  static List<DescribeStatement> describeRequests(WarmQueries body) {
     List<String> queries = body.queries();
     if (queries == null || queries.isEmpty() || queries.size() > WARMED_MAX) {
       throw new WeirException(
@@ -78,7 +78,7 @@ final class QueryRequests {
     }
   }
 
-  static List<QueryRequest> explained(Caller caller, WarmQueries body) {
+  static List<QueryRequest> explainRequests(Caller caller, WarmQueries body) {
     return body.queries().stream()
         .map(
             sql ->

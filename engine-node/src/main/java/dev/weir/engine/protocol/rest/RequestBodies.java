@@ -57,7 +57,7 @@ final class RequestBodies {
       throw malformed(
           "The request body is malformed: "
               + malformed.getOriginalMessage()
-              + place(malformed.getLocation())
+              + position(malformed.getLocation())
               + ".",
           malformed);
     }
@@ -68,7 +68,7 @@ final class RequestBodies {
         ErrorCode.BAD_REQUEST, message, "See GET /api/v1/openapi for the request schemas.", cause);
   }
 
-  private static String place(@Nullable JsonLocation at) {
+  private static String position(@Nullable JsonLocation at) {
     return at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
   }
 }

@@ -29,7 +29,8 @@ final class ResultPages {
             + ",\"complete\":"
             + complete
             + ",\"rows\":";
-    LateHead page = new LateHead(head.getBytes(StandardCharsets.UTF_8), out);
+    DeferredPrefixStream page =
+        new DeferredPrefixStream(head.getBytes(StandardCharsets.UTF_8), out);
     if (status.state().isFinal()) {
       // For a failed query this throws its error before any of the page is written.
       query.writeJsonRows(offset, limit, page);
@@ -43,12 +44,12 @@ final class ResultPages {
    * Defers the start of the page until the first write, so that a failure can still become an error
    * response.
    */
-  private static final class LateHead extends OutputStream {
+  private static final class DeferredPrefixStream extends OutputStream {
     private final byte[] head;
     private final OutputStream out;
     private boolean written;
 
-    private LateHead(byte[] head, OutputStream out) {
+    private DeferredPrefixStream(byte[] head, OutputStream out) {
       this.head = head;
       this.out = out;
     }

@@ -21,10 +21,11 @@ final class StatusEvents implements StreamingOutput {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   /** Maximum number of updates buffered for a slow client; the oldest are dropped beyond it. */
-  private static final int WAITING_MAX = 32;
+  private static final int BUFFERED_UPDATES_MAX = 32;
 
   private final QueryHandle query;
-  private final BlockingDeque<QueryStatus> news = new LinkedBlockingDeque<>(WAITING_MAX);
+  private final BlockingDeque<QueryStatus> updates =
+      new LinkedBlockingDeque<>(BUFFERED_UPDATES_MAX);
 
   StatusEvents(QueryHandle query) {
     this.query = query;
@@ -33,10 +34,10 @@ final class StatusEvents implements StreamingOutput {
   /** Writes events until the final status is sent or the client disconnects. */
   @Override
   public void write(OutputStream out) throws IOException {
-    try (QueryHandle.Subscription following = query.follow(this::post)) {
+    try (QueryHandle.Subscription subscription = query.follow(this::post)) {
       QueryStatus status;
       do {
-        status = news.takeFirst();
+        status = updates.takeFirst();
         out.write(event(status).getBytes(StandardCharsets.UTF_8));
         out.flush();
       } while (!status.state().isFinal());
@@ -50,8 +51,8 @@ final class StatusEvents implements StreamingOutput {
    * Queues an update, dropping the oldest if the buffer is full. Called by one thread at a time.
    */
   private void post(QueryStatus status) {
-    while (!news.offerLast(status)) {
-      news.pollFirst();
+    while (!updates.offerLast(status)) {
+      updates.pollFirst();
     }
   }
 

@@ -81,7 +81,7 @@ public class UploadEndpoint {
           InputStream body)
       throws IOException {
     return QueryEndpoint.accepted(
-        uploads.load(sent(request, uri, table, format, fileName, bytes), body));
+        uploads.load(toUpload(request, uri, table, format, fileName, bytes), body));
   }
 
   /** Previews how the request body would be loaded. */
@@ -125,10 +125,10 @@ public class UploadEndpoint {
                       schema = @Schema(type = SchemaType.STRING, format = "binary")))
           InputStream body)
       throws IOException {
-    return uploads.preview(sent(request, uri, table, format, fileName, bytes), body);
+    return uploads.preview(toUpload(request, uri, table, format, fileName, bytes), body);
   }
 
-  private static FileUpload sent(
+  private static FileUpload toUpload(
       ContainerRequestContext request,
       UriInfo uri,
       String table,

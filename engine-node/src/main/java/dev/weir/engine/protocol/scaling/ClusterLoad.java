@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.scaling;
 
 import dev.weir.engine.gateway.Cluster;
-import dev.weir.engine.gateway.Demand;
+import dev.weir.engine.gateway.DemandSnapshot;
 import java.time.Duration;
 
 /**
@@ -9,9 +9,9 @@ import java.time.Duration;
  *
  * @param demand the current demand
  * @param idle how long the cluster has had no queries; zero while it has any
- * @param asked whether the cluster has had any query since the gateway started
+ * @param used whether the cluster has had any query since the gateway started
  */
-record ClusterLoad(Demand demand, Duration idle, boolean asked) {
+record ClusterLoad(DemandSnapshot demand, Duration idle, boolean used) {
 
   static ClusterLoad of(Cluster cluster) {
     return new ClusterLoad(
@@ -19,7 +19,7 @@ record ClusterLoad(Demand demand, Duration idle, boolean asked) {
   }
 
   /** Returns the number of running and queued queries. */
-  int wanted() {
+  int activeQueries() {
     return demand.running() + demand.queued();
   }
 }

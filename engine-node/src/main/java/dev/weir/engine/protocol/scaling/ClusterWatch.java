@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.scaling;
 
 import dev.weir.engine.gateway.Cluster;
-import dev.weir.engine.gateway.Demand;
+import dev.weir.engine.gateway.DemandSnapshot;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterWatch {
   /** Short compared with the startup time of a pod; 20 polls per second are negligible. */
-  private static final long LOOK_MILLIS = 50;
+  private static final long POLL_MILLIS = 50;
 
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -34,7 +34,7 @@ public final class ClusterWatch {
   }
 
   /** Returns the current load of each cluster that has been requested. */
-  List<ClusterLoad> now() {
+  List<ClusterLoad> currentLoads() {
     return clusters.get().stream().map(ClusterLoad::of).toList();
   }
 
@@ -54,21 +54,22 @@ public final class ClusterWatch {
    */
   void follow(Consumer<List<ClusterLoad>> listener, BooleanSupplier over)
       throws InterruptedException {
-    List<Demand> told = null;
-    long toldNanos = 0;
+    List<DemandSnapshot> reported = null;
+    long reportedNanos = 0;
     while (!over.getAsBoolean()) {
-      List<ClusterLoad> loads = now();
-      List<Demand> demands = loads.stream().map(ClusterLoad::demand).toList();
-      if (isNews(told, demands) || System.nanoTime() - toldNanos >= REPEAT_NANOS) {
+      List<ClusterLoad> loads = currentLoads();
+      List<DemandSnapshot> demands = loads.stream().map(ClusterLoad::demand).toList();
+      if (hasChanged(reported, demands) || System.nanoTime() - reportedNanos >= REPEAT_NANOS) {
         listener.accept(loads);
-        told = demands;
-        toldNanos = System.nanoTime();
+        reported = demands;
+        reportedNanos = System.nanoTime();
       }
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
   }
 
-  private static boolean isNews(@Nullable List<Demand> told, List<Demand> now) {
-    return told == null || !told.equals(now);
+  private static boolean hasChanged(
+      @Nullable List<DemandSnapshot> reported, List<DemandSnapshot> now) {
+    return reported == null || !reported.equals(now);
   }
 }

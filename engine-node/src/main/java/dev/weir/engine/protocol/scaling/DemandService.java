@@ -4,7 +4,7 @@ import dev.weir.contracts.scaling.v1.ClusterDemand;
 import dev.weir.contracts.scaling.v1.DemandReport;
 import dev.weir.contracts.scaling.v1.DemandServiceGrpc;
 import dev.weir.contracts.scaling.v1.WatchDemandRequest;
-import dev.weir.engine.gateway.Demand;
+import dev.weir.engine.gateway.DemandSnapshot;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -17,7 +17,7 @@ public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase
   private static final int WATCHERS_MAX = 16;
 
   private final ClusterWatch watch;
-  private final Semaphore places = new Semaphore(WATCHERS_MAX);
+  private final Semaphore slots = new Semaphore(WATCHERS_MAX);
 
   /** Creates the service for a gateway's clusters. */
   public DemandService(ClusterWatch watch) {
@@ -27,7 +27,7 @@ public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase
   @Override
   public void watch(WatchDemandRequest request, StreamObserver<DemandReport> client) {
     ServerCallStreamObserver<DemandReport> call = (ServerCallStreamObserver<DemandReport>) client;
-    if (!places.tryAcquire()) {
+    if (!slots.tryAcquire()) {
       call.onError(
           Status.RESOURCE_EXHAUSTED
               .withDescription(
@@ -37,10 +37,10 @@ public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase
     }
     // With a cancel handler set, gRPC does not throw when writing to a disconnected client.
     call.setOnCancelHandler(() -> {});
-    Thread.ofVirtual().name("demand-watch").start(() -> tell(call));
+    Thread.ofVirtual().name("demand-watch").start(() -> streamReports(call));
   }
 
-  private void tell(ServerCallStreamObserver<DemandReport> call) {
+  private void streamReports(ServerCallStreamObserver<DemandReport> call) {
     try {
       watch.follow(
           loads -> {
@@ -53,7 +53,7 @@ public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      places.release();
+      slots.release();
     }
   }
 
@@ -61,7 +61,7 @@ public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase
     DemandReport.Builder report =
         DemandReport.newBuilder().setUptimeMillis(watch.uptime().toMillis());
     for (ClusterLoad load : loads) {
-      Demand demand = load.demand();
+      DemandSnapshot demand = load.demand();
       report.addClusters(
           ClusterDemand.newBuilder()
               .setCluster(demand.cluster())
@@ -69,7 +69,7 @@ public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase
               .setRunning(demand.running())
               .setHeld(demand.held())
               .setIdleMillis(load.idle().toMillis())
-              .setAsked(load.asked()));
+              .setAsked(load.used()));
     }
     return report.build();
   }

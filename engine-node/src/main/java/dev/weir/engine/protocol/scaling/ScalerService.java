@@ -31,10 +31,10 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
   private static final int STREAMS_MAX = 1_000;
 
   private final ClusterWatch watch;
-  private final OtherGateways others;
-  private final Semaphore places = new Semaphore(STREAMS_MAX);
+  private final PeerGateways others;
+  private final Semaphore slots = new Semaphore(STREAMS_MAX);
 
-  ScalerService(ClusterWatch watch, OtherGateways others) {
+  ScalerService(ClusterWatch watch, PeerGateways others) {
     this.watch = watch;
     this.others = others;
   }
@@ -43,10 +43,10 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
   public void isActive(ScaledObjectRef object, StreamObserver<IsActiveResponse> client) {
     String cluster = object.getScalerMetadataMap().get(CLUSTER);
     if (cluster == null) {
-      client.onError(missing());
+      client.onError(missingCluster());
       return;
     }
-    client.onNext(activity(wanted(cluster) > 0));
+    client.onNext(activity(activeQueries(cluster) > 0));
     client.onCompleted();
   }
 
@@ -56,10 +56,10 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
         (ServerCallStreamObserver<IsActiveResponse>) client;
     String cluster = object.getScalerMetadataMap().get(CLUSTER);
     if (cluster == null) {
-      call.onError(missing());
+      call.onError(missingCluster());
       return;
     }
-    if (!places.tryAcquire()) {
+    if (!slots.tryAcquire()) {
       call.onError(
           Status.RESOURCE_EXHAUSTED
               .withDescription(STREAMS_MAX + " streams are already open, which is the limit")
@@ -68,16 +68,16 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
     }
     // With a cancel handler set, gRPC does not throw when writing to a disconnected client.
     call.setOnCancelHandler(() -> {});
-    Thread.ofVirtual().name("keda-watch").start(() -> tell(cluster, call));
+    Thread.ofVirtual().name("keda-watch").start(() -> streamActivity(cluster, call));
   }
 
-  private void tell(String cluster, ServerCallStreamObserver<IsActiveResponse> call) {
-    AtomicReference<Boolean> told = new AtomicReference<>();
+  private void streamActivity(String cluster, ServerCallStreamObserver<IsActiveResponse> call) {
+    AtomicReference<Boolean> reported = new AtomicReference<>();
     try {
       watch.follow(
           loads -> {
-            boolean active = wanted(cluster) > 0;
-            if (call.isReady() && !Boolean.valueOf(active).equals(told.getAndSet(active))) {
+            boolean active = activeQueries(cluster) > 0;
+            if (call.isReady() && !Boolean.valueOf(active).equals(reported.getAndSet(active))) {
               call.onNext(activity(active));
             }
           },
@@ -85,7 +85,7 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      places.release();
+      slots.release();
     }
   }
 
@@ -93,7 +93,7 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
   public void getMetricSpec(ScaledObjectRef object, StreamObserver<GetMetricSpecResponse> client) {
     Map<String, String> trigger = object.getScalerMetadataMap();
     if (!trigger.containsKey(CLUSTER)) {
-      client.onError(missing());
+      client.onError(missingCluster());
       return;
     }
     int target = target(trigger.get(TARGET));
@@ -121,17 +121,20 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
     Map<String, String> trigger = request.getScaledObjectRef().getScalerMetadataMap();
     String cluster = trigger.get(CLUSTER);
     if (cluster == null) {
-      client.onError(missing());
+      client.onError(missingCluster());
       return;
     }
-    int wanted = trigger.containsKey(OtherGateways.ALONE) ? wantedHere(cluster) : wanted(cluster);
+    int queries =
+        trigger.containsKey(PeerGateways.LOCAL_ONLY)
+            ? localActiveQueries(cluster)
+            : activeQueries(cluster);
     client.onNext(
         GetMetricsResponse.newBuilder()
             .addMetricValues(
                 MetricValue.newBuilder()
                     .setMetricName(metric(trigger))
-                    .setMetricValue(wanted)
-                    .setMetricValueFloat(wanted))
+                    .setMetricValue(queries)
+                    .setMetricValueFloat(queries))
             .build());
     client.onCompleted();
   }
@@ -139,14 +142,14 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
   /**
    * Returns the number of running and queued queries across all gateways; 0 for an unknown cluster.
    */
-  private int wanted(String cluster) {
-    return wantedHere(cluster) + others.wanted(cluster);
+  private int activeQueries(String cluster) {
+    return localActiveQueries(cluster) + others.activeQueries(cluster);
   }
 
-  private int wantedHere(String cluster) {
-    return watch.now().stream()
+  private int localActiveQueries(String cluster) {
+    return watch.currentLoads().stream()
         .filter(load -> load.demand().cluster().equals(cluster))
-        .mapToInt(ClusterLoad::wanted)
+        .mapToInt(ClusterLoad::activeQueries)
         .sum();
   }
 
@@ -170,7 +173,7 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
     }
   }
 
-  private static RuntimeException missing() {
+  private static RuntimeException missingCluster() {
     return Status.INVALID_ARGUMENT
         .withDescription(
             "the trigger metadata must include `cluster`, the name of a ComputeCluster")

@@ -7,21 +7,21 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.CancellableSqlRunner;
+import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.CommitFailures;
 import dev.weir.engine.write.DataFileWriter;
-import dev.weir.engine.write.ManifestWork;
-import dev.weir.engine.write.Partitions;
-import dev.weir.engine.write.RowCheck;
+import dev.weir.engine.write.ManifestExecutors;
+import dev.weir.engine.write.PartitionSplitter;
+import dev.weir.engine.write.RowPolicyCheck;
 import dev.weir.engine.write.SqlFailures;
 import dev.weir.engine.write.StagedWork;
-import dev.weir.engine.write.StatementRun;
 import dev.weir.engine.write.StoredFiles;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableLayout;
 import dev.weir.engine.write.TableWriter;
 import dev.weir.engine.write.VerifiedCommits;
-import dev.weir.engine.write.WriteEngine;
+import dev.weir.engine.write.WriteEnginePool;
 import dev.weir.engine.write.WrittenFile;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -47,10 +47,10 @@ import org.duckdb.DuckDBConnection;
  */
 public final class Compaction {
   private final TableWriter writer;
-  private final Catalogs catalogs;
+  private final CatalogProvider catalogs;
   private final TableAccess access;
 
-  public Compaction(TableWriter writer, Catalogs catalogs, TableAccess access) {
+  public Compaction(TableWriter writer, CatalogProvider catalogs, TableAccess access) {
     this.writer = writer;
     this.catalogs = catalogs;
     this.access = access;
@@ -65,7 +65,7 @@ public final class Compaction {
    * @param bytes the total size of the added files
    */
   public record Outcome(int removed, int added, long rows, long bytes) {
-    private static final Outcome NOTHING = new Outcome(0, 0, 0, 0);
+    private static final Outcome EMPTY = new Outcome(0, 0, 0, 0);
 
     private Outcome plus(Outcome other) {
       return new Outcome(
@@ -73,14 +73,14 @@ public final class Compaction {
     }
   }
 
-  public Outcome run(TableIdentifier asked, QueryContext context, Progress progress)
+  public Outcome run(TableIdentifier requested, QueryContext context, Progress progress)
       throws InterruptedException {
-    Relation relation = access.require(asked, RelationKind.TABLE, Privilege.INSERT, context);
-    RowCheck.requireWhole(relation);
+    Relation relation = access.require(requested, RelationKind.TABLE, Privilege.INSERT, context);
+    RowPolicyCheck.requireUnrestricted(relation);
     TableIdentifier name = TableAccess.identifier(relation);
     Table table = VerifiedCommits.load(catalogs, name, context);
-    StatementRun run = new StatementRun(context, progress);
-    Outcome done = Outcome.NOTHING;
+    CancellableSqlRunner run = new CancellableSqlRunner(context, progress);
+    Outcome done = Outcome.EMPTY;
     // Skip files that were already attempted or written, so that the loop terminates.
     Set<String> seen = new HashSet<>();
     while (true) {
@@ -97,34 +97,34 @@ public final class Compaction {
   }
 
   private static Optional<List<FileScanTask>> next(Table table, Snapshot base, Set<String> seen) {
-    List<FileScanTask> left =
+    List<FileScanTask> remaining =
         StoredFiles.all(table, base).stream()
             .filter(file -> !seen.contains(file.file().location()))
             .toList();
-    return SmallFiles.groups(left, TableLayout.of(table)).stream().findFirst();
+    return CompactionPlanner.groups(remaining, TableLayout.of(table)).stream().findFirst();
   }
 
   private Outcome rewrite(
-      StatementRun run,
+      CancellableSqlRunner run,
       Table table,
       Snapshot base,
       List<FileScanTask> group,
       QueryContext context,
       Set<String> seen)
       throws InterruptedException {
-    TableLayout layout = TableLayout.of(table).withHistory(table);
+    TableLayout layout = TableLayout.of(table).withRowLineage(table);
     try (StagedWork work = writer.begin(context);
-        WriteEngine.Lent lent = writer.engine().lend()) {
+        WriteEnginePool.Lease lease = writer.engine().lease()) {
       String rows =
           StoredFiles.relation(
               table, writer.stored().fetch(table, group, work), layout.schema().columns(), false);
-      DuckDBConnection connection = lent.connection();
+      DuckDBConnection connection = lease.connection();
       List<WrittenFile> whole =
           DataFileWriter.write(
               run, connection, "SELECT * FROM " + rows, layout, work.newPath("compacted"));
       List<WrittenFile> written =
-          Partitions.split(run, connection, whole, layout, work.newPath("partitions"));
-      requireAll(group, TableWriter.rowsOf(written));
+          PartitionSplitter.split(run, connection, whole, layout, work.newPath("partitions"));
+      checkRowCount(group, TableWriter.rowsOf(written));
       List<DataFile> added = writer.publisher().publish(table, written, context.queryId(), work);
       added.forEach(file -> seen.add(file.location()));
       return commit(table, base, group, added, work)
@@ -133,7 +133,7 @@ public final class Compaction {
               added.size(),
               TableWriter.rowsOf(written),
               written.stream().mapToLong(WrittenFile::bytes).sum())
-          : Outcome.NOTHING;
+          : Outcome.EMPTY;
     } catch (SQLException failure) {
       throw SqlFailures.of(failure, writer.config().stagingFolder());
     } catch (IOException failure) {
@@ -142,7 +142,7 @@ public final class Compaction {
   }
 
   /** Safety check that the rewrite neither lost nor added rows. */
-  private static void requireAll(List<FileScanTask> group, long written) {
+  private static void checkRowCount(List<FileScanTask> group, long written) {
     long rows = group.stream().mapToLong(file -> file.file().recordCount()).sum();
     long deletedMax = 0;
     boolean exact = true;
@@ -176,19 +176,19 @@ public final class Compaction {
   private boolean commit(
       Table table, Snapshot base, List<FileScanTask> group, List<DataFile> added, StagedWork work) {
     try {
-      writer.committing(
+      writer.commitOrWithdraw(
           added,
           work,
           () -> {
             RewriteFiles rewrite =
                 table
                     .newRewrite()
-                    .scanManifestsWith(ManifestWork.of(table))
+                    .scanManifestsWith(ManifestExecutors.of(table))
                     .validateFromSnapshot(base.snapshotId());
             for (FileScanTask file : group) {
               rewrite.deleteFile(file.file());
             }
-            StoredFiles.outlived(table, base, group).forEach(rewrite::deleteFile);
+            StoredFiles.obsoleteDeletes(table, base, group).forEach(rewrite::deleteFile);
             added.forEach(rewrite::addFile);
             rewrite.commit();
           });

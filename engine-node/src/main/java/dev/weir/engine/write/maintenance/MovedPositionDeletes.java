@@ -3,7 +3,7 @@ package dev.weir.engine.write.maintenance;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
-import dev.weir.storage.iceberg.MovedTables;
+import dev.weir.storage.iceberg.TableRelocator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import org.duckdb.DuckDBDriver;
  * Rewrites Parquet position delete files whose data files have moved. Such files are small and
  * rare, so each rewrite uses its own DuckDB instance. Thread-safe.
  */
-public final class MovedPositionDeletes implements MovedTables.PositionDeletes {
+public final class MovedPositionDeletes implements TableRelocator.PositionDeletes {
   private static final String FIELD_IDS = "{file_path: 2147483546, pos: 2147483545}";
 
   private final ObjectStore store;
@@ -39,27 +39,27 @@ public final class MovedPositionDeletes implements MovedTables.PositionDeletes {
   }
 
   @Override
-  public long rewrite(String key, UnaryOperator<String> today) throws IOException {
+  public long rewrite(String key, UnaryOperator<String> relocate) throws IOException {
     Files.createDirectories(folder);
     Path old = folder.resolve(UUID.randomUUID() + ".parquet");
-    Path made = folder.resolve(UUID.randomUUID() + ".parquet");
+    Path rewritten = folder.resolve(UUID.randomUUID() + ".parquet");
     try {
       try (InputStream in = store.open(key, 0)) {
         Files.copy(in, old);
       }
-      return rewrite(old, made, today)
-          ? store.moveFile(key, made, PutCondition.NONE).size()
+      return rewrite(old, rewritten, relocate)
+          ? store.moveFile(key, rewritten, PutCondition.NONE).size()
           : Files.size(old);
     } catch (SQLException e) {
       throw new IOException("the position deletes in " + key + " cannot be rewritten", e);
     } finally {
       Files.deleteIfExists(old);
-      Files.deleteIfExists(made);
+      Files.deleteIfExists(rewritten);
     }
   }
 
   /** Writes the rewritten file. Returns false, writing nothing, if no path has changed. */
-  private static boolean rewrite(Path old, Path made, UnaryOperator<String> today)
+  private static boolean rewrite(Path old, Path rewritten, UnaryOperator<String> relocate)
       throws SQLException {
     String rows = "read_parquet(" + SqlText.string(old.toString()) + ")";
     try (Connection engine = new DuckDBDriver().connect("jdbc:duckdb:", new Properties());
@@ -70,14 +70,14 @@ public final class MovedPositionDeletes implements MovedTables.PositionDeletes {
           names.add(each.getString(1));
         }
       }
-      if (names.stream().allMatch(name -> today.apply(name).equals(name))) {
+      if (names.stream().allMatch(name -> relocate.apply(name).equals(name))) {
         return false;
       }
       statement.execute("CREATE TABLE moved (old_path VARCHAR, new_path VARCHAR)");
       try (PreparedStatement insert = engine.prepareStatement("INSERT INTO moved VALUES (?, ?)")) {
         for (String name : names) {
           insert.setString(1, name);
-          insert.setString(2, today.apply(name));
+          insert.setString(2, relocate.apply(name));
           insert.execute();
         }
       }
@@ -86,7 +86,7 @@ public final class MovedPositionDeletes implements MovedTables.PositionDeletes {
           "COPY (SELECT new_path AS file_path, pos FROM "
               + rows
               + " JOIN moved ON file_path = old_path ORDER BY 1, 2) TO "
-              + SqlText.string(made.toString())
+              + SqlText.string(rewritten.toString())
               + " (FORMAT parquet, COMPRESSION zstd, FIELD_IDS "
               + FIELD_IDS
               + ")");

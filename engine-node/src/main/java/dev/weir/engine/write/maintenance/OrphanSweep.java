@@ -1,7 +1,7 @@
 package dev.weir.engine.write.maintenance;
 
 import dev.weir.engine.write.StagedWork;
-import dev.weir.engine.write.Staging;
+import dev.weir.engine.write.StagingArea;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
@@ -57,16 +57,16 @@ public final class OrphanSweep {
    */
   public int sweep(Path root, long ageMillis) throws IOException {
     int removed = 0;
-    for (Path writer : Staging.abandoned(root)) {
+    for (Path writer : StagingArea.abandoned(root)) {
       boolean all = true;
       try (Stream<Path> works = Files.list(writer)) {
         for (Path work : works.filter(Files::isDirectory).toList()) {
-          if (isYoung(work, ageMillis)) {
+          if (isRecent(work, ageMillis)) {
             all = false;
           } else {
             try {
-              removed += remove(StagedWork.journalled(work));
-              Staging.deleteFolder(work);
+              removed += remove(StagedWork.readJournal(work));
+              StagingArea.deleteDirectory(work);
             } catch (RuntimeException unreadable) {
               // An unreadable table may reference the files, so leave them for a later start.
               LOG.warn("sweep.postponed work=" + work, unreadable);
@@ -76,21 +76,21 @@ public final class OrphanSweep {
         }
       }
       if (all) {
-        Staging.deleteFolder(writer);
+        StagingArea.deleteDirectory(writer);
       }
     }
     return removed;
   }
 
-  private static boolean isYoung(Path work, long ageMillis) throws IOException {
+  private static boolean isRecent(Path work, long ageMillis) throws IOException {
     Path journal = work.resolve(StagedWork.JOURNAL);
     return Files.exists(journal)
         && System.currentTimeMillis() - Files.getLastModifiedTime(journal).toMillis() < ageMillis;
   }
 
-  private int remove(List<String> journalled) throws IOException {
+  private int remove(List<String> journaled) throws IOException {
     Set<String> orphans = new HashSet<>();
-    for (String each : journalled) {
+    for (String each : journaled) {
       String key = each.contains("://") ? keyOf(each) : each;
       if (key != null && store.head(key).isPresent()) {
         orphans.add(key);
@@ -102,12 +102,12 @@ public final class OrphanSweep {
       addTables(Namespace.empty(), tables, guards);
       for (Table table : tables) {
         LocationGuard guard = LocationGuard.inStore(table.name(), table.location(), store);
-        if (guard != null && orphans.stream().anyMatch(guard::holds)) {
+        if (guard != null && orphans.stream().anyMatch(guard::contains)) {
           guards.add(guard);
-          keepNamed(table, orphans);
+          retainReferenced(table, orphans);
         }
       }
-      orphans.removeIf(key -> guards.stream().noneMatch(guard -> guard.holds(key)));
+      orphans.removeIf(key -> guards.stream().noneMatch(guard -> guard.contains(key)));
       store.delete(orphans);
     }
     return orphans.size();
@@ -129,7 +129,7 @@ public final class OrphanSweep {
    * Removes referenced files from {@code orphans}. Checks all files of each snapshot, not only
    * those it added, because another tool may have expired the snapshot that added a file.
    */
-  private void keepNamed(Table table, Set<String> orphans) throws IOException {
+  private void retainReferenced(Table table, Set<String> orphans) throws IOException {
     Set<String> seen = new HashSet<>();
     for (Snapshot snapshot : table.snapshots()) {
       for (ManifestFile manifest : snapshot.dataManifests(table.io())) {

@@ -8,7 +8,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.Catalogs;
+import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
@@ -45,10 +45,10 @@ public final class Vacuum {
   private static final int PASSES_MAX = 5;
 
   private final ObjectStore store;
-  private final Catalogs catalogs;
+  private final CatalogProvider catalogs;
   private final TableAccess access;
 
-  public Vacuum(ObjectStore store, Catalogs catalogs, TableAccess access) {
+  public Vacuum(ObjectStore store, CatalogProvider catalogs, TableAccess access) {
     this.store = store;
     this.catalogs = catalogs;
     this.access = access;
@@ -61,10 +61,10 @@ public final class Vacuum {
    */
   public record Finding(String name, List<ObjectInfo> orphans, @Nullable String skipped) {
     /** Every file that VACUUM lists or deletes passes the guard here. */
-    private static Finding within(LocationGuard guard, List<ObjectInfo> files, int room) {
+    private static Finding within(LocationGuard guard, List<ObjectInfo> files, int quota) {
       return new Finding(
           guard.table(),
-          files.stream().filter(file -> guard.holds(file.key())).limit(room).toList(),
+          files.stream().filter(file -> guard.contains(file.key())).limit(quota).toList(),
           null);
     }
 
@@ -108,7 +108,7 @@ public final class Vacuum {
     List<Finding> findings = new ArrayList<>();
     for (Location table : tables) {
       if (only == null || only.equals(table.uuid())) {
-        findings.add(searchTable(table, tables, search, caller, room(findings)));
+        findings.add(searchTable(table, tables, search, caller, remainingQuota(findings)));
       }
     }
     if (only == null) {
@@ -121,12 +121,12 @@ public final class Vacuum {
     return confirmed;
   }
 
-  private static int room(List<Finding> findings) {
+  private static int remainingQuota(List<Finding> findings) {
     return OrphanSearch.ORPHANS_MAX - findings.stream().mapToInt(f -> f.orphans().size()).sum();
   }
 
   private Finding searchTable(
-      Location table, List<Location> all, OrphanSearch search, Caller caller, int room) {
+      Location table, List<Location> all, OrphanSearch search, Caller caller, int quota) {
     String folder = table.folder();
     if (folder == null) {
       return skipped(table, "its location is outside the object store");
@@ -144,7 +144,7 @@ public final class Vacuum {
         return skipped(table, "it was replaced or moved meanwhile");
       }
       LocationGuard guard = new LocationGuard(table.table().toString(), folder);
-      return Finding.within(guard, search.inTable(folder, current), room);
+      return Finding.within(guard, search.inTable(folder, current), quota);
     } catch (RuntimeException failure) {
       if (failure instanceof WeirException || StorageFailures.isUnavailable(failure)) {
         throw failure;
@@ -175,7 +175,7 @@ public final class Vacuum {
                     folder, other -> tables.stream().anyMatch(table -> table.overlaps(other)));
         if (folder != null && !orphans.isEmpty()) {
           LocationGuard guard = new LocationGuard(namespace + ".*", folder);
-          findings.add(Finding.within(guard, orphans, room(findings)));
+          findings.add(Finding.within(guard, orphans, remainingQuota(findings)));
         }
         searchNamespaces(namespace, tables, search, caller, findings);
       } catch (NoSuchNamespaceException dropped) {

@@ -27,7 +27,7 @@ class FunctionPolicyIT {
         String name = functions.getString(1);
         if (!policy.allowsExpression(name)
             && !policy.allowsTable(name)
-            && !policy.refuses(name)
+            && !policy.denies(name)
             && !policy.isVolatile(name)) {
           undecided.add(name);
         }

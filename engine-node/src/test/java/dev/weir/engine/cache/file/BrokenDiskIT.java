@@ -4,7 +4,7 @@ import static dev.weir.engine.cache.file.TestingFiles.reads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.EngineConfig;
-import dev.weir.engine.execution.duckdb.FilePlaces.Lease;
+import dev.weir.engine.execution.duckdb.DataFileLocator.Lease;
 import dev.weir.storage.TestingDisk;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class BrokenDiskIT {
   @TempDir Path root;
   private TestingDisk disk;
   private TestingGatedStore store;
-  private CacheWithSpare cache;
+  private FileCacheWithFallback cache;
   private final CollectorRegistry metrics = new CollectorRegistry();
 
   @BeforeEach
@@ -34,7 +34,8 @@ class BrokenDiskIT {
     disk = TestingDisk.mount(root.resolve("disk"), 4 * FILE_BYTES);
     store = new TestingGatedStore(root.resolve("store"));
     EngineConfig config = TestingFiles.config(disk.folder(), 1L << 30, 2);
-    cache = CacheWithSpare.open(store, config, Neighbours.NONE, new FileCacheMetrics(metrics));
+    cache =
+        FileCacheWithFallback.open(store, config, PeerCaches.NONE, new FileCacheMetrics(metrics));
   }
 
   @AfterEach

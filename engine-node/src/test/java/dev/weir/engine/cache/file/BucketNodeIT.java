@@ -13,8 +13,8 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.testing.TestingBucket;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
-import dev.weir.engine.testing.TestingWarehouse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -44,22 +44,23 @@ class BucketNodeIT {
   @BeforeAll
   static void start() throws Exception {
     bucket = TestingBucket.start();
-    Path far = root.resolve("far");
+    Path remoteResult = root.resolve("far");
     remote =
         TestingNode.withStatements(
-            far,
-            new TestingWarehouse(Files.createDirectories(far), bucket.store()),
-            BucketNodeIT::withNothingHot);
+            remoteResult,
+            new TestingIcebergWarehouse(Files.createDirectories(remoteResult), bucket.store()),
+            BucketNodeIT::withoutHotTier);
     Path near = Files.createDirectories(root.resolve("near"));
     local =
-        TestingNode.withStatements(near, new TestingWarehouse(near), BucketNodeIT::withNothingHot);
+        TestingNode.withStatements(
+            near, new TestingIcebergWarehouse(near), BucketNodeIT::withoutHotTier);
     for (TestingNode node : List.of(remote, local)) {
       fill(node);
     }
   }
 
   /** Disables the hot tier, so that a query's statistics do not depend on earlier queries. */
-  private static EngineConfig withNothingHot(EngineConfig config) {
+  private static EngineConfig withoutHotTier(EngineConfig config) {
     return config.withCaches(config.caches().withHotBytesMax(0));
   }
 
@@ -104,11 +105,11 @@ class BucketNodeIT {
         "SELECT max(amount) FROM orders WHERE region = 'nowhere'"
       })
   void shouldReturnTheSameResultsAndStatistics(String sql) {
-    QueryHandle far = remote.run(sql);
+    QueryHandle remoteResult = remote.run(sql);
     QueryHandle near = local.run(sql);
 
-    assertThat(json(far)).isEqualTo(json(near));
-    assertThat(counted(far)).isEqualTo(counted(near));
+    assertThat(json(remoteResult)).isEqualTo(json(near));
+    assertThat(counted(remoteResult)).isEqualTo(counted(near));
   }
 
   private static List<Long> counted(QueryHandle handle) {
@@ -135,10 +136,11 @@ class BucketNodeIT {
             new TableFilter("orders", "region", TableFilter.Operator.IN, List.of("north", "west")),
             new TableFilter("orders", "id", TableFilter.Operator.GE, List.of(4500L)));
 
-    QueryHandle far = remote.run(plain.withFilters(filters));
+    QueryHandle remoteResult = remote.run(plain.withFilters(filters));
 
-    assertThat(json(far)).isEqualTo(json(local.run(plain.withFilters(filters))));
-    assertThat(far.status().stats().filesRead()).isLessThan(far.status().stats().filesTotal());
+    assertThat(json(remoteResult)).isEqualTo(json(local.run(plain.withFilters(filters))));
+    assertThat(remoteResult.status().stats().filesRead())
+        .isLessThan(remoteResult.status().stats().filesTotal());
   }
 
   @Test
@@ -218,7 +220,8 @@ class BucketNodeIT {
     try (Stream<Path> copies = Files.walk(cache)) {
       for (Path copy : copies.filter(file -> file.toString().endsWith(".parquet")).toList()) {
         try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
-          if (channel.size() > FileMaps.WHOLE_BYTES) { // the files of other tests are smaller
+          if (channel.size()
+              > FileLayoutCache.WHOLE_BYTES) { // the files of other tests are smaller
             damage.to(channel, channel.size());
           }
         }
@@ -250,8 +253,9 @@ class BucketNodeIT {
 
   @Test
   void shouldReadASnapshotByTimestamp() {
-    QueryHandle made = remote.administer("CREATE TABLE states PRIMARY KEY (id) AS SELECT 1 AS id");
-    assertThat(made.status().error()).isNull();
+    QueryHandle created =
+        remote.administer("CREATE TABLE states PRIMARY KEY (id) AS SELECT 1 AS id");
+    assertThat(created.status().error()).isNull();
     String snapshot =
         remote.run("SELECT * FROM states").status().stats().tables().getFirst().snapshotId();
     remote.administer("UPDATE states SET id = 2");
@@ -283,7 +287,7 @@ class BucketNodeIT {
     try (TestingNode small =
         TestingNode.withStatements(
             folder,
-            new TestingWarehouse(folder, bucket.store()),
+            new TestingIcebergWarehouse(folder, bucket.store()),
             config -> TestingFiles.config(folder.resolve("engine"), 4_000, 2))) {
       small.administer("CREATE TABLE little PRIMARY KEY (id) AS SELECT 1 AS id");
       small.administer(
@@ -309,7 +313,7 @@ class BucketNodeIT {
     try (TestingNode narrow =
         TestingNode.withStatements(
             folder,
-            new TestingWarehouse(folder, bucket.store()),
+            new TestingIcebergWarehouse(folder, bucket.store()),
             config -> TestingFiles.config(folder.resolve("engine"), 150_000, 2))) {
       for (String table : List.of("a", "b")) {
         narrow.administer(

@@ -3,7 +3,7 @@ package dev.weir.engine.cache.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.engine.cache.file.CacheIndex.Entry;
-import dev.weir.engine.cache.file.CacheIndex.Taken;
+import dev.weir.engine.cache.file.CacheIndex.Reservation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ class CacheIndexPropertyTest {
   /** Column n has 10 * n bytes, and the base part has 3. */
   private static FilePart part(String file, int column) {
     return new FilePart(
-        Copy.of(file), column, List.of(new Range(0, column == 0 ? 3 : 10L * column)));
+        LocalCopy.of(file), column, List.of(new ByteRange(0, column == 0 ? 3 : 10L * column)));
   }
 
   @Provide
@@ -71,7 +71,7 @@ class CacheIndexPropertyTest {
       List<FilePart> wanted = step.wanted();
       Set<Entry> used = new HashSet<>();
       users.forEach(used::addAll);
-      Taken taken = index.take(wanted);
+      Reservation taken = index.reserve(wanted);
       if (taken == null) {
         assertThat(bytes(used, wanted) + total(wanted)).isGreaterThan(BYTES_MAX);
         continue;
@@ -92,7 +92,7 @@ class CacheIndexPropertyTest {
         // A fetch fails: its user releases the reservation and its parts are removed.
         index.release(taken.wanted());
         taken.missing().forEach(index::giveUp);
-        taken.missing().forEach(index::forget);
+        taken.missing().forEach(index::freeSpace);
         taken.missing().forEach(disk::remove);
         // A base part is fetched with its columns, so no other user had parts of these files.
         disk.removeIf(entry -> !hasBase(disk, entry) && forget(index, entry));
@@ -103,7 +103,9 @@ class CacheIndexPropertyTest {
     }
     users.forEach(index::release);
     assertThat(
-            index.take(List.of(new FilePart(Copy.of("all"), 0, List.of(new Range(0, BYTES_MAX))))))
+            index.reserve(
+                List.of(
+                    new FilePart(LocalCopy.of("all"), 0, List.of(new ByteRange(0, BYTES_MAX))))))
         .as("everything can go")
         .isNotNull();
     assertThat(index.bytes()).isEqualTo(BYTES_MAX);
@@ -111,7 +113,7 @@ class CacheIndexPropertyTest {
 
   private static boolean forget(CacheIndex index, Entry entry) {
     index.giveUp(entry);
-    index.forget(entry);
+    index.freeSpace(entry);
     return true;
   }
 
@@ -149,7 +151,7 @@ class CacheIndexPropertyTest {
   }
 
   private static void use(CacheIndex index, List<FilePart> parts) {
-    Taken taken = index.take(parts);
+    Reservation taken = index.reserve(parts);
     assertThat(taken).isNotNull();
     taken.missing().forEach(entry -> index.arrived(entry, SUMS));
     index.release(taken.wanted());
@@ -158,15 +160,17 @@ class CacheIndexPropertyTest {
   @Example
   void shouldFreeTheSpaceOfAnAbandonedPartOnlyAfterItIsDeleted() {
     CacheIndex index = new CacheIndex(BYTES_MAX);
-    List<FilePart> slow = List.of(new FilePart(Copy.of("slow"), 0, List.of(new Range(0, 60))));
-    List<FilePart> other = List.of(new FilePart(Copy.of("other"), 0, List.of(new Range(0, 60))));
-    Taken taken = index.take(slow);
+    List<FilePart> slow =
+        List.of(new FilePart(LocalCopy.of("slow"), 0, List.of(new ByteRange(0, 60))));
+    List<FilePart> other =
+        List.of(new FilePart(LocalCopy.of("other"), 0, List.of(new ByteRange(0, 60))));
+    Reservation taken = index.reserve(slow);
     index.release(taken.wanted());
 
     taken.missing().forEach(index::giveUp);
-    assertThat(index.take(other)).isNull();
-    taken.missing().forEach(index::forget);
+    assertThat(index.reserve(other)).isNull();
+    taken.missing().forEach(index::freeSpace);
 
-    assertThat(index.take(other)).isNotNull();
+    assertThat(index.reserve(other)).isNotNull();
   }
 }

@@ -1,11 +1,11 @@
 package dev.weir.engine.cache.file;
 
-import static dev.weir.engine.cache.file.TestingTableFile.ask;
-import static dev.weir.engine.cache.file.TestingTableFile.onDisk;
+import static dev.weir.engine.cache.file.TestingTableFile.allocatedBytes;
+import static dev.weir.engine.cache.file.TestingTableFile.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.engine.execution.duckdb.FilePlaces.Lease;
+import dev.weir.engine.execution.duckdb.DataFileLocator.Lease;
 import dev.weir.engine.planner.FileRead;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -63,16 +63,16 @@ class ColumnCacheIT {
   @Test
   void shouldFetchOnlyTheColumnsThatAreRead() throws Exception {
     try (Lease ignored = lease(3)) {
-      assertThat(ask(SUM, copy())).isEqualTo(ask(SUM, original));
+      assertThat(query(SUM, copy())).isEqualTo(query(SUM, original));
       assertThat(store.bytes()).isLessThan(file.fileSizeInBytes() * 2 / 3);
       // Reading an uncached column fails instead of returning wrong data.
-      assertThatThrownBy(() -> ask(TEXTS, copy())).hasMessageContaining("Invalid data");
+      assertThatThrownBy(() -> query(TEXTS, copy())).hasMessageContaining("Invalid data");
     }
     long before = store.bytes();
 
     try (Lease ignored = lease(2, 3)) {
-      assertThat(ask(TEXTS, copy())).isEqualTo(ask(TEXTS, original));
-      assertThat(ask(SUM, copy())).isEqualTo(ask(SUM, original));
+      assertThat(query(TEXTS, copy())).isEqualTo(query(TEXTS, original));
+      assertThat(query(SUM, copy())).isEqualTo(query(SUM, original));
     }
     long texts = store.bytes() - before;
     lease(2, 3).close();
@@ -84,18 +84,18 @@ class ColumnCacheIT {
   @Test
   void shouldFetchAllFieldsOfANestedColumn() throws Exception {
     try (Lease ignored = lease(4)) {
-      assertThat(ask(NESTED, copy())).isEqualTo(ask(NESTED, original));
+      assertThat(query(NESTED, copy())).isEqualTo(query(NESTED, original));
     }
   }
 
   @Test
   void shouldFetchOnlyTheFooterWhenNoColumnIsNeeded() throws Exception {
     try (Lease ignored = lease()) {
-      assertThat(ask("SELECT count(*)", copy())).isEqualTo("" + TestingTableFile.ROWS);
+      assertThat(query("SELECT count(*)", copy())).isEqualTo("" + TestingTableFile.ROWS);
     }
 
     assertThat(store.reads()).isEqualTo(1);
-    assertThat(onDisk(copy())).isLessThan(100_000);
+    assertThat(allocatedBytes(copy())).isLessThan(100_000);
   }
 
   @Test
@@ -107,12 +107,12 @@ class ColumnCacheIT {
 
     for (int round = 0; round < 2; round++) {
       try (Lease ignored = lease(4)) {
-        assertThat(ask(NESTED, copy())).isEqualTo(ask(NESTED, original));
-        assertThat(onDisk(copy())).isLessThan(room);
+        assertThat(query(NESTED, copy())).isEqualTo(query(NESTED, original));
+        assertThat(allocatedBytes(copy())).isLessThan(room);
       }
       try (Lease ignored = lease(3)) {
-        assertThat(ask(SUM, copy())).isEqualTo(ask(SUM, original));
-        assertThat(onDisk(copy())).isLessThan(room);
+        assertThat(query(SUM, copy())).isEqualTo(query(SUM, original));
+        assertThat(allocatedBytes(copy())).isLessThan(room);
       }
     }
     assertThat(store.bytes()).isGreaterThan(2 * file.fileSizeInBytes());
@@ -129,8 +129,8 @@ class ColumnCacheIT {
 
     assertThat(cache.bytes()).isEqualTo(bytes);
     try (Lease ignored = lease(2, 3)) {
-      assertThat(ask(TEXTS, copy())).isEqualTo(ask(TEXTS, original));
-      assertThat(ask(SUM, copy())).isEqualTo(ask(SUM, original));
+      assertThat(query(TEXTS, copy())).isEqualTo(query(TEXTS, original));
+      assertThat(query(SUM, copy())).isEqualTo(query(SUM, original));
     }
     assertThat(store.bytes() - before).as("the footer").isLessThan(300_000);
   }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.execution.duckdb.FilePlaces.Lease;
+import dev.weir.engine.execution.duckdb.DataFileLocator.Lease;
 import dev.weir.engine.execution.duckdb.SharedDisk;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +82,8 @@ class FileCacheIT {
     }
     assertThat(store.reads()).isEqualTo(1);
     assertThat(content(file)).isEqualTo("a".repeat(50));
-    assertThat(cache.begins(cache.pathOf(file.location()) + ", /x", file.location())).isTrue();
+    assertThat(cache.startsWithFile(cache.pathOf(file.location()) + ", /x", file.location()))
+        .isTrue();
   }
 
   @Test
@@ -97,8 +98,10 @@ class FileCacheIT {
     store.letThrough(files.length);
 
     lease.get().close();
-    assertThat(store.readsMost()).isEqualTo(2);
-    assertThat(TestingFiles.inFolder(root)).hasSize(6).allMatch(name -> name.endsWith(".parquet"));
+    assertThat(store.concurrentReadsMax()).isEqualTo(2);
+    assertThat(TestingFiles.cachedFileNames(root))
+        .hasSize(6)
+        .allMatch(name -> name.endsWith(".parquet"));
   }
 
   @Test
@@ -151,7 +154,7 @@ class FileCacheIT {
     cache.fitDisk();
 
     assertThat(cache.bytes()).isEqualTo(40);
-    assertThat(TestingFiles.inFolder(root)).hasSize(1);
+    assertThat(TestingFiles.cachedFileNames(root)).hasSize(1);
     assertThatThrownBy(() -> cache.lease(reads(a, b), soon())).hasMessageContaining("nearly full");
     cache.lease(reads(b), soon()).close();
 
@@ -217,7 +220,7 @@ class FileCacheIT {
     assertFails(
         ErrorCode.CORRUPT_DATA_FILE,
         () -> cache.lease(reads(TestingFiles.named(store, 'z', 5)), soon()));
-    assertThat(TestingFiles.inFolder(root)).isEmpty();
+    assertThat(TestingFiles.cachedFileNames(root)).isEmpty();
     assertThat(cache.bytes()).isZero();
   }
 
@@ -270,7 +273,7 @@ class FileCacheIT {
     Files.writeString(Path.of(cache.pathOf(a.location())), "a".repeat(49) + "b");
 
     // A reader that fails on the file requests re-verification.
-    assertThat(lease.doubt()).isTrue();
+    assertThat(lease.markSuspect()).isTrue();
     lease.close();
     cache.lease(reads(a), soon()).close();
 
@@ -292,7 +295,7 @@ class FileCacheIT {
 
     cache = TestingFiles.cache(store, root, 100, 2);
 
-    assertThat(TestingFiles.inFolder(root)).isEmpty();
+    assertThat(TestingFiles.cachedFileNames(root)).isEmpty();
     cache.lease(reads(a), soon()).close();
     assertThat(content(a)).isEqualTo("a".repeat(50));
   }

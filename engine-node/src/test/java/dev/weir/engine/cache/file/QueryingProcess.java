@@ -1,6 +1,6 @@
 package dev.weir.engine.cache.file;
 
-import dev.weir.engine.execution.duckdb.FilePlaces.Lease;
+import dev.weir.engine.execution.duckdb.DataFileLocator.Lease;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.engine.planner.NeededRows;
 import java.io.IOException;
@@ -33,10 +33,10 @@ final class QueryingProcess {
    * Spacing of the queried keys. There are few of them, so each expected result is computed only
    * once.
    */
-  private static final int KEYS_APART = 10_000;
+  private static final int KEY_SPACING = 10_000;
 
   /** The queries, by the columns they read. */
-  private static final Map<Set<Integer>, String> QUESTIONS =
+  private static final Map<Set<Integer>, String> QUERIES =
       Map.of(
           Set.of(1), "SELECT sum(a * 3)::VARCHAR",
           Set.of(2), "SELECT string_agg(DISTINCT b ORDER BY b)",
@@ -88,22 +88,22 @@ final class QueryingProcess {
         new QueryingProcess(cache, (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:"));
     for (int asker = 0; asker < ASKERS; asker++) {
       Random random = new Random();
-      Thread.ofPlatform().start(() -> process.askForEver(arguments, random));
+      Thread.ofPlatform().start(() -> process.queryForever(arguments, random));
     }
   }
 
-  private void askForEver(String[] arguments, Random random) {
-    List<Set<Integer>> kinds = List.copyOf(QUESTIONS.keySet());
+  private void queryForever(String[] arguments, Random random) {
+    List<Set<Integer>> kinds = List.copyOf(QUERIES.keySet());
     while (true) {
       int file = 3 + 2 * random.nextInt((arguments.length - 3) / 2);
       Set<Integer> columns = kinds.get(random.nextInt(kinds.size()));
       try {
-        ask(
+        compare(
             TestingFiles.at(arguments[file], Long.parseLong(arguments[file + 1])),
             columns,
-            QUESTIONS.get(columns),
+            QUERIES.get(columns),
             columns.contains(1) && random.nextBoolean()
-                ? KEYS_APART * random.nextInt(TestingTableFile.ROWS / KEYS_APART)
+                ? KEY_SPACING * random.nextInt(TestingTableFile.ROWS / KEY_SPACING)
                 : null);
       } catch (Exception | Error e) {
         System.out.println("WRONG " + e);
@@ -117,7 +117,7 @@ final class QueryingProcess {
   /**
    * @param key the key of the only row to read; null for all rows
    */
-  private void ask(DataFile file, Set<Integer> columns, String question, @Nullable Integer key)
+  private void compare(DataFile file, Set<Integer> columns, String select, @Nullable Integer key)
       throws SQLException {
     NeededRows rows =
         key == null ? null : new NeededRows(TestingTableFile.SCHEMA, Expressions.equal("a", key));
@@ -125,24 +125,24 @@ final class QueryingProcess {
     String answer;
     try (Lease lease =
         cache.lease(List.of(new FileRead(file, columns, rows)), Instant.now().plusSeconds(30))) {
-      answer = answer(question, lease.pathsOf(file.location()), where);
+      answer = query(select, lease.pathsOf(file.location()), where);
     }
     String path = file.location().substring("file://".length());
-    String expected = right.get(question + path + where);
+    String expected = right.get(select + path + where);
     if (expected == null) {
-      expected = answer(question, List.of(path), where);
-      right.put(question + path + where, expected);
+      expected = query(select, List.of(path), where);
+      right.put(select + path + where, expected);
     }
     System.out.println(
-        answer.equals(expected) ? "right" : "WRONG " + question + where + " of " + path);
+        answer.equals(expected) ? "right" : "WRONG " + select + where + " of " + path);
   }
 
-  private String answer(String question, List<String> paths, String where) throws SQLException {
+  private String query(String select, List<String> paths, String where) throws SQLException {
     try (Connection connection = engine.duplicate();
         Statement statement = connection.createStatement();
         ResultSet rows =
             statement.executeQuery(
-                question + " FROM read_parquet(['" + String.join("', '", paths) + "'])" + where)) {
+                select + " FROM read_parquet(['" + String.join("', '", paths) + "'])" + where)) {
       rows.next();
       return String.valueOf(rows.getString(1));
     }

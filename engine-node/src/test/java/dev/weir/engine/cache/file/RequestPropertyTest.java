@@ -2,7 +2,7 @@ package dev.weir.engine.cache.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.engine.cache.file.Request.Slice;
+import dev.weir.engine.cache.file.RangeRequest.Slice;
 import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
@@ -31,30 +31,30 @@ class RequestPropertyTest {
 
   @Property
   void shouldRequestEachByteOnceWithLittleOverhead(@ForAll("pieces") List<Piece> pieces) {
-    List<List<Range>> ranges =
+    List<List<ByteRange>> ranges =
         List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     long offset = 4;
     for (Piece piece : pieces) {
       offset += piece.gap();
-      ranges.get(piece.part()).add(new Range(offset, piece.length()));
+      ranges.get(piece.part()).add(new ByteRange(offset, piece.length()));
       offset += piece.length();
     }
     List<FilePart> parts =
-        ranges.stream().map(part -> new FilePart(Copy.of("f"), 1, part)).toList();
+        ranges.stream().map(part -> new FilePart(LocalCopy.of("f"), 1, part)).toList();
 
-    List<Request> requests = Request.of(parts);
+    List<RangeRequest> requests = RangeRequest.of(parts);
 
     long behind = 0;
     long[] bytes = new long[parts.size()];
-    for (Request request : requests) {
-      assertThat(request.range().length()).isLessThanOrEqualTo(Request.BYTES_MAX);
+    for (RangeRequest request : requests) {
+      assertThat(request.range().length()).isLessThanOrEqualTo(RangeRequest.BYTES_MAX);
       assertThat(request.range().offset()).isGreaterThanOrEqualTo(behind);
       behind = request.range().offset();
       for (Slice slice : request.slices()) {
         assertThat(slice.range().offset()).isGreaterThanOrEqualTo(behind);
         behind = slice.range().end();
         bytes[slice.part()] += slice.range().length();
-        assertThat(Request.slices(slice.part(), parts.get(slice.part())).get(slice.number()))
+        assertThat(RangeRequest.slices(slice.part(), parts.get(slice.part())).get(slice.number()))
             .isEqualTo(slice);
       }
       assertThat(request.range().end()).isEqualTo(behind);

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.engine.testing.TestingBucket;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
-import dev.weir.engine.testing.TestingWarehouse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -69,9 +69,10 @@ class RowGroupsIT {
     Path near = Files.createDirectories(root.resolve("near"));
     remote =
         TestingNode.withStatements(
-            far, new TestingWarehouse(far, bucket.store()), RowGroupsIT::withNothingHot);
+            far, new TestingIcebergWarehouse(far, bucket.store()), RowGroupsIT::withoutHotTier);
     local =
-        TestingNode.withStatements(near, new TestingWarehouse(near), RowGroupsIT::withNothingHot);
+        TestingNode.withStatements(
+            near, new TestingIcebergWarehouse(near), RowGroupsIT::withoutHotTier);
     String columns =
         COLUMNS.stream().map(column -> column.value() + " AS " + column.name()).toList().toString();
     for (TestingNode node : List.of(remote, local)) {
@@ -86,7 +87,7 @@ class RowGroupsIT {
     }
   }
 
-  private static EngineConfig withNothingHot(EngineConfig config) {
+  private static EngineConfig withoutHotTier(EngineConfig config) {
     return config.withCaches(config.caches().withHotBytesMax(0));
   }
 

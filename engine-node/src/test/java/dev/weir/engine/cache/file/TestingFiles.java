@@ -52,11 +52,11 @@ final class TestingFiles {
   }
 
   static FileCache cache(ObjectStore store, Path root, long bytesMax, int fetchesMax) {
-    return cache(store, root, bytesMax, fetchesMax, Neighbours.NONE);
+    return cache(store, root, bytesMax, fetchesMax, PeerCaches.NONE);
   }
 
   static FileCache cache(
-      ObjectStore store, Path root, long bytesMax, int fetchesMax, Neighbours neighbours) {
+      ObjectStore store, Path root, long bytesMax, int fetchesMax, PeerCaches neighbours) {
     EngineConfig config = config(root, bytesMax, fetchesMax);
     return FileCache.open(
         store,
@@ -70,10 +70,10 @@ final class TestingFiles {
     EngineConfig config = config(root, bytesMax, 2);
     return FileCache.open(
         store,
-        CacheFolder.open(config.cacheFolder()),
+        CacheDirectory.open(config.cacheFolder()),
         disk,
         config.caches(),
-        Neighbours.NONE,
+        PeerCaches.NONE,
         new FileCacheMetrics(new CollectorRegistry()));
   }
 
@@ -110,7 +110,7 @@ final class TestingFiles {
   }
 
   /** Returns the names of the copies in the cache directory. */
-  static List<String> inFolder(Path root) {
+  static List<String> cachedFileNames(Path root) {
     try (Stream<Path> files = Files.list(config(root, 1, 1).cacheFolder())) {
       return files
           .map(path -> path.getFileName().toString())

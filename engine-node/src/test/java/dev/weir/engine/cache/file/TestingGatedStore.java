@@ -51,7 +51,7 @@ final class TestingGatedStore implements ObjectStore {
   }
 
   /** Returns the maximum number of concurrent reads. */
-  int readsMost() {
+  int concurrentReadsMax() {
     return readingMost.get();
   }
 

@@ -41,7 +41,7 @@ final class TestingTableFile {
   }
 
   /** Returns the result of a query on a file, using a plain DuckDB instance. */
-  static String ask(String select, String path) throws SQLException {
+  static String query(String select, String path) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(select + " FROM read_parquet('" + path + "')")) {
@@ -51,7 +51,7 @@ final class TestingTableFile {
   }
 
   /** Returns the disk space that a file occupies. */
-  static long onDisk(String path) throws IOException {
+  static long allocatedBytes(String path) throws IOException {
     Process process = new ProcessBuilder("stat", "-c", "%b %B", path).start();
     String[] blocks = new String(process.getInputStream().readAllBytes()).strip().split(" ");
     return Long.parseLong(blocks[0]) * Long.parseLong(blocks[1]);

@@ -9,8 +9,8 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.testing.TestingEngine;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
-import dev.weir.engine.testing.TestingWarehouse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -60,15 +60,15 @@ class HotTierIT {
             config ->
                 config.withCaches(
                     config.caches().withHotBytesMax(bytesMax).withDiskFreeShare(diskFreeShare)));
-    make("t");
+    createTable("t");
   }
 
   /** Creates the warehouse. Subclasses use another store. */
-  TestingWarehouse warehouse(Path root) throws IOException {
-    return new TestingWarehouse(root);
+  TestingIcebergWarehouse warehouse(Path root) throws IOException {
+    return new TestingIcebergWarehouse(root);
   }
 
-  private void make(String name) {
+  private void createTable(String name) {
     node.warehouse()
         .table(
             name,
@@ -84,13 +84,13 @@ class HotTierIT {
     node.close();
   }
 
-  private String answer(String sql) {
+  private String result(String sql) {
     return TestingNode.json(node.run(TestingEngine.uncached(sql)));
   }
 
   private List<String> explained(String sql) throws IOException {
     List<String> lines = new ArrayList<>();
-    new ObjectMapper().readTree(answer(sql)).forEach(row -> lines.add(row.get(0).asText()));
+    new ObjectMapper().readTree(result(sql)).forEach(row -> lines.add(row.get(0).asText()));
     return lines;
   }
 
@@ -106,12 +106,12 @@ class HotTierIT {
    * Repeats a query until it is served from the hot tier, checking that its result never changes.
    */
   private String heat(String sql) throws IOException {
-    String answer = answer(sql);
+    String answer = result(sql);
     for (int read = 0; !isHot(sql); read++) {
       assertThat(read).as("reads of " + sql).isLessThan(READS_MAX);
-      assertThat(answer(sql)).isEqualTo(answer);
+      assertThat(result(sql)).isEqualTo(answer);
     }
-    assertThat(answer(sql)).isEqualTo(answer);
+    assertThat(result(sql)).isEqualTo(answer);
     return answer;
   }
 
@@ -154,16 +154,16 @@ class HotTierIT {
             "SELECT x.c FROM t AS x(a, b, c) WHERE x.a = 7",
             "SELECT id, price FROM t NATURAL JOIN (SELECT 7::BIGINT AS id)")) {
       assertThat(isHot(sql)).as(sql).isFalse();
-      assertThat(answer(sql)).as(sql).doesNotContain("null");
+      assertThat(result(sql)).as(sql).doesNotContain("null");
     }
-    assertThat(answer("SELECT * FROM t WHERE id = 7")).isEqualTo("[[7,\"n7\",1.75]]");
+    assertThat(result("SELECT * FROM t WHERE id = 7")).isEqualTo("[[7,\"n7\",1.75]]");
   }
 
   @Test
   void shouldListAllColumnsWhenOneIsUnknown() throws Exception {
     heat(SUM);
 
-    assertThatThrownBy(() -> answer("SELECT prize FROM t"))
+    assertThatThrownBy(() -> result("SELECT prize FROM t"))
         .isInstanceOfSatisfying(
             WeirException.class,
             e -> {
@@ -177,7 +177,7 @@ class HotTierIT {
     heat(SUM);
 
     for (String name : List.of("weir_hot_1.main.t", "weir_hot_1.t", "weir.weir_hot_1.t")) {
-      assertThatThrownBy(() -> answer("SELECT * FROM " + name))
+      assertThatThrownBy(() -> result("SELECT * FROM " + name))
           .as(name)
           .isInstanceOfSatisfying(
               WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.TABLE_NOT_FOUND));
@@ -202,14 +202,14 @@ class HotTierIT {
 
     assertThat(isHot(SUM)).isFalse();
     assertThat(heat(SUM)).isEqualTo("[[4171833,\"x\"]]");
-    assertThat(answer("SELECT count(*), count(id) FROM t")).isEqualTo("[[5002,5001]]");
+    assertThat(result("SELECT count(*), count(id) FROM t")).isEqualTo("[[5002,5001]]");
     assertThat(isHot("SELECT count(*), count(id) FROM t")).isTrue();
   }
 
   @Test
   void shouldRebuildWhenDataFilesWereRemoved() throws Exception {
     heat(SUM);
-    Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
+    Table table = node.warehouse().meta().catalog().loadTable(TestingIcebergWarehouse.id("t"));
     var first = table.currentSnapshot().addedDataFiles(table.io()).iterator().next();
 
     node.warehouse().insert("t", "VALUES (3, 'only', 1.0)");
@@ -222,13 +222,13 @@ class HotTierIT {
   @Test
   void shouldFollowSchemaChanges() throws Exception {
     heat(SUM);
-    assertThat(answer("SELECT min(price), min(id) FROM t")).isEqualTo("[[0.0,0]]");
-    Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
+    assertThat(result("SELECT min(price), min(id) FROM t")).isEqualTo("[[0.0,0]]");
+    Table table = node.warehouse().meta().catalog().loadTable(TestingIcebergWarehouse.id("t"));
 
     table.updateSchema().renameColumn("name", "label").deleteColumn("price").commit();
     table.updateSchema().addColumn("name", Types.IntegerType.get()).commit();
 
-    assertThat(answer("SELECT max(name), max(label) FROM t")).isEqualTo("[[null,\"n999\"]]");
+    assertThat(result("SELECT max(name), max(label) FROM t")).isEqualTo("[[null,\"n999\"]]");
     assertThat(heat("SELECT max(name), max(label), sum(id) FROM t"))
         .isEqualTo("[[null,\"n999\",12497500]]");
   }
@@ -236,14 +236,14 @@ class HotTierIT {
   @Test
   void shouldReadEachSnapshotCorrectly() throws Exception {
     heat(SUM);
-    Table table = node.warehouse().meta().catalog().loadTable(TestingWarehouse.id("t"));
+    Table table = node.warehouse().meta().catalog().loadTable(TestingIcebergWarehouse.id("t"));
     long then = table.currentSnapshot().snapshotId();
     node.warehouse().insert("t", "VALUES (6000, 'x', 1.0)");
 
     String both =
         "SELECT (SELECT max(id) FROM t), (SELECT max(id) FROM t AT (VERSION => " + then + "))";
 
-    assertThat(answer(both)).isEqualTo("[[6000,4999]]");
+    assertThat(result(both)).isEqualTo("[[6000,4999]]");
     heat("SELECT max(id), max(name) FROM t");
     assertThat(heat(both)).isEqualTo("[[6000,4999]]");
   }
@@ -254,7 +254,7 @@ class HotTierIT {
     node.warehouse().insert("many", "SELECT hash(range) % 1000000007 FROM range(500000)");
     String first = "SELECT count(id) FROM (SELECT id FROM many LIMIT 10)";
     String all = "SELECT sum(id), count(DISTINCT id % 1000) FROM many";
-    String answer = answer(all);
+    String answer = result(all);
     heat(first);
     assertThat(isHot(all)).isTrue();
     Path file = files().getFirst();
@@ -265,7 +265,7 @@ class HotTierIT {
       channel.write(ByteBuffer.wrap(new byte[(int) Files.size(file) - kept]), kept);
     }
 
-    assertThat(answer(all)).isEqualTo(answer);
+    assertThat(result(all)).isEqualTo(answer);
     assertThat(isHot(all)).isFalse();
     assertThat(node.metrics().getSampleValue("weir_hot_tables")).isZero();
   }
@@ -275,7 +275,7 @@ class HotTierIT {
     stop();
     open(400_000);
     for (int i = 0; i < 6; i++) {
-      make("u" + i);
+      createTable("u" + i);
     }
 
     for (int i = 0; i < 6; i++) {
@@ -290,7 +290,7 @@ class HotTierIT {
     stop();
     open(300_000);
     for (int i = 0; i < 4; i++) {
-      make("u" + i);
+      createTable("u" + i);
     }
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
       List<Future<?>> all = new ArrayList<>();
@@ -330,7 +330,7 @@ class HotTierIT {
     open(bytesMax, diskFreeShare);
 
     for (int read = 0; read < 200; read++) {
-      assertThat(answer(SUM)).isEqualTo("[[4165833,\"n999\"]]");
+      assertThat(result(SUM)).isEqualTo("[[4165833,\"n999\"]]");
     }
 
     assertThat(isHot(SUM)).isFalse();

@@ -1,7 +1,7 @@
 package dev.weir.engine.cache.hot;
 
 import dev.weir.engine.testing.TestingBucket;
-import dev.weir.engine.testing.TestingWarehouse;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -24,7 +24,7 @@ class HotTierS3IT extends HotTierIT {
   }
 
   @Override
-  TestingWarehouse warehouse(Path root) throws IOException {
-    return new TestingWarehouse(root, bucket.store());
+  TestingIcebergWarehouse warehouse(Path root) throws IOException {
+    return new TestingIcebergWarehouse(root, bucket.store());
   }
 }

@@ -9,7 +9,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
-import dev.weir.engine.testing.TestingWarehouse;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeletedRowsIT {
   private TestingEngine engine;
-  private TestingWarehouse warehouse;
+  private TestingIcebergWarehouse warehouse;
   private TestingDeletes deletes;
 
   @BeforeAll
@@ -47,8 +47,8 @@ class DeletedRowsIT {
     deletes = new TestingDeletes(warehouse, folder);
   }
 
-  TestingWarehouse warehouse(Path root) throws Exception {
-    return new TestingWarehouse(root);
+  TestingIcebergWarehouse warehouse(Path root) throws Exception {
+    return new TestingIcebergWarehouse(root);
   }
 
   @AfterAll
@@ -73,12 +73,12 @@ class DeletedRowsIT {
             + ")");
   }
 
-  private void assertRows(String table, String where, String answer) {
+  private void assertRows(String table, String where, String expected) {
     String sql = "SELECT count(*), min(id), max(t), sum(id) FROM " + table + " WHERE " + where;
-    assertThat(engine.rows(sql)).as(sql).containsExactly(answer);
-    engine.hot().turn(true);
-    assertThat(engine.rows(sql)).as("hot: " + sql).containsExactly(answer);
-    engine.hot().turn(false);
+    assertThat(engine.rows(sql)).as(sql).containsExactly(expected);
+    engine.hot().setEnabled(true);
+    assertThat(engine.rows(sql)).as("hot: " + sql).containsExactly(expected);
+    engine.hot().setEnabled(false);
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.weir.engine.execution.duckdb;
 
 import dev.weir.engine.testing.TestingBucket;
-import dev.weir.engine.testing.TestingWarehouse;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -12,9 +12,9 @@ class DeletedRowsS3IT extends DeletedRowsIT {
   private TestingBucket bucket;
 
   @Override
-  TestingWarehouse warehouse(Path root) throws Exception {
+  TestingIcebergWarehouse warehouse(Path root) throws Exception {
     bucket = TestingBucket.start();
-    return new TestingWarehouse(root, bucket.store());
+    return new TestingIcebergWarehouse(root, bucket.store());
   }
 
   @AfterAll

@@ -16,7 +16,7 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.session.SqlSession;
 import dev.weir.engine.testing.TestingEngine;
-import dev.weir.engine.testing.TestingWarehouse;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.Statement;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DuckSessionsIT {
   @TempDir static Path folder;
   private static TestingEngine engine;
-  private static TestingWarehouse warehouse;
+  private static TestingIcebergWarehouse warehouse;
 
   @BeforeAll
   static void start() throws Exception {
@@ -113,7 +113,7 @@ class DuckSessionsIT {
     warehouse
         .meta()
         .catalog()
-        .loadTable(TestingWarehouse.id("evolved"))
+        .loadTable(TestingIcebergWarehouse.id("evolved"))
         .updateSchema()
         .renameColumn("a", "b2")
         .updateColumn("a", Types.LongType.get())
@@ -132,7 +132,11 @@ class DuckSessionsIT {
     warehouse.table("history", optional(1, "v", Types.IntegerType.get()));
     warehouse.insert("history", "VALUES (1)");
     var first =
-        warehouse.meta().catalog().loadTable(TestingWarehouse.id("history")).currentSnapshot();
+        warehouse
+            .meta()
+            .catalog()
+            .loadTable(TestingIcebergWarehouse.id("history"))
+            .currentSnapshot();
     warehouse.insert("history", "VALUES (2)");
     // Then
     assertThat(
@@ -310,7 +314,7 @@ class DuckSessionsIT {
     warehouse
         .meta()
         .catalog()
-        .loadTable(TestingWarehouse.id(table))
+        .loadTable(TestingIcebergWarehouse.id(table))
         .updateSchema()
         .renameColumn(from, to)
         .commit();

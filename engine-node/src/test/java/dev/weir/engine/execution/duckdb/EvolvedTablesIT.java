@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.testing.TestingEngine;
-import dev.weir.engine.testing.TestingWarehouse;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EvolvedTablesIT {
   @TempDir static Path folder;
   private static TestingEngine engine;
-  private static TestingWarehouse warehouse;
+  private static TestingIcebergWarehouse warehouse;
 
   @BeforeAll
   static void start() throws Exception {
@@ -44,7 +44,7 @@ class EvolvedTablesIT {
   }
 
   private static Table load(String table) {
-    return warehouse.meta().catalog().loadTable(TestingWarehouse.id(table));
+    return warehouse.meta().catalog().loadTable(TestingIcebergWarehouse.id(table));
   }
 
   private static void evolve(String table, Consumer<UpdateSchema> change) {

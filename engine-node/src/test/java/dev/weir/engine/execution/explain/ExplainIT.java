@@ -175,7 +175,7 @@ class ExplainIT {
         node.warehouse()
             .meta()
             .catalog()
-            .loadTable(dev.weir.engine.testing.TestingWarehouse.id("other"))
+            .loadTable(dev.weir.engine.testing.TestingIcebergWarehouse.id("other"))
             .currentSnapshot()
             .snapshotId();
     assertThat(lines("EXPLAIN SELECT * FROM pruned JOIN other ON x = k"))

@@ -2,8 +2,8 @@ package dev.weir.engine.gateway.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.config.CacheStrategy;
 import dev.weir.contracts.config.ComputeConfig;
+import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.meta.v1.RenewNodeResponse;
@@ -32,7 +32,7 @@ class NodeLeaseTest {
           3_600_000,
           10_000,
           0,
-          CacheStrategy.LOAD_ON_DEMAND,
+          FileCacheStrategy.LOAD_ON_DEMAND,
           null);
 
   private final BlockingQueue<RenewNodeRequest> heard = new LinkedBlockingQueue<>();
@@ -49,14 +49,14 @@ class NodeLeaseTest {
                 new MetaServiceGrpc.MetaServiceImplBase() {
                   @Override
                   public void renewNode(
-                      RenewNodeRequest request, StreamObserver<RenewNodeResponse> answer) {
+                      RenewNodeRequest request, StreamObserver<RenewNodeResponse> response) {
                     if (refusals.getAndDecrement() > 0) {
-                      answer.onError(Status.UNAVAILABLE.asRuntimeException());
+                      response.onError(Status.UNAVAILABLE.asRuntimeException());
                       return;
                     }
                     heard.add(request);
-                    answer.onNext(RenewNodeResponse.getDefaultInstance());
-                    answer.onCompleted();
+                    response.onNext(RenewNodeResponse.getDefaultInstance());
+                    response.onCompleted();
                   }
                 })
             .build()

@@ -86,7 +86,7 @@ class PlacementPropertyTest {
     List<String> all = names("node-", nodes + 1);
     String after = Placement.choose(key, idle(all)).orElseThrow();
 
-    String neighbour = Placement.neighbour(key, all, after).orElseThrow();
+    String neighbour = Placement.peer(key, all, after).orElseThrow();
 
     assertThat(neighbour).isNotEqualTo(after);
     if (!after.equals(before)) {
@@ -94,10 +94,10 @@ class PlacementPropertyTest {
     }
   }
 
-  private static ComputeNode node(String host, int seat, long renewed) {
+  private static ComputeNode node(String host, int slot, long renewed) {
     return ComputeNode.newBuilder()
         .setHost(host)
-        .setSeat(seat)
+        .setSeat(slot)
         .setRenewedEpochMillis(renewed)
         .build();
   }
@@ -109,7 +109,7 @@ class PlacementPropertyTest {
     ComputeNode other = node("b", 2, 1);
     ComputeNode sameSeat = node("c", 2, 1);
 
-    assertThat(Placement.bySeat(List.of(before, now, other, sameSeat)))
+    assertThat(Placement.bySlot(List.of(before, now, other, sameSeat)))
         .containsOnly(
             Map.entry("seat 3", now), Map.entry("seat 2", other), Map.entry("c:0", sameSeat));
   }

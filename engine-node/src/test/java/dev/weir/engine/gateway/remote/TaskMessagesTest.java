@@ -33,7 +33,7 @@ class TaskMessagesTest {
   private static final Neighbour NEIGHBOUR =
       Neighbour.newBuilder().setHost("10.0.0.7").setPort(7440).setName("nodes").build();
 
-  private static QueryContext sent(QueryRequest request) {
+  private static QueryContext roundTrip(QueryRequest request) {
     Instant now = Instant.now();
     QueryContext context = new QueryContext("q-1", request, now, now.plusSeconds(60));
     Resolution nothing = new Resolution(Map.of(), Pin.at(request.asOf()));
@@ -73,7 +73,7 @@ class TaskMessagesTest {
             5,
             true);
 
-    QueryContext received = sent(request);
+    QueryContext received = roundTrip(request);
 
     assertThat(received.queryId()).isEqualTo("q-1");
     assertThat(received.caller()).isEqualTo(ADA);
@@ -83,7 +83,7 @@ class TaskMessagesTest {
     assertThat(received.defaultNamespace()).isEqualTo("sales");
     assertThat(received.request().asOf()).isEqualTo(request.asOf());
     assertThat(received.deadline()).isAfter(Instant.now());
-    assertThat(received.neighbour()).isEqualTo(NEIGHBOUR);
+    assertThat(received.peer()).isEqualTo(NEIGHBOUR);
   }
 
   @Test
@@ -103,7 +103,7 @@ class TaskMessagesTest {
             0,
             true);
 
-    QueryContext received = sent(bytes);
+    QueryContext received = roundTrip(bytes);
 
     assertThat((byte[]) received.request().parameters().getFirst()).containsExactly(0, -1, 7);
     assertThat(received.defaultNamespace()).isEqualTo("default");

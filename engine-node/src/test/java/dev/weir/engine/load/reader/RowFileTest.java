@@ -229,7 +229,10 @@ class RowFileTest {
     Path path = Files.writeString(folder.resolve("p.csv"), "a,b\n1,2\n3\n5,6\n");
     RowFile file =
         RowFile.open(
-            path, TextOptions.of(Map.of(), FileOption.Tool.REST), Set.of(), RowFile.Faults.TELL);
+            path,
+            TextOptions.of(Map.of(), FileOption.Tool.REST),
+            Set.of(),
+            RowFile.FaultPolicy.REPORT);
 
     assertThat(file.preview(Collections.nCopies(2, null), 10))
         .containsExactly(List.of("1", "2"), List.of("5", "6"));
@@ -278,8 +281,8 @@ class RowFileTest {
   }
 
   private List<String> readSheet(Path book, String... options) throws IOException {
-    TextOptions said = options(options);
-    return read(RowFile.openWorkbook(book, said, Set.of(), RowFile.Faults.REFUSE));
+    TextOptions specified = options(options);
+    return read(RowFile.openWorkbook(book, specified, Set.of(), RowFile.FaultPolicy.FAIL));
   }
 
   @Test
@@ -298,9 +301,10 @@ class RowFileTest {
   void shouldPreviewTheCompleteObjectsOfATruncatedArray() throws IOException {
     Path sent =
         Files.writeString(folder.resolve("sent"), "[{\"a\":1},{\"a\":2},{\"a\":{\"b\":3},\"c");
-    FirstPart.copy(sent, folder.resolve("part"), '}');
+    FilePrefix.copy(sent, folder.resolve("part"), '}');
 
-    RowFile file = RowFile.openJson(folder.resolve("part"), options(), RowFile.Faults.TELL, true);
+    RowFile file =
+        RowFile.openJson(folder.resolve("part"), options(), RowFile.FaultPolicy.REPORT, true);
 
     assertThat(file.preview(Collections.nCopies(1, null), 10))
         .containsExactly(List.of("1"), List.of("2"));
@@ -353,16 +357,16 @@ class RowFileTest {
 
   private List<String> readJson(String text) throws IOException {
     Path file = Files.writeString(folder.resolve("file.json"), text);
-    return read(RowFile.openJson(file, options(), RowFile.Faults.REFUSE, false));
+    return read(RowFile.openJson(file, options(), RowFile.FaultPolicy.FAIL, false));
   }
 
   private static TextOptions options(String... options) {
-    Map<FileOption, String> said = new EnumMap<>(FileOption.class);
+    Map<FileOption, String> specified = new EnumMap<>(FileOption.class);
     for (String option : options) {
       String[] parts = option.split("=", 2);
-      said.put(FileOption.find(parts[0]).orElseThrow(), parts[1]);
+      specified.put(FileOption.find(parts[0]).orElseThrow(), parts[1]);
     }
-    return TextOptions.of(said, FileOption.Tool.COMMAND);
+    return TextOptions.of(specified, FileOption.Tool.COMMAND);
   }
 
   private RowFile open(byte[] text, Set<String> known, boolean rejecting, String... options)
@@ -371,7 +375,7 @@ class RowFileTest {
         Files.write(folder.resolve("file"), text),
         options(options),
         known,
-        rejecting ? RowFile.Faults.PUT_ASIDE : RowFile.Faults.REFUSE);
+        rejecting ? RowFile.FaultPolicy.SKIP : RowFile.FaultPolicy.FAIL);
   }
 
   private List<String> read(String text, String... options) throws IOException {
@@ -394,7 +398,7 @@ class RowFileTest {
     lines.add(String.join(", ", heading));
     Path copy = folder.resolve("copy");
     var unused = file.copy(formats, copy, (line, column, reason, row) -> {});
-    CsvSyntax plain = CsvSyntax.USUAL;
+    CsvSyntax plain = CsvSyntax.DEFAULT;
     try (CsvParser rows = new CsvParser(Files.newBufferedReader(copy), plain)) {
       while (rows.next()) {
         List<String> values = new ArrayList<>();

@@ -2,8 +2,8 @@ package dev.weir.engine.protocol.flight;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.weir.contracts.config.FlightConfig;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.MetaClient;
-import dev.weir.engine.analyzer.resolve.MetadataCache;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingNode;
 import java.lang.management.ManagementFactory;
@@ -35,13 +35,13 @@ final class FlightThroughput {
   public static void main(String[] args) throws Exception {
     try (TestingNode node = TestingNode.withStatements(Files.createTempDirectory("throughput"));
         RootAllocator allocator = new RootAllocator();
-        FlightSqlDoor door =
-            FlightSqlDoor.start(
+        FlightSqlServer door =
+            FlightSqlServer.start(
                 FlightConfig.defaults(0),
                 node.gateway(),
                 new MetaRelationCatalog(
                     new MetaClient(node.warehouse().meta().stub()),
-                    new MetadataCache(node.warehouse().io(), 1 << 20)),
+                    new IcebergMetadataCache(node.warehouse().io(), 1 << 20)),
                 node.uploads(),
                 token -> TestingEngine.ADA,
                 node.node().allocator(),

@@ -4,8 +4,8 @@ import static dev.weir.engine.testing.TestingNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.engine.testing.TestingDeletes;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
-import dev.weir.engine.testing.TestingWarehouse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +42,7 @@ class CompactionIT {
     node.close();
   }
 
-  private String ask(String sql) {
+  private String query(String sql) {
     return json(node.administer(sql));
   }
 
@@ -52,7 +52,7 @@ class CompactionIT {
 
   private void insert(int batches, int rows) {
     for (int batch = 0; batch < batches; batch++) {
-      ask(
+      query(
           "INSERT INTO t SELECT range * %d + %d, range, 'row ' || range FROM range(%d)"
               .formatted(batches, batch, rows));
     }
@@ -60,43 +60,43 @@ class CompactionIT {
 
   @Test
   void shouldMergeFilesIntoOneSortedFileWithoutChangingResults() {
-    ask("CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)");
+    query("CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)");
     insert(20, 100);
-    ask("ALTER TABLE t ADD COLUMN late BIGINT");
-    ask("DELETE FROM t WHERE id < 10");
-    String before = ask(ANSWER);
+    query("ALTER TABLE t ADD COLUMN late BIGINT");
+    query("DELETE FROM t WHERE id < 10");
+    String before = query(ANSWER);
     int filesBefore = files();
     assertThat(filesBefore).isEqualTo(20);
 
-    assertThat(ask("OPTIMIZE TABLE t")).startsWith("[[20,1,1990,");
+    assertThat(query("OPTIMIZE TABLE t")).startsWith("[[20,1,1990,");
 
     assertThat(files()).isEqualTo(1);
-    assertThat(ask(ANSWER)).isEqualTo(before);
-    assertThat(ask("SELECT n, s, late FROM t WHERE id = 51")).isEqualTo("[[2,\"row 2\",null]]");
+    assertThat(query(ANSWER)).isEqualTo(before);
+    assertThat(query("SELECT n, s, late FROM t WHERE id = 51")).isEqualTo("[[2,\"row 2\",null]]");
     // A second run has nothing to do, and rows can still be changed.
-    assertThat(ask("OPTIMIZE TABLE t")).isEqualTo("[[0,0,0,0]]");
-    ask("DELETE FROM t WHERE n = 5");
-    assertThat(ask("SELECT count(*) FROM t")).isEqualTo("[[1970]]");
+    assertThat(query("OPTIMIZE TABLE t")).isEqualTo("[[0,0,0,0]]");
+    query("DELETE FROM t WHERE n = 5");
+    assertThat(query("SELECT count(*) FROM t")).isEqualTo("[[1970]]");
   }
 
   @Test
   void shouldRespectTheTargetFileSize() {
-    ask(
+    query(
         "CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)"
             + " WITH (target_file_size = '200KB', row_group_rows = 2048)");
     for (int batch = 0; batch < 8; batch++) {
-      ask(
+      query(
           "INSERT INTO t SELECT range * 8 + "
               + batch
               + ", 1, md5(range::VARCHAR) FROM range(2000)");
     }
     int before = files();
-    String answer = ask(ANSWER);
+    String answer = query(ANSWER);
 
-    ask("OPTIMIZE t");
+    query("OPTIMIZE t");
 
     assertThat(files()).isBetween(2, before - 1);
-    assertThat(ask(ANSWER)).isEqualTo(answer);
+    assertThat(query(ANSWER)).isEqualTo(answer);
   }
 
   private DataFile file() throws IOException {
@@ -104,7 +104,7 @@ class CompactionIT {
         node.warehouse()
             .meta()
             .catalog()
-            .loadTable(TestingWarehouse.id("t"))
+            .loadTable(TestingIcebergWarehouse.id("t"))
             .newScan()
             .planFiles()) {
       return files.iterator().next().file();
@@ -114,7 +114,7 @@ class CompactionIT {
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
   void shouldApplyDeletesWrittenByOtherEngines(int version) throws Exception {
-    ask(
+    query(
         "CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR) WITH (format_version = "
             + version
             + ")");
@@ -126,40 +126,40 @@ class CompactionIT {
     } else {
       deletes.byVector("t", file(), List.of(0L, 7L, 100L));
     }
-    assertThat(ask("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499393]]");
+    assertThat(query("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499393]]");
 
-    assertThat(ask("OPTIMIZE TABLE t")).startsWith("[[1,1,997,");
+    assertThat(query("OPTIMIZE TABLE t")).startsWith("[[1,1,997,");
 
-    assertThat(ask("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499393]]");
-    ask("DELETE FROM t WHERE id = 5");
-    ask("INSERT INTO t VALUES (7, 0, 'again')");
-    assertThat(ask("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499395]]");
-    assertThat(ask("OPTIMIZE TABLE t")).startsWith("[[2,1,997,");
+    assertThat(query("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499393]]");
+    query("DELETE FROM t WHERE id = 5");
+    query("INSERT INTO t VALUES (7, 0, 'again')");
+    assertThat(query("SELECT count(*), sum(id) FROM t")).isEqualTo("[[997,499395]]");
+    assertThat(query("OPTIMIZE TABLE t")).startsWith("[[2,1,997,");
   }
 
   @Test
   void shouldNotLoseConcurrentChanges() throws Exception {
-    ask("CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)");
+    query("CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR)");
     insert(20, 50);
     FutureTask<Void> changes =
         new FutureTask<>(
             () -> {
               for (int i = 0; i < 8; i++) {
-                ask("INSERT INTO t VALUES (" + (100_000 + i) + ", 1, 'new')");
-                ask("DELETE FROM t WHERE id = " + i);
-                ask("UPDATE t SET n = -1 WHERE id = " + (500 + i));
+                query("INSERT INTO t VALUES (" + (100_000 + i) + ", 1, 'new')");
+                query("DELETE FROM t WHERE id = " + i);
+                query("UPDATE t SET n = -1 WHERE id = " + (500 + i));
               }
               return null;
             });
     Thread.ofPlatform().start(changes);
     while (!changes.isDone()) {
-      ask("OPTIMIZE TABLE t");
+      query("OPTIMIZE TABLE t");
       Thread.sleep(100);
     }
 
     changes.get();
     assertThat(
-            ask(
+            query(
                 "SELECT count(*), count(*) FILTER (id < 20), count(*) FILTER (n = -1),"
                     + " count(*) FILTER (id >= 100000) FROM t"))
         .isEqualTo("[[1000,12,8,8]]");

@@ -1,8 +1,8 @@
 package dev.weir.engine.write.maintenance;
 
 import dev.weir.engine.testing.TestingBucket;
+import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
-import dev.weir.engine.testing.TestingWarehouse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +26,6 @@ class CompactionS3IT extends CompactionIT {
   @Override
   TestingNode open(Path folder) throws Exception {
     return TestingNode.withStatements(
-        folder, new TestingWarehouse(folder, bucket.store()), config -> config);
+        folder, new TestingIcebergWarehouse(folder, bucket.store()), config -> config);
   }
 }

@@ -24,43 +24,45 @@ import org.jspecify.annotations.Nullable;
 final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   private static final String VALID = "the specification is valid";
 
-  private final ContentKind<R, T> kind;
+  private final KindApplier<R, T> kind;
 
-  Applier(ContentKind<R, T> kind) {
+  Applier(KindApplier<R, T> kind) {
     this.kind = kind;
   }
 
-  Applied apply(WeirApi api, R resource, ResourceLookup lookup, Instant now) {
-    return attempt(resource, lookup, now, wanted -> kind.apply(api, wanted));
+  ApplyResult apply(WeirApi api, R resource, ResourceLookup lookup, Instant now) {
+    return attempt(resource, lookup, now, desired -> kind.apply(api, desired));
   }
 
   /** Predicts the result of {@link #apply} as far as possible without writing. */
-  Applied check(WeirApi api, R resource, ResourceLookup lookup, Instant now) {
-    return attempt(resource, lookup, now, wanted -> kind.check(api, wanted));
+  ApplyResult check(WeirApi api, R resource, ResourceLookup lookup, Instant now) {
+    return attempt(resource, lookup, now, desired -> kind.check(api, desired));
   }
 
-  /** Runs the pipeline with {@code act} as its apply step. */
-  Applied attempt(R resource, ResourceLookup lookup, Instant now, Function<R, Outcome<T>> act) {
+  /** Runs the pipeline with {@code applyStep} as its apply step. */
+  ApplyResult attempt(
+      R resource, ResourceLookup lookup, Instant now, Function<R, ApplyOutcome<T>> applyStep) {
     Conditions conditions = conditions(resource, now);
-    Applied refused = refusal(resource, conditions);
-    if (refused != null) {
-      return refused;
+    ApplyResult rejected = validate(resource, conditions);
+    if (rejected != null) {
+      return rejected;
     }
     for (Reference reference : kind.references(resource)) {
-      Optional<? extends WeirResource<?, ?>> named =
+      Optional<? extends WeirResource<?, ?>> referenced =
           lookup.find(reference.kind(), resource.namespaceOrDefault(), reference.name());
-      String what =
+      String subject =
           reference.path() + ": " + reference.kind().text() + " \"" + reference.name() + "\"";
-      if (named.isEmpty()) {
-        return waiting(resource, conditions, Reason.REFERENCE_NOT_FOUND, what + " does not exist");
-      }
-      if (lags(named.get())) {
+      if (referenced.isEmpty()) {
         return waiting(
-            resource, conditions, Reason.REFERENCE_NOT_READY, what + " is being updated");
+            resource, conditions, Reason.REFERENCE_NOT_FOUND, subject + " does not exist");
+      }
+      if (isStatusStale(referenced.get())) {
+        return waiting(
+            resource, conditions, Reason.REFERENCE_NOT_READY, subject + " is being updated");
       }
     }
-    conditions.holds(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "all references are resolved");
-    return act(act, resource, conditions);
+    conditions.setTrue(ConditionType.RESOLVED_REFS, Reason.RESOLVED, "all references are resolved");
+    return runApplyStep(applyStep, resource, conditions);
   }
 
   private Conditions conditions(R resource, Instant now) {
@@ -72,13 +74,13 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   }
 
   /** Like {@link #apply}, for a resource whose warehouse is not reachable yet. */
-  Applied postpone(R resource, Reason reason, String message, Instant now) {
+  ApplyResult postpone(R resource, Reason reason, String message, Instant now) {
     Conditions conditions = conditions(resource, now);
-    Applied refused = refusal(resource, conditions);
-    return refused == null ? waiting(resource, conditions, reason, message) : refused;
+    ApplyResult rejected = validate(resource, conditions);
+    return rejected == null ? waiting(resource, conditions, reason, message) : rejected;
   }
 
-  private @Nullable Applied refusal(R resource, Conditions conditions) {
+  private @Nullable ApplyResult validate(R resource, Conditions conditions) {
     List<Problem> problems = ResourceValidator.validate(resource);
     if (problems.isEmpty()) {
       return UnimplementedField.blocking(resource)
@@ -87,9 +89,9 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
     }
     String text = Problems.text(problems);
     conditions
-        .fails(ConditionType.ACCEPTED, Reason.INVALID_SPEC, text)
-        .fails(ConditionType.READY, Reason.INVALID_SPEC, text);
-    return new Applied(
+        .setFalse(ConditionType.ACCEPTED, Reason.INVALID_SPEC, text)
+        .setFalse(ConditionType.READY, Reason.INVALID_SPEC, text);
+    return new ApplyResult(
         kind.status(
             resource,
             resource.getStatus(),
@@ -99,34 +101,35 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
         false);
   }
 
-  private Applied unimplemented(R resource, Conditions conditions, String message) {
+  private ApplyResult unimplemented(R resource, Conditions conditions, String message) {
     conditions
-        .holds(ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(resource))
-        .fails(ConditionType.READY, Reason.NOT_YET_SUPPORTED, message);
+        .setTrue(ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(resource))
+        .setFalse(ConditionType.READY, Reason.NOT_YET_SUPPORTED, message);
     Long generation = resource.getMetadata().getGeneration();
-    return new Applied(
+    return new ApplyResult(
         kind.status(resource, resource.getStatus(), conditions.toList(), generation, message),
         false);
   }
 
-  private Applied act(Function<R, Outcome<T>> act, R resource, Conditions conditions) {
+  private ApplyResult runApplyStep(
+      Function<R, ApplyOutcome<T>> applyStep, R resource, Conditions conditions) {
     T before = resource.getStatus();
     Long generation = resource.getMetadata().getGeneration();
     try {
-      Outcome<T> outcome = act.apply(resource);
+      ApplyOutcome<T> outcome = applyStep.apply(resource);
       Boolean ready = outcome.ready();
-      if (Failures.refuses(outcome.reason())) {
-        conditions.fails(ConditionType.ACCEPTED, outcome.reason(), outcome.message());
+      if (FailureClassifier.rejectsSpec(outcome.reason())) {
+        conditions.setFalse(ConditionType.ACCEPTED, outcome.reason(), outcome.message());
       } else {
-        conditions.holds(
+        conditions.setTrue(
             ConditionType.ACCEPTED, Reason.VALID, UnimplementedField.acceptedMessage(resource));
       }
       if (ready == null) {
-        conditions.unknown(ConditionType.READY, outcome.reason(), outcome.message());
+        conditions.setUnknown(ConditionType.READY, outcome.reason(), outcome.message());
       } else if (ready) {
-        conditions.holds(ConditionType.READY, outcome.reason(), outcome.message());
+        conditions.setTrue(ConditionType.READY, outcome.reason(), outcome.message());
       } else {
-        conditions.fails(ConditionType.READY, outcome.reason(), outcome.message());
+        conditions.setFalse(ConditionType.READY, outcome.reason(), outcome.message());
       }
       LastRun run = outcome.lastRun();
       if (run != null) {
@@ -134,47 +137,47 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
       }
       String error = run == null ? null : run.error();
       T status = kind.status(resource, outcome.facts(), conditions.toList(), generation, error);
-      return new Applied(status, false);
+      return new ApplyResult(status, false);
     } catch (WeirException e) {
-      Reason reason = Failures.reason(e.code());
-      String message = Failures.message(e);
-      judge(conditions, reason, message);
-      conditions.fails(ConditionType.READY, reason, message);
-      return new Applied(
+      Reason reason = FailureClassifier.reason(e.code());
+      String message = FailureClassifier.message(e);
+      recordFailure(conditions, reason, message);
+      conditions.setFalse(ConditionType.READY, reason, message);
+      return new ApplyResult(
           kind.status(resource, before, conditions.toList(), generation, message),
-          Failures.mayPass(e.code()));
+          FailureClassifier.isRetryable(e.code()));
     }
   }
 
   /** Sets the Accepted and ResolvedRefs conditions that a failure implies. */
-  private static void judge(Conditions conditions, Reason reason, String message) {
-    if (Failures.refuses(reason)) {
-      conditions.fails(ConditionType.ACCEPTED, reason, message);
+  private static void recordFailure(Conditions conditions, Reason reason, String message) {
+    if (FailureClassifier.rejectsSpec(reason)) {
+      conditions.setFalse(ConditionType.ACCEPTED, reason, message);
     } else if (reason == Reason.TABLE_NOT_FOUND) {
       conditions
-          .holds(ConditionType.ACCEPTED, Reason.VALID, VALID)
-          .fails(ConditionType.RESOLVED_REFS, reason, message);
+          .setTrue(ConditionType.ACCEPTED, Reason.VALID, VALID)
+          .setFalse(ConditionType.RESOLVED_REFS, reason, message);
     } else {
-      conditions.holdsUnlessKnown(ConditionType.ACCEPTED, Reason.VALID, VALID);
+      conditions.setTrueUnlessKnown(ConditionType.ACCEPTED, Reason.VALID, VALID);
     }
   }
 
-  private Applied waiting(R resource, Conditions conditions, Reason reason, String message) {
+  private ApplyResult waiting(R resource, Conditions conditions, Reason reason, String message) {
     conditions
-        .holdsUnlessKnown(ConditionType.ACCEPTED, Reason.VALID, VALID)
-        .fails(ConditionType.RESOLVED_REFS, reason, message)
-        .fails(ConditionType.READY, reason, message);
+        .setTrueUnlessKnown(ConditionType.ACCEPTED, Reason.VALID, VALID)
+        .setFalse(ConditionType.RESOLVED_REFS, reason, message)
+        .setFalse(ConditionType.READY, reason, message);
     Long generation = resource.getMetadata().getGeneration();
-    return new Applied(
+    return new ApplyResult(
         kind.status(resource, resource.getStatus(), conditions.toList(), generation, message),
         true);
   }
 
   /** Returns whether a referenced resource's status still describes an older generation. */
-  private static boolean lags(WeirResource<?, ?> named) {
-    Long generation = named.getMetadata().getGeneration();
+  private static boolean isStatusStale(WeirResource<?, ?> referenced) {
+    Long generation = referenced.getMetadata().getGeneration();
     @Nullable Long observed =
-        named.getStatus() == null ? null : named.getStatus().observedGeneration();
+        referenced.getStatus() == null ? null : referenced.getStatus().observedGeneration();
     return generation != null && observed != null && observed < generation;
   }
 

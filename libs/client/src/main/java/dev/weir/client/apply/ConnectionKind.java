@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Applies Connection resources. The warehouse connects to the external database and exposes its
  * tables in the catalog. Every apply refreshes the list of tables.
  */
-final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> {
+final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> {
 
   @Override
   public List<Reference> references(Connection resource) {
@@ -24,14 +24,14 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
   }
 
   @Override
-  public Outcome<ConnectionStatus> apply(WeirApi api, Connection resource) {
+  public ApplyOutcome<ConnectionStatus> apply(WeirApi api, Connection resource) {
     String name = name(resource);
     ConnectionStatus before = resource.getStatus();
     if (before != null && before.catalogName() != null && !before.catalogName().equals(name)) {
       drop(api, before.catalogName());
     }
     JsonNode found =
-        SqlStatements.ask(
+        RestSqlRunner.queryFirstRow(
             api,
             "CREATE OR REPLACE CONNECTION "
                 + SqlText.name(name)
@@ -39,7 +39,7 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
                 + SqlText.string(settings(resource.getSpec()).toString()));
     String server = found.path(0).asText();
     long tables = found.path(1).asLong();
-    return Outcome.asSpecified(
+    return ApplyOutcome.asSpecified(
         new ConnectionStatus(List.of(), null, name, server, tables, null, null),
         server + " with " + tables + (tables == 1 ? " table" : " tables"));
   }
@@ -104,7 +104,7 @@ final class ConnectionKind implements ContentKind<Connection, ConnectionStatus> 
   }
 
   private static void drop(WeirApi api, String name) {
-    SqlStatements.run(api, "DROP CONNECTION IF EXISTS " + SqlText.name(name));
+    RestSqlRunner.run(api, "DROP CONNECTION IF EXISTS " + SqlText.name(name));
   }
 
   private static String name(Connection resource) {

@@ -55,7 +55,7 @@ public final class ContentAppliers {
    * @throws WeirException BAD_REQUEST if the kind is not a content kind; all other failures are
    *     reported as conditions
    */
-  public Applied apply(WeirResource<?, ?> resource, Instant now) {
+  public ApplyResult apply(WeirResource<?, ?> resource, Instant now) {
     return switch (resource) {
       case Table table -> TABLES.apply(api, table, lookup, now);
       case Dashboard dashboard -> DASHBOARDS.apply(api, dashboard, lookup, now);
@@ -75,7 +75,7 @@ public final class ContentAppliers {
    * @param now the transition time for conditions
    * @throws WeirException like {@link #apply}
    */
-  public Applied check(WeirResource<?, ?> resource, Instant now) {
+  public ApplyResult check(WeirResource<?, ?> resource, Instant now) {
     return switch (resource) {
       case Table table -> TABLES.check(api, table, lookup, now);
       case Dashboard dashboard -> DASHBOARDS.check(api, dashboard, lookup, now);
@@ -90,7 +90,7 @@ public final class ContentAppliers {
   /**
    * Returns the status of a ready table with its current row, byte and file counts. Writes nothing.
    */
-  public Applied count(Table table, Instant now) {
+  public ApplyResult count(Table table, Instant now) {
     return TABLES.attempt(table, lookup, now, applied -> TableKind.count(api, applied));
   }
 
@@ -102,7 +102,7 @@ public final class ContentAppliers {
    * @param now the transition time for conditions
    * @throws WeirException BAD_REQUEST if the kind is not a content kind
    */
-  public static Applied postpone(
+  public static ApplyResult postpone(
       WeirResource<?, ?> resource, Reason reason, String message, Instant now) {
     return switch (resource) {
       case Table table -> TABLES.postpone(table, reason, message, now);

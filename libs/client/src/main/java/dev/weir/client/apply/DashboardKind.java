@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Applies Dashboard resources through the web service, which validates every query and stores the
  * dashboard.
  */
-final class DashboardKind implements ContentKind<Dashboard, DashboardStatus> {
+final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
   private static final String COLLECTION = "/api/v1/dashboards";
 
   @Override
@@ -22,25 +22,25 @@ final class DashboardKind implements ContentKind<Dashboard, DashboardStatus> {
   }
 
   @Override
-  public Outcome<DashboardStatus> apply(WeirApi api, Dashboard resource) {
+  public ApplyOutcome<DashboardStatus> apply(WeirApi api, Dashboard resource) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource);
     DashboardSpec spec = resource.getSpec();
-    int own = (int) spec.charts().stream().filter(chart -> chart.sql() != null).count();
+    int inlineQueries = (int) spec.charts().stream().filter(chart -> chart.sql() != null).count();
     DashboardStatus facts =
         new DashboardStatus(
             List.of(),
             null,
             spec.charts().size(),
-            spec.queries().size() + own,
+            spec.queries().size() + inlineQueries,
             status.path("url").asText(null),
             null);
-    return Outcome.asSpecified(facts, spec.charts().size() + " charts");
+    return ApplyOutcome.asSpecified(facts, spec.charts().size() + " charts");
   }
 
   @Override
-  public Outcome<DashboardStatus> check(WeirApi api, Dashboard resource) {
+  public ApplyOutcome<DashboardStatus> check(WeirApi api, Dashboard resource) {
     WebContent.check(api, COLLECTION, resource);
-    return ContentKind.super.check(api, resource);
+    return KindApplier.super.check(api, resource);
   }
 
   @Override

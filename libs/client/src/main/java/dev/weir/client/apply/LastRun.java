@@ -31,13 +31,13 @@ public record LastRun(@Nullable String time, @Nullable String error) {
   public void addTo(Conditions conditions, String readyMessage) {
     if (error == null) {
       conditions
-          .holds(ConditionType.READY, Reason.AS_SPECIFIED, readyMessage)
-          .fails(ConditionType.DEGRADED, Reason.AS_SPECIFIED, "no run is failing");
+          .setTrue(ConditionType.READY, Reason.AS_SPECIFIED, readyMessage)
+          .setFalse(ConditionType.DEGRADED, Reason.AS_SPECIFIED, "no run is failing");
       return;
     }
     conditions
-        .holds(ConditionType.READY, Reason.RUN_FAILED, readyMessage)
-        .holds(
+        .setTrue(ConditionType.READY, Reason.RUN_FAILED, readyMessage)
+        .setTrue(
             ConditionType.DEGRADED,
             Reason.RUN_FAILED,
             time == null ? error : "the run at " + time + " failed: " + error);

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies Notebook resources through the web service, which validates and stores them. */
-final class NotebookKind implements ContentKind<Notebook, NotebookStatus> {
+final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
   private static final String COLLECTION = "/api/v1/notebooks";
 
   @Override
@@ -18,10 +18,10 @@ final class NotebookKind implements ContentKind<Notebook, NotebookStatus> {
   }
 
   @Override
-  public Outcome<NotebookStatus> apply(WeirApi api, Notebook resource) {
+  public ApplyOutcome<NotebookStatus> apply(WeirApi api, Notebook resource) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource);
     int cells = resource.getSpec().cells().size();
-    return Outcome.asSpecified(
+    return ApplyOutcome.asSpecified(
             new NotebookStatus(
                 List.of(),
                 null,
@@ -36,9 +36,9 @@ final class NotebookKind implements ContentKind<Notebook, NotebookStatus> {
   }
 
   @Override
-  public Outcome<NotebookStatus> check(WeirApi api, Notebook resource) {
+  public ApplyOutcome<NotebookStatus> check(WeirApi api, Notebook resource) {
     WebContent.check(api, COLLECTION, resource);
-    return ContentKind.super.check(api, resource);
+    return KindApplier.super.check(api, resource);
   }
 
   @Override

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Applies Report resources through the web service, which validates and stores them. Workers send
  * the reports.
  */
-final class ReportKind implements ContentKind<Report, ReportStatus> {
+final class ReportKind implements KindApplier<Report, ReportStatus> {
   private static final String COLLECTION = "/api/v1/reports";
 
   @Override
@@ -21,9 +21,9 @@ final class ReportKind implements ContentKind<Report, ReportStatus> {
   }
 
   @Override
-  public Outcome<ReportStatus> apply(WeirApi api, Report resource) {
+  public ApplyOutcome<ReportStatus> apply(WeirApi api, Report resource) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource);
-    return Outcome.asSpecified(
+    return ApplyOutcome.asSpecified(
             new ReportStatus(
                 List.of(),
                 null,
@@ -40,9 +40,9 @@ final class ReportKind implements ContentKind<Report, ReportStatus> {
   }
 
   @Override
-  public Outcome<ReportStatus> check(WeirApi api, Report resource) {
+  public ApplyOutcome<ReportStatus> check(WeirApi api, Report resource) {
     WebContent.check(api, COLLECTION, resource);
-    return ContentKind.super.check(api, resource);
+    return KindApplier.super.check(api, resource);
   }
 
   private static String recipients(int count) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Applies WarehouseRole resources. Replaces the whole role, and only if it differs from the stored
  * role.
  */
-final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> {
+final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> {
 
   @Override
   public List<Reference> references(WarehouseRole resource) {
@@ -28,17 +28,17 @@ final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> 
   }
 
   @Override
-  public Outcome<WarehouseRoleStatus> apply(WeirApi api, WarehouseRole resource) {
+  public ApplyOutcome<WarehouseRoleStatus> apply(WeirApi api, WarehouseRole resource) {
     WarehouseRoleSpec spec = resource.getSpec();
-    ObjectNode wanted = desired(spec);
+    ObjectNode desiredRole = desired(spec);
     String path = path(resource);
     JsonNode stored = api.find(path).orElse(null);
-    if (stored == null || !normalised(stored).equals(wanted)) {
-      JsonNode unused = api.put(path, wanted);
+    if (stored == null || !normalize(stored).equals(desiredRole)) {
+      JsonNode unused = api.put(path, desiredRole);
     }
     int members = spec.members().size();
     int grants = spec.grants().size();
-    return Outcome.asSpecified(
+    return ApplyOutcome.asSpecified(
         new WarehouseRoleStatus(List.of(), null, name(resource), members, grants, null),
         members + " members, " + grants + " grants");
   }
@@ -67,10 +67,10 @@ final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> 
   }
 
   /** Converts a stored role to the form of {@link #desired}, for comparison. */
-  private static ObjectNode normalised(JsonNode stored) {
+  private static ObjectNode normalize(JsonNode stored) {
     ObjectNode role = WeirApi.object();
     ArrayNode members = role.withArray("members");
-    texts(stored.path("members")).forEach(members::add);
+    sortedStrings(stored.path("members")).forEach(members::add);
     ArrayNode grants = role.withArray("grants");
     Map<String, JsonNode> byObject = new TreeMap<>();
     stored.path("grants").forEach(grant -> byObject.put(grant.path("object").asText(), grant));
@@ -79,7 +79,7 @@ final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> 
       ArrayNode privileges = body.withArray("privileges");
       Arrays.stream(Privilege.values())
           .map(Enum::name)
-          .filter(texts(grant.path("privileges"))::contains)
+          .filter(sortedStrings(grant.path("privileges"))::contains)
           .forEach(privileges::add);
       if (!grant.path("rowFilter").asText("").isEmpty()) {
         body.put("rowFilter", grant.path("rowFilter").asText());
@@ -96,7 +96,7 @@ final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> 
     return role;
   }
 
-  private static List<String> texts(JsonNode array) {
+  private static List<String> sortedStrings(JsonNode array) {
     return array.valueStream().map(JsonNode::asText).sorted().distinct().toList();
   }
 
@@ -121,7 +121,7 @@ final class RoleKind implements ContentKind<WarehouseRole, WarehouseRoleStatus> 
   }
 
   private static String path(WarehouseRole resource) {
-    return "/api/v1/roles/" + WeirApi.step(name(resource));
+    return "/api/v1/roles/" + WeirApi.encodeSegment(name(resource));
   }
 
   private static String name(WarehouseRole resource) {

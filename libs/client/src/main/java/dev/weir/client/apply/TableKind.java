@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Applies Table resources by comparing them with the catalog and running SQL statements for the
  * differences.
  */
-final class TableKind implements ContentKind<Table, TableStatus> {
+final class TableKind implements KindApplier<Table, TableStatus> {
   /** Prefix of the table properties that record completed loads. The load ID follows the prefix. */
   private static final String LOADED = "weir.loaded.";
 
@@ -26,67 +26,67 @@ final class TableKind implements ContentKind<Table, TableStatus> {
   }
 
   @Override
-  public Outcome<TableStatus> apply(WeirApi api, Table resource) {
+  public ApplyOutcome<TableStatus> apply(WeirApi api, Table resource) {
     String path = path(resource);
     JsonNode stored = api.find(path).orElse(null);
     TablePlan plan = TablePlan.of(resource, stored);
     if (!plan.problems().isEmpty()) {
-      return refused(resource, stored, plan);
+      return rejected(resource, stored, plan);
     }
     for (String statement : plan.statements()) {
-      SqlStatements.run(api, statement);
+      RestSqlRunner.run(api, statement);
     }
     boolean changed = stored == null || !plan.statements().isEmpty();
     JsonNode now = changed ? api.get(path) : stored;
     if (changed) {
       // Settings that refer to column IDs can be set only after the columns exist.
       for (String statement : TablePlan.of(resource, now).statements()) {
-        SqlStatements.run(api, statement);
+        RestSqlRunner.run(api, statement);
       }
     }
     TableStatus facts = facts(resource, now);
     int toLoad = TableLoads.pending(resource.getSpec(), facts).size();
     return toLoad == 0
         ? counted(facts)
-        : new Outcome<>(facts, null, Reason.LOADING, toLoad + " files remain to be loaded");
+        : new ApplyOutcome<>(facts, null, Reason.LOADING, toLoad + " files remain to be loaded");
   }
 
   @Override
-  public Outcome<TableStatus> check(WeirApi api, Table resource) {
+  public ApplyOutcome<TableStatus> check(WeirApi api, Table resource) {
     JsonNode stored = api.find(path(resource)).orElse(null);
     TablePlan plan = TablePlan.of(resource, stored);
     return plan.problems().isEmpty()
-        ? ContentKind.super.check(api, resource)
-        : refused(resource, stored, plan);
+        ? KindApplier.super.check(api, resource)
+        : rejected(resource, stored, plan);
   }
 
   /** Returns the current row, byte and file counts of an applied table, without changing it. */
-  static Outcome<TableStatus> count(WeirApi api, Table resource) {
+  static ApplyOutcome<TableStatus> count(WeirApi api, Table resource) {
     return counted(facts(resource, api.get(path(resource))));
   }
 
-  private static Outcome<TableStatus> counted(TableStatus facts) {
+  private static ApplyOutcome<TableStatus> counted(TableStatus facts) {
     String rows = facts.rows() + (facts.rows() == 1 ? " row" : " rows");
     List<String> warnings = facts.warnings();
     if (warnings.isEmpty()) {
-      return Outcome.asSpecified(facts, rows);
+      return ApplyOutcome.asSpecified(facts, rows);
     }
     String more =
         warnings.size() == 1 ? "" : " (" + (warnings.size() - 1) + " more in status.warnings)";
-    return Outcome.asSpecified(facts, rows + "; warning: " + warnings.getFirst() + more);
+    return ApplyOutcome.asSpecified(facts, rows + "; warning: " + warnings.getFirst() + more);
   }
 
   private static String path(Table resource) {
     return "/api/v1/catalog/"
-        + WeirApi.step(resource.getSpec().namespace())
+        + WeirApi.encodeSegment(resource.getSpec().namespace())
         + "/"
-        + WeirApi.step(TablePlan.name(resource));
+        + WeirApi.encodeSegment(TablePlan.name(resource));
   }
 
-  private static Outcome<TableStatus> refused(
+  private static ApplyOutcome<TableStatus> rejected(
       Table resource, @Nullable JsonNode stored, TablePlan plan) {
     TableStatus before = resource.getStatus();
-    return new Outcome<>(
+    return new ApplyOutcome<>(
         before != null && before.uuid() != null ? before : facts(resource, stored),
         false,
         Reason.INCOMPATIBLE_CHANGE,
@@ -155,10 +155,10 @@ final class TableKind implements ContentKind<Table, TableStatus> {
     if (resource.getSpec().deletionPolicy() == DeletionPolicy.RETAIN) {
       api.find(path(resource))
           .flatMap(stored -> TablePlan.release(resource, stored))
-          .ifPresent(statement -> SqlStatements.run(api, statement));
+          .ifPresent(statement -> RestSqlRunner.run(api, statement));
       return "table " + name + " was kept with its data: its deletionPolicy is Retain";
     }
-    SqlStatements.run(api, "DROP TABLE IF EXISTS " + TablePlan.quotedName(resource));
+    RestSqlRunner.run(api, "DROP TABLE IF EXISTS " + TablePlan.quotedName(resource));
     return "table " + name + " was dropped: its deletionPolicy is Delete";
   }
 }

@@ -37,7 +37,7 @@ record TablePlan(List<String> statements, List<String> problems) {
    * @param stored the catalog's description of the table; null if the table does not exist
    */
   static TablePlan of(Table table, @Nullable JsonNode stored) {
-    Optional<String> moved = moved(table);
+    Optional<String> moved = checkNotRenamed(table);
     if (moved.isPresent()) {
       return new TablePlan(List.of(), List.of(moved.get()));
     }
@@ -53,7 +53,7 @@ record TablePlan(List<String> statements, List<String> problems) {
    * Returns a problem if the table's name or namespace changed. On Kubernetes a CEL rule rejects
    * this first; this check covers standalone mode.
    */
-  private static Optional<String> moved(Table table) {
+  private static Optional<String> checkNotRenamed(Table table) {
     TableStatus before = table.getStatus();
     String old = before == null || before.uuid() == null ? null : before.table();
     return old == null || old.equals(fullName(table))
@@ -97,7 +97,7 @@ record TablePlan(List<String> statements, List<String> problems) {
       List<String> fields = spec.sortOrder().stream().map(TablePlan::sortField).toList();
       sql.append("\nORDER BY (").append(String.join(", ", fields)).append(")");
     }
-    sql.append("\nWITH ").append(TableSettings.text(TableSettings.of(spec)));
+    sql.append("\nWITH ").append(TableSettings.toSql(TableSettings.of(spec)));
     if (spec.description() != null) {
       sql.append("\nCOMMENT ").append(SqlText.string(spec.description()));
     }
@@ -117,16 +117,16 @@ record TablePlan(List<String> statements, List<String> problems) {
         .path("columns")
         .forEach(column -> present.put(key(column.path("name").asText()), column));
     for (Column column : spec.columns()) {
-      JsonNode there = present.remove(key(column.name()));
-      if (there == null) {
+      JsonNode existing = present.remove(key(column.name()));
+      if (existing == null) {
         add(table, column, statements, problems);
       } else {
-        compare(column, isRequired(spec, column), there).ifPresent(problems::add);
-        comment(table, column, there).ifPresent(statements::add);
+        compare(column, isRequired(spec, column), existing).ifPresent(problems::add);
+        comment(table, column, existing).ifPresent(statements::add);
       }
     }
-    for (String gone : new TreeSet<>(present.keySet())) {
-      String name = present.get(gone).path("name").asText();
+    for (String removed : new TreeSet<>(present.keySet())) {
+      String name = present.get(removed).path("name").asText();
       problems.add(
           "column "
               + name
@@ -151,7 +151,7 @@ record TablePlan(List<String> statements, List<String> problems) {
   private static Optional<String> set(Table table, List<TableSettings> settings) {
     return settings.isEmpty()
         ? Optional.empty()
-        : Optional.of("ALTER TABLE " + quotedName(table) + " SET " + TableSettings.text(settings));
+        : Optional.of("ALTER TABLE " + quotedName(table) + " SET " + TableSettings.toSql(settings));
   }
 
   private static void add(
@@ -171,37 +171,37 @@ record TablePlan(List<String> statements, List<String> problems) {
    * Returns the statement that updates a column's comment. If the spec has no comment, the existing
    * comment is kept, since a user may have written it.
    */
-  private static Optional<String> comment(Table table, Column wanted, JsonNode there) {
-    String doc = wanted.doc();
-    return doc == null || doc.equals(there.path("doc").asText(null))
+  private static Optional<String> comment(Table table, Column desired, JsonNode existing) {
+    String doc = desired.doc();
+    return doc == null || doc.equals(existing.path("doc").asText(null))
         ? Optional.empty()
         : Optional.of(
             "ALTER TABLE "
                 + quotedName(table)
                 + " ALTER COLUMN "
-                + SqlText.name(wanted.name())
+                + SqlText.name(desired.name())
                 + " COMMENT "
                 + SqlText.string(doc));
   }
 
-  private static Optional<String> compare(Column wanted, boolean required, JsonNode there) {
-    String type = there.path("type").asText();
-    if (!TypeNames.same(wanted.type(), type)) {
+  private static Optional<String> compare(Column desired, boolean required, JsonNode existing) {
+    String type = existing.path("type").asText();
+    if (!TypeNames.isSameType(desired.type(), type)) {
       return Optional.of(
           "column "
-              + wanted.name()
+              + desired.name()
               + " is "
               + type
               + " and cannot be changed to "
-              + wanted.type()
+              + desired.type()
               + "; add a column with another name");
     }
-    if (there.path("nullable").asBoolean() == required) {
-      String is = required ? " is nullable" : " is NOT NULL";
+    if (existing.path("nullable").asBoolean() == required) {
+      String nullability = required ? " is nullable" : " is NOT NULL";
       return Optional.of(
           "column "
-              + wanted.name()
-              + is
+              + desired.name()
+              + nullability
               + " in the table, and changing nullability is not supported yet");
     }
     return Optional.empty();
@@ -216,7 +216,7 @@ record TablePlan(List<String> statements, List<String> problems) {
               + ") and cannot be changed; create a new table and copy the rows");
     }
     List<String> order = stored.path("sortOrder").valueStream().map(JsonNode::asText).toList();
-    List<String> wanted =
+    List<String> desired =
         spec.sortOrder().stream()
             .map(
                 field ->
@@ -232,7 +232,7 @@ record TablePlan(List<String> statements, List<String> problems) {
               + partitions
               + "), which cannot be changed yet; create a new table and copy the rows");
     }
-    if (!wanted.isEmpty() && stored.has("sortOrder") && !lower(order).equals(lower(wanted))) {
+    if (!desired.isEmpty() && stored.has("sortOrder") && !lower(order).equals(lower(desired))) {
       problems.add(
           "the sort order is (" + String.join(", ", order) + "), which cannot be changed yet");
     }

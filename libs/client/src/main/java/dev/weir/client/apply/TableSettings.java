@@ -35,14 +35,14 @@ record TableSettings(String option, @Nullable String property, String value) {
             "write.target-file-size-bytes",
             spec.targetFileSizeBytes().toString()),
         new TableSettings("row_group_rows", "weir.row-group-rows", spec.rowGroupRows().toString()),
-        passedOn(
+        icebergProperty(
             "history.expire.max-snapshot-age-ms",
             Long.toString(spec.retention().snapshotDays() * DAY_MILLIS)),
-        passedOn(
+        icebergProperty(
             "history.expire.min-snapshots-to-keep", spec.retention().snapshotsMin().toString()));
   }
 
-  private static TableSettings passedOn(String property, String value) {
+  private static TableSettings icebergProperty(String property, String value) {
     return new TableSettings(SqlText.string(property), property, value);
   }
 
@@ -67,7 +67,7 @@ record TableSettings(String option, @Nullable String property, String value) {
     if (stored.has("docManaged")) {
       String managed = managed(spec, stored);
       if (!managed.equals(managed(stored))) {
-        changed.add(passedOn(MANAGED, managed));
+        changed.add(icebergProperty(MANAGED, managed));
       }
     }
     return changed;
@@ -78,7 +78,7 @@ record TableSettings(String option, @Nullable String property, String value) {
    * if they already are.
    */
   static List<TableSettings> released(JsonNode stored) {
-    return managed(stored).isEmpty() ? List.of() : List.of(passedOn(MANAGED, ""));
+    return managed(stored).isEmpty() ? List.of() : List.of(icebergProperty(MANAGED, ""));
   }
 
   private static String managed(JsonNode stored) {
@@ -93,18 +93,20 @@ record TableSettings(String option, @Nullable String property, String value) {
             .path("columns")
             .valueStream()
             .filter(
-                there ->
+                existing ->
                     spec.columns().stream()
                         .anyMatch(
                             column ->
                                 column.doc() != null
-                                    && column.name().equalsIgnoreCase(there.path("name").asText())))
-            .map(there -> there.path("id").asText());
+                                    && column
+                                        .name()
+                                        .equalsIgnoreCase(existing.path("name").asText())))
+            .map(existing -> existing.path("id").asText());
     return Stream.concat(ofTable, ofColumns).collect(Collectors.joining(","));
   }
 
   /** Formats settings as {@code (option = 'value', …)}. */
-  static String text(List<TableSettings> settings) {
+  static String toSql(List<TableSettings> settings) {
     return settings.stream()
         .map(setting -> setting.option() + " = " + SqlText.string(setting.value()))
         .collect(Collectors.joining(", ", "(", ")"));

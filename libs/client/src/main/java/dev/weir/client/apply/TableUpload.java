@@ -38,8 +38,9 @@ final class TableUpload {
    * @throws WeirException if the query fails
    */
   List<String> load(String table, TableLoad load, Path file, Consumer<JsonNode> progress) {
-    return follow(
-        api.upload("/api/v1/uploads/" + WeirApi.step(table) + "?" + query(load, file), file),
+    return awaitCompletion(
+        api.upload(
+            "/api/v1/uploads/" + WeirApi.encodeSegment(table) + "?" + query(load, file), file),
         load,
         progress);
   }
@@ -48,14 +49,15 @@ final class TableUpload {
   List<String> copy(
       String table, TableLoad load, LoadLocation.BucketObject object, Consumer<JsonNode> progress) {
     ObjectNode body = WeirApi.object();
-    body.put("sql", CopyObject.sql(table, load, object)).put("cache", false);
-    return follow(api.post("/api/v1/queries", body), load, progress);
+    body.put("sql", CopyStatementBuilder.sql(table, load, object)).put("cache", false);
+    return awaitCompletion(api.post("/api/v1/queries", body), load, progress);
   }
 
-  private List<String> follow(JsonNode begun, TableLoad load, Consumer<JsonNode> progress) {
+  private List<String> awaitCompletion(
+      JsonNode initialStatus, TableLoad load, Consumer<JsonNode> progress) {
     try {
-      JsonNode status = begun;
-      String path = "/api/v1/queries/" + WeirApi.step(status.path("id").asText());
+      JsonNode status = initialStatus;
+      String path = "/api/v1/queries/" + WeirApi.encodeSegment(status.path("id").asText());
       while (!isFinal(status)) {
         progress.accept(status);
         Thread.sleep(POLL_MILLIS);
@@ -87,7 +89,11 @@ final class TableUpload {
     options.put("loadId", load.source());
     options.putAll(load.options());
     return options.entrySet().stream()
-        .map(option -> WeirApi.step(option.getKey()) + "=" + WeirApi.step(option.getValue()))
+        .map(
+            option ->
+                WeirApi.encodeSegment(option.getKey())
+                    + "="
+                    + WeirApi.encodeSegment(option.getValue()))
         .collect(Collectors.joining("&"));
   }
 

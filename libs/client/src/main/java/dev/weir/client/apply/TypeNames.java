@@ -40,7 +40,7 @@ final class TypeNames {
    * Returns the canonical spelling of a type. For example, {@code int} equals {@code INTEGER}, and
    * {@code decimal( 12, 2 )} equals {@code NUMERIC(12,2)}.
    */
-  static String normalise(String type) {
+  static String normalize(String type) {
     try {
       return canonical(SqlType.parse(type));
     } catch (SqlSyntaxException e) {
@@ -71,7 +71,7 @@ final class TypeNames {
   }
 
   /** Returns whether two names denote the same type. */
-  static boolean same(String one, String other) {
-    return normalise(one).equals(normalise(other));
+  static boolean isSameType(String one, String other) {
+    return normalize(one).equals(normalize(other));
   }
 }

@@ -16,7 +16,7 @@ final class WebContent {
    * Value of the managed-by annotation, which the web app shows to users who try to edit the
    * object.
    */
-  private static final String MANAGER = "resource";
+  private static final String MANAGED_BY_VALUE = "resource";
 
   private WebContent() {}
 
@@ -41,13 +41,13 @@ final class WebContent {
   }
 
   private static ObjectNode body(WeirResource<?, ?> resource) {
-    ObjectNode wanted = ResourceWriter.toTree(resource);
-    wanted.remove("status");
-    wanted
+    ObjectNode desired = ResourceWriter.toTree(resource);
+    desired.remove("status");
+    desired
         .withObjectProperty("metadata")
         .withObjectProperty("annotations")
-        .put(ApiGroup.MANAGED_BY, MANAGER);
-    return wanted;
+        .put(ApiGroup.MANAGED_BY, MANAGED_BY_VALUE);
+    return desired;
   }
 
   /**
@@ -58,7 +58,7 @@ final class WebContent {
       return false; // Stored by an older version, or by a user in the browser.
     }
     return ResourceWriter.fromTree(resource.getClass(), stored)
-        .map(there -> resource.getSpec().equals(there.getSpec()))
+        .map(existing -> resource.getSpec().equals(existing.getSpec()))
         .orElse(false);
   }
 
@@ -67,6 +67,6 @@ final class WebContent {
   }
 
   private static String path(String collection, WeirResource<?, ?> resource) {
-    return collection + "/" + WeirApi.step(Slugs.of(resource));
+    return collection + "/" + WeirApi.encodeSegment(Slugs.of(resource));
   }
 }

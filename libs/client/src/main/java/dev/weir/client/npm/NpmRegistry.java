@@ -44,7 +44,7 @@ public final class NpmRegistry {
   private static final int DOCUMENT_BYTES_MAX = 16 << 20;
   private static final int BUFFER = 1 << 16;
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(10);
   private static final Pattern PUBLIC_REGISTRY =
       Pattern.compile("^https?://registry\\.npmjs\\.org/");
   private static final String HASH = "sha512-";
@@ -78,12 +78,12 @@ public final class NpmRegistry {
    * @throws WeirException BAD_INPUT_FILE if the file does not exist or the tarball fails its
    *     integrity check; UNAVAILABLE if the registry does not respond
    */
-  public Path fetch(NpmFile wanted) {
-    Path archive = fetchArchive(wanted);
+  public Path fetch(NpmFile npmFile) {
+    Path archive = fetchArchive(npmFile);
     try {
-      return extract(archive, wanted);
+      return extract(archive, npmFile);
     } catch (IOException e) {
-      throw unavailable(wanted, e);
+      throw unavailable(npmFile, e);
     } finally {
       delete(archive);
     }
@@ -93,7 +93,7 @@ public final class NpmRegistry {
    * Downloads the package's tarball to a temporary file, which the caller must delete. Fails like
    * {@link #fetch}, but does not check that the tarball contains the file.
    */
-  public Path fetchArchive(NpmFile wanted) {
+  public Path fetchArchive(NpmFile npmFile) {
     Path archive = null;
     boolean complete = false;
     try (HttpClient client =
@@ -101,22 +101,25 @@ public final class NpmRegistry {
             .connectTimeout(CONNECT_TIMEOUT)
             .followRedirects(HttpClient.Redirect.NORMAL)
             .build()) {
-      JsonNode distribution = document(client, wanted).path("dist");
+      JsonNode distribution = fetchMetadata(client, npmFile).path("dist");
       archive = Files.createTempFile(folder, "npm", ".tgz");
       byte[] hash =
-          download(client, registry.resolve(inRegistry(distribution.path("tarball"))), archive);
+          download(
+              client,
+              registry.resolve(relativizeTarballUrl(distribution.path("tarball"))),
+              archive);
       String integrity = distribution.path("integrity").asText();
       if (!Arrays.asList(integrity.split(" ", -1))
           .contains(HASH + Base64.getEncoder().encodeToString(hash))) {
-        throw bad(
-            wanted,
+        throw badInput(
+            npmFile,
             "does not match its integrity hash in the registry, or has no " + HASH + " hash",
             "Contact the administrator of the registry.");
       }
       complete = true;
       return archive;
     } catch (IOException e) {
-      throw unavailable(wanted, e);
+      throw unavailable(npmFile, e);
     } finally {
       if (!complete) {
         delete(archive);
@@ -128,28 +131,28 @@ public final class NpmRegistry {
    * Makes a tarball URL of the public registry relative. Mirrors pass such URLs on unchanged, and
    * npm also fetches them from the mirror.
    */
-  private static String inRegistry(JsonNode tarball) {
+  private static String relativizeTarballUrl(JsonNode tarball) {
     return PUBLIC_REGISTRY.matcher(tarball.asText()).replaceFirst("");
   }
 
-  private WeirException unavailable(NpmFile wanted, IOException cause) {
+  private WeirException unavailable(NpmFile npmFile, IOException cause) {
     return new WeirException(
         ErrorCode.UNAVAILABLE,
-        "Cannot fetch " + nameOf(wanted) + " from " + registry + ": " + cause.getMessage(),
+        "Cannot fetch " + nameOf(npmFile) + " from " + registry + ": " + cause.getMessage(),
         "Check that the registry is reachable from Weir. The download will be retried.",
         cause);
   }
 
-  private JsonNode document(HttpClient client, NpmFile wanted) throws IOException {
+  private JsonNode fetchMetadata(HttpClient client, NpmFile npmFile) throws IOException {
     URI address =
         registry.resolve(
-            URLEncoder.encode(wanted.packageName(), StandardCharsets.UTF_8).replace("%40", "@")
+            URLEncoder.encode(npmFile.packageName(), StandardCharsets.UTF_8).replace("%40", "@")
                 + "/"
-                + URLEncoder.encode(wanted.version(), StandardCharsets.UTF_8));
-    HttpResponse<InputStream> answer = get(client, address);
-    try (InputStream body = answer.body()) {
-      if (answer.statusCode() == HTTP_NOT_FOUND) {
-        throw bad(wanted, "is not in the registry", "Check spec.load of the Table.");
+                + URLEncoder.encode(npmFile.version(), StandardCharsets.UTF_8));
+    HttpResponse<InputStream> response = get(client, address);
+    try (InputStream body = response.body()) {
+      if (response.statusCode() == HTTP_NOT_FOUND) {
+        throw badInput(npmFile, "is not in the registry", "Check spec.load of the Table.");
       }
       byte[] text = body.readNBytes(DOCUMENT_BYTES_MAX);
       return JSON.readTree(text);
@@ -158,12 +161,12 @@ public final class NpmRegistry {
 
   /** Downloads the tarball to {@code target} and returns its SHA-512 hash. */
   private byte[] download(HttpClient client, URI address, Path target) throws IOException {
-    HttpResponse<InputStream> answer = get(client, address);
-    try (DigestInputStream body = new DigestInputStream(answer.body(), sha512())) {
-      if (answer.statusCode() == HTTP_NOT_FOUND) {
+    HttpResponse<InputStream> response = get(client, address);
+    try (DigestInputStream body = new DigestInputStream(response.body(), sha512())) {
+      if (response.statusCode() == HTTP_NOT_FOUND) {
         throw new IOException(address + " was not found");
       }
-      bounded(body, target, bytesMax);
+      copyBounded(body, target, bytesMax);
       return body.getMessageDigest().digest();
     }
   }
@@ -171,15 +174,15 @@ public final class NpmRegistry {
   /** Sends a GET request and returns the response if its status is 200 or 404. */
   private static HttpResponse<InputStream> get(HttpClient client, URI address) throws IOException {
     try {
-      HttpResponse<InputStream> answer =
+      HttpResponse<InputStream> response =
           client.send(
-              HttpRequest.newBuilder(address).timeout(ANSWER_TIMEOUT).build(),
+              HttpRequest.newBuilder(address).timeout(RESPONSE_TIMEOUT).build(),
               HttpResponse.BodyHandlers.ofInputStream());
-      if (answer.statusCode() != HTTP_OK && answer.statusCode() != HTTP_NOT_FOUND) {
-        answer.body().close();
-        throw new IOException(address + " returned HTTP " + answer.statusCode());
+      if (response.statusCode() != HTTP_OK && response.statusCode() != HTTP_NOT_FOUND) {
+        response.body().close();
+        throw new IOException(address + " returned HTTP " + response.statusCode());
       }
-      return answer;
+      return response;
     } catch (IllegalArgumentException e) {
       throw new IOException(address + " is not a valid HTTP URL", e);
     } catch (InterruptedException e) {
@@ -188,26 +191,26 @@ public final class NpmRegistry {
     }
   }
 
-  private Path extract(Path archive, NpmFile wanted) throws IOException {
+  private Path extract(Path archive, NpmFile npmFile) throws IOException {
     try (TarArchiveInputStream tar =
         new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         // Ignore the top-level directory, which can have any name.
         String name = entry.getName();
-        if (entry.isFile() && name.substring(name.indexOf('/') + 1).equals(wanted.path())) {
-          String last = wanted.path().substring(wanted.path().lastIndexOf('/') + 1);
+        if (entry.isFile() && name.substring(name.indexOf('/') + 1).equals(npmFile.path())) {
+          String last = npmFile.path().substring(npmFile.path().lastIndexOf('/') + 1);
           return extract(tar, Files.createTempFile(folder, "npm", last));
         }
       }
     }
-    throw bad(wanted, "has no file " + wanted.path(), "Check spec.load of the Table.");
+    throw badInput(npmFile, "has no file " + npmFile.path(), "Check spec.load of the Table.");
   }
 
   /** Copies the content to {@code file}, and deletes the file if the copy fails. */
   private Path extract(InputStream content, Path file) throws IOException {
     boolean complete = false;
     try {
-      bounded(content, file, bytesMax);
+      copyBounded(content, file, bytesMax);
       complete = true;
       return file;
     } finally {
@@ -218,7 +221,7 @@ public final class NpmRegistry {
   }
 
   /** Copies a stream to a file, and fails if it exceeds {@code max} bytes. */
-  private static void bounded(InputStream from, Path file, long max) throws IOException {
+  private static void copyBounded(InputStream from, Path file, long max) throws IOException {
     byte[] buffer = new byte[BUFFER];
     long total = 0;
     try (OutputStream to = Files.newOutputStream(file)) {
@@ -250,12 +253,12 @@ public final class NpmRegistry {
     }
   }
 
-  private static String nameOf(NpmFile wanted) {
-    return "npm package " + wanted.packageName() + "@" + wanted.version();
+  private static String nameOf(NpmFile npmFile) {
+    return "npm package " + npmFile.packageName() + "@" + npmFile.version();
   }
 
-  private static WeirException bad(NpmFile wanted, String what, String hint) {
+  private static WeirException badInput(NpmFile npmFile, String problem, String hint) {
     return new WeirException(
-        ErrorCode.BAD_INPUT_FILE, "The " + nameOf(wanted) + " " + what + ".", hint);
+        ErrorCode.BAD_INPUT_FILE, "The " + nameOf(npmFile) + " " + problem + ".", hint);
   }
 }

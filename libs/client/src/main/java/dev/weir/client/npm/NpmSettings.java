@@ -23,16 +23,16 @@ import java.util.stream.Stream;
  */
 record NpmSettings(Map<String, String> environment) {
   private static final URI PUBLIC_REGISTRY = URI.create("https://registry.npmjs.org/");
-  private static final List<Path> OF_MACHINE =
+  private static final List<Path> SYSTEM_FILES =
       List.of(Path.of("/usr/local/etc/npmrc"), Path.of("/etc/npmrc"));
 
   /** Returns whether npm and Node.js are on the PATH. */
   boolean hasNpm() {
     return Stream.of("npm", "node")
         .allMatch(
-            program ->
+            executable ->
                 Arrays.stream(environment.getOrDefault("PATH", "").split(":", -1))
-                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))));
+                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, executable))));
   }
 
   /** Returns the registry for a package, preferring the registry configured for its scope. */
@@ -74,7 +74,7 @@ record NpmSettings(Map<String, String> environment) {
                     Path.of(
                         environment.getOrDefault("HOME", System.getProperty("user.home")),
                         ".npmrc"));
-    return Stream.concat(Stream.of(user), OF_MACHINE.stream());
+    return Stream.concat(Stream.of(user), SYSTEM_FILES.stream());
   }
 
   /** Looks up an npm environment variable, ignoring case as npm does. */

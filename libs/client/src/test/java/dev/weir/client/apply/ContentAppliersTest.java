@@ -84,14 +84,14 @@ class ContentAppliersTest {
     return all;
   }
 
-  private static @Nullable Condition condition(Applied applied, String type) {
+  private static @Nullable Condition condition(ApplyResult applied, String type) {
     return applied.status().conditions().stream()
         .filter(condition -> condition.type().equals(type))
         .findFirst()
         .orElse(null);
   }
 
-  private static void assertReady(Applied applied, String status, String reason) {
+  private static void assertReady(ApplyResult applied, String status, String reason) {
     Condition ready = condition(applied, "Ready");
     assertThat(ready).isNotNull();
     assertThat(ready.status() + " " + ready.reason()).isEqualTo(status + " " + reason);
@@ -108,10 +108,10 @@ class ContentAppliersTest {
     WeirResource<?, ?> resource = add(example).getFirst().resource();
 
     // When
-    Applied first = appliers.apply(resource, NOW);
+    ApplyResult first = appliers.apply(resource, NOW);
     List<String> firstCalls = server.takeCalls();
     setStatus(resource, first);
-    Applied second = appliers.apply(resource, LATER);
+    ApplyResult second = appliers.apply(resource, LATER);
 
     // Then
     assertReady(first, "True", "AsSpecified");
@@ -156,7 +156,7 @@ class ContentAppliersTest {
     server.set("/api/v1/reports/daily", "{\"resource\":" + stored + "}");
 
     // When
-    Applied applied = appliers.apply(report, NOW);
+    ApplyResult applied = appliers.apply(report, NOW);
 
     // Then
     assertReady(applied, "True", reason);
@@ -173,7 +173,7 @@ class ContentAppliersTest {
     String path = "/api/v1/catalog/default/" + table.getMetadata().getName();
     server.set(path, "{\"rows\": 42}");
 
-    Applied applied = appliers.count(table, NOW);
+    ApplyResult applied = appliers.count(table, NOW);
 
     assertThat(condition(applied, "Ready").message()).isEqualTo("42 rows");
     assertThat(server.takeCalls()).containsExactly("GET " + path);
@@ -190,7 +190,7 @@ class ContentAppliersTest {
     server.set("/api/v1/dashboards/on-time", "{\"resource\":" + json + "}");
 
     // When
-    Applied applied = appliers.apply(dashboard, NOW);
+    ApplyResult applied = appliers.apply(dashboard, NOW);
 
     // Then
     assertReady(applied, "True", "AsSpecified");
@@ -205,7 +205,7 @@ class ContentAppliersTest {
         "/api/v1/dashboards/on-time", "{\"resource\":" + ResourceWriter.toJson(dashboard) + "}");
 
     // When
-    Applied applied = appliers.apply(dashboard, NOW);
+    ApplyResult applied = appliers.apply(dashboard, NOW);
 
     // Then
     assertReady(applied, "True", "AsSpecified");
@@ -220,7 +220,7 @@ class ContentAppliersTest {
     server.onSql(() -> server.set(FLIGHTS, catalog(0, "")));
 
     // When
-    Applied first = appliers.apply(table, NOW);
+    ApplyResult first = appliers.apply(table, NOW);
 
     // Then
     assertReady(first, "Unknown", "Loading");
@@ -244,9 +244,9 @@ class ContentAppliersTest {
     server.set(FLIGHTS, catalog(3_000_000, ""));
 
     // When
-    Applied first = appliers.apply(table, NOW);
+    ApplyResult first = appliers.apply(table, NOW);
     table.setStatus((TableStatus) first.status());
-    Applied second = appliers.apply(table, LATER);
+    ApplyResult second = appliers.apply(table, LATER);
 
     // Then
     assertReady(first, "True", "AsSpecified");
@@ -265,7 +265,7 @@ class ContentAppliersTest {
     server.set(FLIGHTS, filled.formatted("another.parquet"));
 
     // Then the other file is still pending, although the table has rows
-    Applied half = appliers.apply(table, NOW);
+    ApplyResult half = appliers.apply(table, NOW);
     assertReady(half, "Unknown", "Loading");
     assertThat(((TableStatus) half.status()).loaded()).containsExactly("another.parquet");
     assertThat(TableLoads.pending(table.getSpec(), (TableStatus) half.status())).hasSize(1);
@@ -326,7 +326,7 @@ class ContentAppliersTest {
     assertThat(moved.getSpec().namespace()).isEqualTo("x");
 
     // When
-    Applied refused = appliers.apply(moved, LATER);
+    ApplyResult refused = appliers.apply(moved, LATER);
 
     // Then
     assertReady(refused, "False", "IncompatibleChange");
@@ -343,7 +343,7 @@ class ContentAppliersTest {
         FLIGHTS, catalog(5, ", {\"name\":\"carrier\",\"type\":\"VARCHAR\",\"nullable\":true}"));
 
     // When
-    Applied applied = appliers.apply(table, NOW);
+    ApplyResult applied = appliers.apply(table, NOW);
 
     // Then
     assertReady(applied, "False", "IncompatibleChange");
@@ -379,9 +379,9 @@ class ContentAppliersTest {
     server.set("/api/v1/queries/q%201/rows", "{\"rows\": [[\"PostgreSQL 18.4\", 2]]}");
 
     // When
-    Applied applied = appliers.apply(connection, NOW);
+    ApplyResult applied = appliers.apply(connection, NOW);
     connection.setStatus((ConnectionStatus) applied.status());
-    Applied again = appliers.apply(connection, NOW.plusSeconds(60));
+    ApplyResult again = appliers.apply(connection, NOW.plusSeconds(60));
 
     // Then
     assertReady(applied, "True", "AsSpecified");
@@ -418,7 +418,7 @@ class ContentAppliersTest {
             ResourceParser.parse("oracle", ORACLE).getFirst().resource(),
             add("kubernetes/production/table.yaml").getFirst().resource())) {
       // When
-      Applied applied = appliers.apply(resource, NOW);
+      ApplyResult applied = appliers.apply(resource, NOW);
 
       // Then
       assertReady(applied, "False", "NotYetSupported");
@@ -435,13 +435,13 @@ class ContentAppliersTest {
     Warehouse warehouse = (Warehouse) resources.remove(Kind.WAREHOUSE + "/local");
 
     // When
-    Applied missing = appliers.apply(dashboard, NOW);
+    ApplyResult missing = appliers.apply(dashboard, NOW);
     resources.put(Kind.WAREHOUSE + "/local", warehouse);
     warehouse.getMetadata().setGeneration(2L);
     warehouse.setStatus(
         new WarehouseStatus(
             List.of(), 1L, null, null, null, null, List.of(), null, null, null, null, List.of()));
-    Applied lagging = appliers.apply(dashboard, NOW);
+    ApplyResult lagging = appliers.apply(dashboard, NOW);
 
     // Then
     assertReady(missing, "False", "ReferenceNotFound");
@@ -459,9 +459,9 @@ class ContentAppliersTest {
     broken.getMetadata().setName("Not A Name");
 
     // When
-    Applied waiting =
+    ApplyResult waiting =
         ContentAppliers.postpone(dashboard, Reason.REFERENCE_NOT_READY, "it starts", NOW);
-    Applied refused =
+    ApplyResult refused =
         ContentAppliers.postpone(broken, Reason.REFERENCE_NOT_READY, "it starts", NOW);
 
     // Then
@@ -478,7 +478,7 @@ class ContentAppliersTest {
   void shouldReportFailuresAsConditionsAndKeepTheKnownStatus() throws IOException {
     // Given
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
-    Applied good = appliers.apply(dashboard, NOW);
+    ApplyResult good = appliers.apply(dashboard, NOW);
     dashboard.setStatus((DashboardStatus) good.status());
     server.takeCalls();
     server.set("/api/v1/dashboards/on-time", "{\"resource\":{\"spec\":{}}}");
@@ -486,9 +486,9 @@ class ContentAppliersTest {
         new WeirException(ErrorCode.INVALID_RESOURCE, "query by-day: no column dlay", "delay?"));
 
     // When
-    Applied refused = appliers.apply(dashboard, LATER);
+    ApplyResult refused = appliers.apply(dashboard, LATER);
     server.close();
-    Applied unreachable = appliers.apply(dashboard, LATER);
+    ApplyResult unreachable = appliers.apply(dashboard, LATER);
 
     // Then
     assertReady(refused, "False", "InvalidSpec");
@@ -514,16 +514,16 @@ class ContentAppliersTest {
     // Given
     Dashboard dashboard = (Dashboard) add("flights/dashboard.yaml").getFirst().resource();
     server.refuse(new WeirException(ErrorCode.INVALID_RESOURCE, "chart late: no column dely"));
-    Applied refused = appliers.apply(dashboard, NOW);
+    ApplyResult refused = appliers.apply(dashboard, NOW);
     dashboard.setStatus((DashboardStatus) refused.status());
 
     // When
     server.close();
-    Applied unreachable = appliers.apply(dashboard, LATER);
-    Applied postponed =
+    ApplyResult unreachable = appliers.apply(dashboard, LATER);
+    ApplyResult postponed =
         ContentAppliers.postpone(dashboard, Reason.REFERENCE_NOT_READY, "it starts", LATER);
     dashboard.getMetadata().setGeneration(2L);
-    Applied another = appliers.apply(dashboard, LATER);
+    ApplyResult another = appliers.apply(dashboard, LATER);
 
     // Then
     assertReady(unreachable, "False", "Unavailable");
@@ -539,7 +539,7 @@ class ContentAppliersTest {
     server.refuse(new WeirException(ErrorCode.TABLE_NOT_FOUND, "no table flights"));
 
     // When
-    Applied applied = appliers.apply(dashboard, NOW);
+    ApplyResult applied = appliers.apply(dashboard, NOW);
 
     // Then
     assertReady(applied, "False", "TableNotFound");
@@ -565,7 +565,7 @@ class ContentAppliersTest {
     WeirResource<?, ?> resource = add(example).getFirst().resource();
 
     // When
-    Applied good = appliers.check(resource, NOW);
+    ApplyResult good = appliers.check(resource, NOW);
 
     // Then
     assertReady(good, "True", "AsSpecified");
@@ -573,9 +573,9 @@ class ContentAppliersTest {
 
     // When
     server.refuse(new WeirException(ErrorCode.INVALID_RESOURCE, "no column dlay", "delay?"));
-    Applied checked = appliers.check(resource, NOW);
+    ApplyResult checked = appliers.check(resource, NOW);
     List<String> calls = server.takeCalls();
-    Applied applied = appliers.apply(resource, NOW);
+    ApplyResult applied = appliers.apply(resource, NOW);
 
     // Then
     assertThat(condition(checked, "Accepted").status()).isEqualTo("False");
@@ -590,10 +590,10 @@ class ContentAppliersTest {
     Table table = (Table) add("flights/table.yaml").getFirst().resource();
 
     // When
-    Applied fresh = appliers.check(table, NOW);
+    ApplyResult fresh = appliers.check(table, NOW);
     server.set(
         FLIGHTS, catalog(5, ", {\"name\":\"carrier\",\"type\":\"VARCHAR\",\"nullable\":true}"));
-    Applied dropping = appliers.check(table, NOW);
+    ApplyResult dropping = appliers.check(table, NOW);
     List<String> calls = server.takeCalls();
 
     // Then
@@ -610,7 +610,7 @@ class ContentAppliersTest {
       WeirResource<?, ?> resource = add(example).getFirst().resource();
       add("kubernetes/production/warehouse.yaml");
 
-      Applied checked = appliers.check(resource, NOW);
+      ApplyResult checked = appliers.check(resource, NOW);
 
       assertThat(condition(checked, "Accepted").status()).isEqualTo("True");
     }
@@ -627,7 +627,7 @@ class ContentAppliersTest {
     broken.getMetadata().setName("Not A Name");
 
     // When
-    Applied applied = appliers.apply(broken, NOW);
+    ApplyResult applied = appliers.apply(broken, NOW);
 
     // Then
     assertReady(applied, "False", "InvalidSpec");
@@ -665,7 +665,7 @@ class ContentAppliersTest {
         .formatted(rows, more);
   }
 
-  private static void setStatus(WeirResource<?, ?> resource, Applied applied) {
+  private static void setStatus(WeirResource<?, ?> resource, ApplyResult applied) {
     switch (resource) {
       case Dashboard dashboard -> dashboard.setStatus((DashboardStatus) applied.status());
       case Notebook notebook -> notebook.setStatus((NotebookStatus) applied.status());

@@ -101,12 +101,12 @@ class TablePlanTest {
         .containsExactly("ALTER TABLE \"we\"\"b\".\"Views\" SET ('weir.managed' = 'resource,0,2')");
 
     // And the property is set only once, and cleared when the resource is deleted
-    JsonNode said =
+    JsonNode marked =
         json(
             stored.replace(
                 "\"properties\":{", "\"properties\":{\"weir.managed\":\"resource,0,2\","));
-    assertThat(TablePlan.of(table(BASE), said).statements()).isEmpty();
-    assertThat(TablePlan.release(table(BASE), said))
+    assertThat(TablePlan.of(table(BASE), marked).statements()).isEmpty();
+    assertThat(TablePlan.release(table(BASE), marked))
         .hasValue("ALTER TABLE \"we\"\"b\".\"Views\" SET ('weir.managed' = '')");
     assertThat(TablePlan.release(table(BASE), json(STORED))).isEmpty();
   }
@@ -149,10 +149,11 @@ class TablePlanTest {
   @Test
   void shouldKeepCommentsThatTheSpecOmits() throws JsonProcessingException {
     // Given
-    String silent = BASE.replaceFirst("description: .*", "").replace(", doc: \"The 'sum'.\"", "");
+    String withoutComments =
+        BASE.replaceFirst("description: .*", "").replace(", doc: \"The 'sum'.\"", "");
 
     // Then
-    assertThat(TablePlan.of(table(silent), json(STORED)).statements()).isEmpty();
+    assertThat(TablePlan.of(table(withoutComments), json(STORED)).statements()).isEmpty();
   }
 
   @Test
@@ -240,12 +241,12 @@ class TablePlanTest {
 
   @Test
   void shouldRecognizeTypeAliases() {
-    assertThat(TypeNames.normalise("varchar(20)")).isEqualTo("VARCHAR");
-    assertThat(TypeNames.same("int", "INTEGER")).isTrue();
-    assertThat(TypeNames.same("timestamp  with time zone", "TIMESTAMPTZ")).isTrue();
-    assertThat(TypeNames.same("struct(a int)", "STRUCT(\"a\" INTEGER)")).isTrue();
-    assertThat(TypeNames.same("text[]", "VARCHAR[]")).isTrue();
-    assertThat(TypeNames.same("map( string , int8 )", "MAP(VARCHAR, BIGINT)")).isTrue();
-    assertThat(TypeNames.same("DECIMAL(12,2)", "DECIMAL(12,3)")).isFalse();
+    assertThat(TypeNames.normalize("varchar(20)")).isEqualTo("VARCHAR");
+    assertThat(TypeNames.isSameType("int", "INTEGER")).isTrue();
+    assertThat(TypeNames.isSameType("timestamp  with time zone", "TIMESTAMPTZ")).isTrue();
+    assertThat(TypeNames.isSameType("struct(a int)", "STRUCT(\"a\" INTEGER)")).isTrue();
+    assertThat(TypeNames.isSameType("text[]", "VARCHAR[]")).isTrue();
+    assertThat(TypeNames.isSameType("map( string , int8 )", "MAP(VARCHAR, BIGINT)")).isTrue();
+    assertThat(TypeNames.isSameType("DECIMAL(12,2)", "DECIMAL(12,3)")).isFalse();
   }
 }

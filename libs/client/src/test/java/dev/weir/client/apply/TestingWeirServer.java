@@ -86,37 +86,37 @@ final class TestingWeirServer implements AutoCloseable {
     boolean sql = method.equals("POST") && !check;
     calls.add(method + " " + path + (sql ? " " + tree(body).path("sql").asText() : ""));
     if (!("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-      answer(exchange, new WeirException(ErrorCode.UNAUTHENTICATED, "no token"));
+      respond(exchange, new WeirException(ErrorCode.UNAUTHENTICATED, "no token"));
     } else if (refusal != null && !method.equals("GET")) {
-      answer(exchange, refusal);
+      respond(exchange, refusal);
     } else if (check) {
-      answer(exchange, 204, null);
+      respond(exchange, 204, null);
     } else if (sql) {
       onSql.run();
       ObjectNode status = JSON.createObjectNode().put("id", "q 1").put("state", "QUEUED");
       stored.put("/api/v1/queries/q%201", status.deepCopy().put("state", "SUCCEEDED"));
-      answer(exchange, 202, status);
+      respond(exchange, 202, status);
     } else if (method.equals("PUT")) {
       JsonNode resource = tree(body);
       JsonNode answer =
           resource.has("kind") ? JSON.createObjectNode().set("resource", resource) : resource;
       stored.put(path, answer);
-      answer(exchange, 200, answer);
+      respond(exchange, 200, answer);
     } else if (method.equals("DELETE") && stored.remove(path) != null) {
-      answer(exchange, 204, null);
+      respond(exchange, 204, null);
     } else if (stored.containsKey(path)) {
-      answer(exchange, 200, stored.get(path));
+      respond(exchange, 200, stored.get(path));
     } else {
-      answer(exchange, new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "nothing at " + path));
+      respond(exchange, new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "nothing at " + path));
     }
   }
 
-  private static void answer(HttpExchange exchange, WeirException failure) throws IOException {
+  private static void respond(HttpExchange exchange, WeirException failure) throws IOException {
     JsonNode body = JSON.valueToTree(ErrorBody.of(failure, null));
-    answer(exchange, failure.code().httpStatus(), body);
+    respond(exchange, failure.code().httpStatus(), body);
   }
 
-  private static void answer(HttpExchange exchange, int status, @Nullable JsonNode body)
+  private static void respond(HttpExchange exchange, int status, @Nullable JsonNode body)
       throws IOException {
     byte[] bytes = body == null ? new byte[0] : JSON.writeValueAsBytes(body);
     exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);

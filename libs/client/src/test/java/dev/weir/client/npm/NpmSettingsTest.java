@@ -81,7 +81,7 @@ class NpmSettingsTest {
 
       // When
       Path file =
-          new NpmFiles(home.resolve("cache"), new NpmSettings(Map.of("HOME", home.toString())))
+          new NpmFileCache(home.resolve("cache"), new NpmSettings(Map.of("HOME", home.toString())))
               .fetch("npm:flights@1.2.3/small.csv");
 
       // Then

@@ -88,8 +88,8 @@ public record TestingApi(URI base, @Nullable String token) {
     }
   }
 
-  public static JsonNode json(HttpResponse<String> answer) {
-    return json(answer.body());
+  public static JsonNode json(HttpResponse<String> response) {
+    return json(response.body());
   }
 
   public static JsonNode json(String text) {
@@ -101,11 +101,11 @@ public record TestingApi(URI base, @Nullable String token) {
   }
 
   /** Returns the error of a response, asserting that it has the standard error format. */
-  public static JsonNode error(HttpResponse<String> answer) {
-    assertThat(answer.statusCode()).as(answer.body()).isGreaterThanOrEqualTo(400);
-    assertThat(answer.headers().firstValue("Content-Type").orElse(""))
+  public static JsonNode error(HttpResponse<String> response) {
+    assertThat(response.statusCode()).as(response.body()).isGreaterThanOrEqualTo(400);
+    assertThat(response.headers().firstValue("Content-Type").orElse(""))
         .startsWith("application/json");
-    return requireDetail(json(answer).path("error"));
+    return requireDetail(json(response).path("error"));
   }
 
   private static JsonNode requireDetail(JsonNode detail) {
@@ -116,10 +116,10 @@ public record TestingApi(URI base, @Nullable String token) {
 
   /** Submits a statement and returns its query ID. */
   public String submit(String sql) {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         post("/api/v1/queries", JSON.createObjectNode().put("sql", sql).toString());
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
-    String id = json(answer).path("id").asText();
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
+    String id = json(response).path("id").asText();
     assertThat(id).isNotBlank();
     return id;
   }
@@ -129,22 +129,22 @@ public record TestingApi(URI base, @Nullable String token) {
     return follow(id, event -> true).getLast().data();
   }
 
-  /** Collects a query's events until {@code goOn} returns false or the stream ends. */
-  public List<Event> follow(String id, Predicate<Event> goOn) {
-    HttpResponse<Stream<String>> answer =
+  /** Collects a query's events until {@code shouldContinue} returns false or the stream ends. */
+  public List<Event> follow(String id, Predicate<Event> shouldContinue) {
+    HttpResponse<Stream<String>> response =
         send(
             request("/api/v1/queries/" + id + "/events").header("Accept", "text/event-stream"),
             BodyHandlers.ofLines());
     List<Event> events = new ArrayList<>();
-    try (Stream<String> lines = answer.body()) {
-      assertThat(answer.statusCode()).isEqualTo(200);
+    try (Stream<String> lines = response.body()) {
+      assertThat(response.statusCode()).isEqualTo(200);
       String name = "";
       for (String line : (Iterable<String>) lines::iterator) {
         if (line.startsWith("event:")) {
           name = line.substring("event:".length()).strip();
         } else if (line.startsWith("data:")) {
           events.add(new Event(name, json(line.substring("data:".length()))));
-          if (!goOn.test(events.getLast())) {
+          if (!shouldContinue.test(events.getLast())) {
             return events;
           }
         }
@@ -162,10 +162,10 @@ public record TestingApi(URI base, @Nullable String token) {
 
   /** Returns the rows of a statement that must succeed, as JSON. */
   public JsonNode rows(String sql) {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         get("/api/v1/queries/" + succeed(sql).path("id").asText() + "/rows");
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-    return json(answer).path("rows");
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return json(response).path("rows");
   }
 
   /** Returns the error of a statement that must fail. */

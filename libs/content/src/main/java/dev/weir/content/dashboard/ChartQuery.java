@@ -72,9 +72,9 @@ public final class ChartQuery {
 
   private static List<TableFilter> filters(
       LoadedDashboard dashboard, Chart chart, @Nullable ChartDataRequest request) {
-    Map<String, FilterValue> given =
+    Map<String, FilterValue> values =
         request == null || request.filters() == null ? Map.of() : request.filters();
-    for (String name : given.keySet()) {
+    for (String name : values.keySet()) {
       dashboard.filter(name, ErrorCode.BAD_REQUEST);
     }
     List<TableFilter> all = new ArrayList<>();
@@ -82,9 +82,10 @@ public final class ChartQuery {
       if (chart.ignoreFilters().contains(filter.name())) {
         continue;
       }
-      FilterValue value = given.get(filter.name());
+      FilterValue value = values.get(filter.name());
       all.addAll(
-          FilterValues.restrict(filter, value == null ? FilterValues.initial(filter) : value));
+          FilterValues.toTableFilters(
+              filter, value == null ? FilterValues.initial(filter) : value));
     }
     return all;
   }
@@ -106,17 +107,17 @@ public final class ChartQuery {
   }
 
   private static long rowsMax(Chart chart, @Nullable ChartDataRequest request) {
-    int ofChart = chart.limit() == null ? ROWS_DEFAULT : chart.limit();
-    Integer asked = request == null ? null : request.rowsMax();
-    if (asked == null) {
-      return ofChart;
+    int chartLimit = chart.limit() == null ? ROWS_DEFAULT : chart.limit();
+    Integer requested = request == null ? null : request.rowsMax();
+    if (requested == null) {
+      return chartLimit;
     }
-    if (asked < 1 || asked > ROWS_MAX) {
+    if (requested < 1 || requested > ROWS_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "'rowsMax' is out of range: " + asked + ".",
+          "'rowsMax' is out of range: " + requested + ".",
           "Use a number from 1 to " + ROWS_MAX + ", or omit the field.");
     }
-    return asked;
+    return requested;
   }
 }

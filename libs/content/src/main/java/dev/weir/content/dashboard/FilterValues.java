@@ -49,7 +49,7 @@ public final class FilterValues {
    *
    * @throws WeirException BAD_REQUEST if the value does not match the filter's type
    */
-  public static List<TableFilter> restrict(Filter filter, FilterValue value) {
+  public static List<TableFilter> toTableFilters(Filter filter, FilterValue value) {
     List<Condition> conditions =
         switch (filter.type()) {
           case VALUES -> values(filter, value);
@@ -75,13 +75,13 @@ public final class FilterValues {
 
   private static List<Condition> values(Filter filter, FilterValue value) {
     if (value.min() != null || value.max() != null) {
-      throw wrong(filter, "accepts 'values', not 'min' and 'max'");
+      throw invalidValue(filter, "accepts 'values', not 'min' and 'max'");
     }
     if (value.values() == null || value.values().isEmpty()) {
       return List.of();
     }
     if (value.values().size() > VALUES_MAX) {
-      throw wrong(filter, "accepts at most " + VALUES_MAX + " values");
+      throw invalidValue(filter, "accepts at most " + VALUES_MAX + " values");
     }
     List<@Nullable Object> scalars = new ArrayList<>();
     for (Object one : value.values()) {
@@ -91,23 +91,23 @@ public final class FilterValues {
   }
 
   private static List<Condition> range(Filter filter, FilterValue value) {
-    refuseValues(filter, value);
+    requireNoValues(filter, value);
     return bounds(
         value.min() == null ? null : Condition.of(Operator.GE, number(filter, value.min())),
         value.max() == null ? null : Condition.of(Operator.LE, number(filter, value.max())));
   }
 
   private static List<Condition> dateRange(Filter filter, FilterValue value) {
-    refuseValues(filter, value);
+    requireNoValues(filter, value);
     return bounds(
         value.min() == null
             ? null
             : Condition.of(Operator.GE, time(filter, value.min()).toString()),
-        value.max() == null ? null : lastMoment(filter, value.max()));
+        value.max() == null ? null : upperBound(filter, value.max()));
   }
 
   /** Builds the upper bound. A date includes the whole day, even for a timestamp column. */
-  private static Condition lastMoment(Filter filter, Object max) {
+  private static Condition upperBound(Filter filter, Object max) {
     Object time = time(filter, max);
     return time instanceof LocalDate day
         ? Condition.of(Operator.LT, day.plusDays(1).toString())
@@ -122,31 +122,32 @@ public final class FilterValues {
     return switch (value) {
       case String text when text.length() <= TEXT_MAX -> text;
       case String ignored ->
-          throw wrong(filter, "accepts values of at most " + TEXT_MAX + " characters");
+          throw invalidValue(filter, "accepts values of at most " + TEXT_MAX + " characters");
       case Integer number -> number.longValue();
       case Long number -> number;
       case Double number -> number;
       case BigInteger number -> new BigDecimal(number);
       case BigDecimal number -> number;
-      case Boolean truth -> truth;
-      default -> throw wrong(filter, "accepts strings, numbers and booleans, not lists or objects");
+      case Boolean flag -> flag;
+      default ->
+          throw invalidValue(filter, "accepts strings, numbers and booleans, not lists or objects");
     };
   }
 
   private static BigDecimal number(Filter filter, Object value) {
     Object scalar = scalar(filter, value);
     if (scalar instanceof Boolean) {
-      throw wrong(filter, "accepts only numbers");
+      throw invalidValue(filter, "accepts only numbers");
     }
     try {
       BigDecimal number = new BigDecimal(scalar.toString().trim());
       // No column can hold such a number, and expanding it could produce megabytes of SQL.
       if (Math.abs((long) number.scale()) > 400 || number.precision() > 400) {
-        throw wrong(filter, "accepts numbers with a precision and scale of at most 400");
+        throw invalidValue(filter, "accepts numbers with a precision and scale of at most 400");
       }
       return number;
     } catch (NumberFormatException e) {
-      throw wrong(filter, "accepts numbers, not '" + abbreviate(scalar) + "'");
+      throw invalidValue(filter, "accepts numbers, not '" + abbreviate(scalar) + "'");
     }
   }
 
@@ -163,20 +164,21 @@ public final class FilterValues {
       }
       return TIMES.parseBest(text, OffsetDateTime::from, LocalDateTime::from);
     } catch (DateTimeParseException e) {
-      throw wrong(filter, "accepts dates such as 2001-12-31, not '" + abbreviate(value) + "'");
+      throw invalidValue(
+          filter, "accepts dates such as 2001-12-31, not '" + abbreviate(value) + "'");
     }
   }
 
-  private static void refuseValues(Filter filter, FilterValue value) {
+  private static void requireNoValues(Filter filter, FilterValue value) {
     if (value.values() != null && !value.values().isEmpty()) {
-      throw wrong(filter, "accepts 'min' and 'max', not 'values'");
+      throw invalidValue(filter, "accepts 'min' and 'max', not 'values'");
     }
   }
 
-  private static WeirException wrong(Filter filter, String what) {
+  private static WeirException invalidValue(Filter filter, String reason) {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
-        "The filter '" + filter.name() + "' " + what + ".",
+        "The filter '" + filter.name() + "' " + reason + ".",
         switch (filter.type()) {
           case VALUES -> "Send {\"" + filter.name() + "\": {\"values\": [\"…\"]}}.";
           case RANGE -> "Send {\"" + filter.name() + "\": {\"min\": 0, \"max\": 100}}.";

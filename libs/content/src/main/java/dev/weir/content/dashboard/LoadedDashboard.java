@@ -74,7 +74,7 @@ public record LoadedDashboard(
    * @throws WeirException RESOURCE_NOT_FOUND, suggesting the closest name
    */
   public Chart chart(String name) {
-    return part("chart", charts, name, ErrorCode.RESOURCE_NOT_FOUND);
+    return require("chart", charts, name, ErrorCode.RESOURCE_NOT_FOUND);
   }
 
   /**
@@ -83,15 +83,15 @@ public record LoadedDashboard(
    * @throws WeirException with {@code code}, suggesting the closest name
    */
   public Filter filter(String name, ErrorCode code) {
-    return part("filter", filters, name, code);
+    return require("filter", filters, name, code);
   }
 
-  private <T> T part(String what, Map<String, T> parts, String name, ErrorCode code) {
+  private <T> T require(String kind, Map<String, T> parts, String name, ErrorCode code) {
     T part = parts.get(name);
     if (part == null) {
       throw new WeirException(
           code,
-          "The dashboard '" + slug.text() + "' has no " + what + " '" + name + "'.",
+          "The dashboard '" + slug.text() + "' has no " + kind + " '" + name + "'.",
           Suggestion.hint(name, parts.keySet())
               .orElse("Available names: " + String.join(", ", parts.keySet()) + "."));
     }

@@ -1,10 +1,10 @@
 package dev.weir.content.report;
 
 import dev.weir.content.ContentCache;
-import dev.weir.content.dashboard.DashboardLibrary;
-import dev.weir.content.dashboard.DashboardReports;
+import dev.weir.content.dashboard.DashboardChartSource;
+import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
-import dev.weir.content.notebook.NotebookReports;
+import dev.weir.content.notebook.NotebookChartSource;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
@@ -27,7 +27,7 @@ public final class ReportReaders {
         new ContentCache<>(repository, ContentKind.NOTEBOOK, stored -> stored, clock, 0);
     return new ReportReader(
         gateway,
-        new DashboardReports(new DashboardLibrary(dashboards)),
-        new NotebookReports(gateway, notebooks));
+        new DashboardChartSource(new DashboardLoader(dashboards)),
+        new NotebookChartSource(gateway, notebooks));
   }
 }

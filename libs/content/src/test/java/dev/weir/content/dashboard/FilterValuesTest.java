@@ -36,7 +36,7 @@ class FilterValuesTest {
 
     // When
     List<TableFilter> filters =
-        FilterValues.restrict(
+        FilterValues.toTableFilters(
             filter, new FilterValue(Arrays.asList("ORD", 7, 2.5, true, null), null, null));
 
     // Then
@@ -50,8 +50,9 @@ class FilterValuesTest {
   @Test
   void shouldNotRestrictWhenNoValueIsSet() {
     for (FilterType type : FilterType.values()) {
-      assertThat(FilterValues.restrict(filter(type), new FilterValue(null, null, null))).isEmpty();
-      assertThat(FilterValues.restrict(filter(type), new FilterValue(List.of(), null, null)))
+      assertThat(FilterValues.toTableFilters(filter(type), new FilterValue(null, null, null)))
+          .isEmpty();
+      assertThat(FilterValues.toTableFilters(filter(type), new FilterValue(List.of(), null, null)))
           .isEmpty();
     }
   }
@@ -82,26 +83,26 @@ class FilterValuesTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "x", "1 OR 1=1", "NaN", "Infinity", "0x10", "1e999999", "1,5"})
   void shouldRejectInvalidNumbers(String text) {
-    assertRefused(FilterType.RANGE, new FilterValue(null, text, null));
+    assertRejected(FilterType.RANGE, new FilterValue(null, text, null));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "x", "2001-13-01", "2001-02-30", "2001-02-28'; --", "2001-02-28T25:00:00"})
   void shouldRejectInvalidDates(String text) {
-    assertRefused(FilterType.DATE_RANGE, new FilterValue(null, null, text));
+    assertRejected(FilterType.DATE_RANGE, new FilterValue(null, null, text));
   }
 
   @Test
   void shouldRejectValuesThatDoNotMatchTheFilterType() {
-    assertRefused(FilterType.VALUES, new FilterValue(null, 1, null));
-    assertRefused(FilterType.RANGE, new FilterValue(List.of(1), null, null));
-    assertRefused(FilterType.RANGE, new FilterValue(null, true, null));
-    assertRefused(FilterType.DATE_RANGE, new FilterValue(List.of("2001-01-01"), null, null));
-    assertRefused(FilterType.DATE_RANGE, new FilterValue(null, 20010101, null));
-    assertRefused(FilterType.VALUES, new FilterValue(List.of(Map.of("a", 1)), null, null));
-    assertRefused(FilterType.VALUES, new FilterValue(List.of("x".repeat(10_001)), null, null));
-    assertRefused(FilterType.VALUES, new FilterValue(Collections.nCopies(1_001, "x"), null, null));
+    assertRejected(FilterType.VALUES, new FilterValue(null, 1, null));
+    assertRejected(FilterType.RANGE, new FilterValue(List.of(1), null, null));
+    assertRejected(FilterType.RANGE, new FilterValue(null, true, null));
+    assertRejected(FilterType.DATE_RANGE, new FilterValue(List.of("2001-01-01"), null, null));
+    assertRejected(FilterType.DATE_RANGE, new FilterValue(null, 20010101, null));
+    assertRejected(FilterType.VALUES, new FilterValue(List.of(Map.of("a", 1)), null, null));
+    assertRejected(FilterType.VALUES, new FilterValue(List.of("x".repeat(10_001)), null, null));
+    assertRejected(FilterType.VALUES, new FilterValue(Collections.nCopies(1_001, "x"), null, null));
   }
 
   @Test
@@ -117,16 +118,16 @@ class FilterValuesTest {
             null);
 
     // Then
-    assertThat(FilterValues.restrict(filter, FilterValues.initial(filter)))
+    assertThat(FilterValues.toTableFilters(filter, FilterValues.initial(filter)))
         .containsExactly(new TableFilter("t", "c", Operator.GE, List.of(new BigDecimal("5"))));
   }
 
   private static List<TableFilter> restrict(FilterType type, Object min, Object max) {
-    return FilterValues.restrict(filter(type), new FilterValue(null, min, max));
+    return FilterValues.toTableFilters(filter(type), new FilterValue(null, min, max));
   }
 
-  private static void assertRefused(FilterType type, FilterValue value) {
-    assertThatThrownBy(() -> FilterValues.restrict(filter(type), value))
+  private static void assertRejected(FilterType type, FilterValue value) {
+    assertThatThrownBy(() -> FilterValues.toTableFilters(filter(type), value))
         .isInstanceOfSatisfying(
             WeirException.class,
             e -> {

@@ -8,22 +8,22 @@ import java.time.Duration;
  */
 public final class KeepAlive {
   /** Interval between the keepalive pings of a client that is waiting for a response. */
-  public static final Duration ASKED_EVERY = Duration.ofSeconds(5);
+  public static final Duration PING_INTERVAL = Duration.ofSeconds(5);
 
   /** The peer is considered lost if it does not acknowledge a ping within this time. */
-  public static final Duration ANSWERED_WITHIN = Duration.ofSeconds(3);
+  public static final Duration PING_TIMEOUT = Duration.ofSeconds(3);
 
   /**
    * Servers disconnect clients that ping more often than this. It is shorter than {@link
-   * #ASKED_EVERY} so that clock drift and network delay never trigger a disconnect.
+   * #PING_INTERVAL} so that clock drift and network delay never trigger a disconnect.
    */
-  public static final Duration PERMITTED_EVERY = Duration.ofSeconds(2);
+  public static final Duration PING_INTERVAL_MIN = Duration.ofSeconds(2);
 
   /**
    * Timeout after which a connection attempt is retried; gRPC's default is 20 seconds. A replaced
    * pod can disappear before its address does, and packets to that address are silently dropped.
    */
-  public static final Duration CONNECTED_WITHIN = Duration.ofSeconds(2);
+  public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
   private KeepAlive() {}
 }

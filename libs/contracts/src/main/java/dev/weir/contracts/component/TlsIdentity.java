@@ -10,14 +10,14 @@ import java.util.List;
  *
  * @param chain the component's certificate, followed by its intermediate certificates
  * @param key private key of the first certificate
- * @param authorities the trusted CA certificates; more than one during a CA rotation
+ * @param caCertificates the trusted CA certificates; more than one during a CA rotation
  */
 public record TlsIdentity(
-    List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
+    List<X509Certificate> chain, PrivateKey key, List<X509Certificate> caCertificates) {
 
   public TlsIdentity {
     chain = List.copyOf(chain);
-    authorities = List.copyOf(authorities);
+    caCertificates = List.copyOf(caCertificates);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.weir.contracts.config;
 
-import dev.weir.contracts.component.PartTls;
+import dev.weir.contracts.component.ComponentTls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,15 +24,15 @@ public record ComputeConfig(
     long renewMillis,
     int leaseMillis,
     long drainMillisMax,
-    CacheStrategy cache,
-    @Nullable PartTls tls) {
+    FileCacheStrategy cache,
+    @Nullable ComponentTls tls) {
   private static final long RENEW_MILLIS = 3_000;
   private static final int LEASE_MILLIS = 10_000;
   private static final long DRAIN_MILLIS_MAX = 60_000;
 
   /** Returns the settings for a node that runs in its own pod and listens on the standard port. */
   public static ComputeConfig defaults(
-      String nodeId, String address, CacheStrategy cache, @Nullable PartTls tls) {
+      String nodeId, String address, FileCacheStrategy cache, @Nullable ComponentTls tls) {
     return new ComputeConfig(
         nodeId,
         address,

@@ -9,15 +9,14 @@ import org.jspecify.annotations.Nullable;
  * @param url JDBC URL: H2 in standalone mode, PostgreSQL in a cluster
  * @param user user name; null to send none
  * @param password password; null to send none
- * @param authorities PEM file of the CAs that verify the server; null to use the TLS settings of
- *     the URL
+ * @param caFile PEM file of the CAs that verify the server; null to use the TLS settings of the URL
  * @param connectionsMax size of the connection pool, at least 1
  */
 public record DatabaseConfig(
     String url,
     @Nullable String user,
     @Nullable String password,
-    @Nullable Path authorities,
+    @Nullable Path caFile,
     int connectionsMax) {
 
   public static final int CONNECTIONS_MAX_DEFAULT = 16;

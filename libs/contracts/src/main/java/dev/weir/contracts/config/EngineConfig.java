@@ -211,7 +211,7 @@ public record EngineConfig(
    * Returns the in-memory directory that holds data files while the cache directory is not
    * writable. Usable only on systems that have {@code /dev/shm}.
    */
-  public Path spareFolder() {
+  public Path fallbackFolder() {
     String name = UUID.nameUUIDFromBytes(cacheFolder.toString().getBytes(UTF_8)).toString();
     return Path.of("/dev/shm", "weir-" + name);
   }
@@ -307,20 +307,20 @@ public record EngineConfig(
     if (text == null || text.isBlank()) {
       return this;
     }
-    Duration longest;
+    Duration timeout;
     try {
-      longest = Duration.parse("PT" + text.strip().toUpperCase(Locale.ROOT));
+      timeout = Duration.parse("PT" + text.strip().toUpperCase(Locale.ROOT));
     } catch (DateTimeParseException e) {
-      longest = Duration.ZERO;
+      timeout = Duration.ZERO;
     }
-    if (longest.toMillis() <= 0) {
+    if (timeout.toMillis() <= 0) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           PodEnvironment.STATEMENT_TIMEOUT + " is '" + text + "', which is not a valid duration",
           "Use a positive duration such as 90s, 30m or 1h30m.");
     }
     return withAdmission(
-        new Admission(admission.runningMax(), admission.queuedMax(), longest.toMillis()));
+        new Admission(admission.runningMax(), admission.queuedMax(), timeout.toMillis()));
   }
 
   public EngineConfig withCaches(Caches sizes) {

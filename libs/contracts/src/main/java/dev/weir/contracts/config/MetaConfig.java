@@ -1,7 +1,7 @@
 package dev.weir.contracts.config;
 
-import dev.weir.contracts.component.PartTls;
-import dev.weir.contracts.component.PartToken;
+import dev.weir.contracts.component.ComponentTls;
+import dev.weir.contracts.component.ComponentToken;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,12 +55,12 @@ public record MetaConfig(
   }
 
   /** Returns the TLS settings of all listeners of this node, or null for plaintext. */
-  public @Nullable PartTls tls() {
+  public @Nullable ComponentTls tls() {
     return listen == null ? null : listen.tls();
   }
 
   /** Returns whether this is a permanent single-member group, which has no Raft listener. */
-  public boolean alone() {
+  public boolean isSingleNode() {
     return self.port() == 0;
   }
 
@@ -99,7 +99,8 @@ public record MetaConfig(
    * @param token the token that callers must present; null to accept every caller
    * @param tls mutual TLS; null for plaintext
    */
-  public record Listen(String host, int port, @Nullable PartToken token, @Nullable PartTls tls) {
+  public record Listen(
+      String host, int port, @Nullable ComponentToken token, @Nullable ComponentTls tls) {
     /** Creates a plaintext listener without authentication. */
     public Listen(String host, int port) {
       this(host, port, null, null);

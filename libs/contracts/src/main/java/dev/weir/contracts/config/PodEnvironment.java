@@ -107,7 +107,7 @@ public final class PodEnvironment {
   /** Size of the disk cache for data files in bytes. Read by gateway and compute. */
   public static final String CACHE_BYTES = "WEIR_CACHE_BYTES";
 
-  /** Name of a {@link CacheStrategy}; defaults to LOAD_ON_DEMAND. Read by compute. */
+  /** Name of a {@link FileCacheStrategy}; defaults to LOAD_ON_DEMAND. Read by compute. */
   public static final String CACHE_STRATEGY = "WEIR_CACHE_STRATEGY";
 
   /** Maximum number of concurrent queries per compute node. Read by gateway and compute. */
@@ -188,7 +188,7 @@ public final class PodEnvironment {
    * Directory whose file {@code token} holds the token with which a warehouse's components
    * authenticate to each other. Read by all roles.
    */
-  public static final String PARTS_FOLDER = "/etc/weir/parts";
+  public static final String COMPONENT_TOKEN_FOLDER = "/etc/weir/parts";
 
   /**
    * Directory of object store credentials, in the layout described at {@code
@@ -281,7 +281,7 @@ public final class PodEnvironment {
   public static final int COMPUTE_PORT = 7440;
 
   /** Port of the gateway's internal API for other components. */
-  public static final int PARTS_PORT = 7450;
+  public static final int INTERNAL_PORT = 7450;
 
   /** Port of the gateway's KEDA external scaler. It serves only metrics and requires no token. */
   public static final int SCALER_PORT = 7460;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param database number of the logical database
  * @param user user name; null for the default user
  * @param password password; null to send none
- * @param authorities PEM file of the CAs that verify the server; null for the JDK's trust store
+ * @param caFile PEM file of the CAs that verify the server; null for the JDK's trust store
  * @param prefix prefix of all keys, so that warehouses can share a Redis
  */
 public record RedisConfig(
@@ -30,7 +30,7 @@ public record RedisConfig(
     int database,
     @Nullable String user,
     @Nullable String password,
-    @Nullable Path authorities,
+    @Nullable Path caFile,
     String prefix) {
 
   public static final String PREFIX_DEFAULT = "weir";
@@ -86,7 +86,7 @@ public record RedisConfig(
                         + ":"
                         + (node.getPort() < 0 ? topology.defaultPort() : node.getPort()))
             .toList();
-    UrlUser user = UrlUser.of(nodes.getFirst());
+    UrlCredentials user = UrlCredentials.of(nodes.getFirst());
     return new RedisConfig(
         new RedisServers(
             topology, parts.group("tls") != null, hosts, sentinel ? path.group("master") : null),
@@ -127,14 +127,14 @@ public record RedisConfig(
    * Returns a copy with the settings that are configured outside the URL. An empty or null argument
    * keeps the current value.
    */
-  public RedisConfig with(
-      String otherUser, String otherPassword, @Nullable Path otherAuthorities, String otherPrefix) {
+  public RedisConfig withOverrides(
+      String otherUser, String otherPassword, @Nullable Path otherCaFile, String otherPrefix) {
     return new RedisConfig(
         servers,
         database,
         otherUser.isEmpty() ? user : otherUser,
         otherPassword.isEmpty() ? password : otherPassword,
-        otherAuthorities == null ? authorities : otherAuthorities,
+        otherCaFile == null ? caFile : otherCaFile,
         otherPrefix.isEmpty() ? prefix : otherPrefix);
   }
 

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param address {@code http://HOST:PORT}, or {@code https://} for TLS; contains no credentials
  * @param user user name; null to send none
  * @param password password; null to send none
- * @param authorities PEM file of the CAs that verify the server; null for the JDK's trust store
+ * @param caFile PEM file of the CAs that verify the server; null for the JDK's trust store
  * @param prefix prefix of all index names, so that warehouses can share an OpenSearch
  */
 public record SearchConfig(
     URI address,
     @Nullable String user,
     @Nullable String password,
-    @Nullable Path authorities,
+    @Nullable Path caFile,
     String prefix) {
 
   public static final String PREFIX_DEFAULT = "weir";
@@ -45,7 +45,7 @@ public record SearchConfig(
           || uri.getRawQuery() != null) {
         throw invalid();
       }
-      UrlUser user = UrlUser.of(uri);
+      UrlCredentials user = UrlCredentials.of(uri);
       if ((user.name() == null) != (user.password() == null)) {
         throw invalid();
       }
@@ -74,8 +74,8 @@ public record SearchConfig(
    *
    * @throws WeirException INVALID_CONFIGURATION if the prefix is not valid in an index name
    */
-  public SearchConfig with(
-      String otherUser, String otherPassword, @Nullable Path otherAuthorities, String otherPrefix) {
+  public SearchConfig withOverrides(
+      String otherUser, String otherPassword, @Nullable Path otherCaFile, String otherPrefix) {
     if (!otherPrefix.isEmpty() && !PREFIX.matcher(otherPrefix).matches()) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
@@ -87,7 +87,7 @@ public record SearchConfig(
         address,
         otherUser.isEmpty() ? user : otherUser,
         otherPassword.isEmpty() ? password : otherPassword,
-        otherAuthorities == null ? authorities : otherAuthorities,
+        otherCaFile == null ? caFile : otherCaFile,
         otherPrefix.isEmpty() ? prefix : otherPrefix);
   }
 

@@ -45,20 +45,20 @@ public final class SecretFolder {
     }
   }
 
-  /** Returns the values of all keys of a secret that begin with {@code start}. */
-  public List<String> list(String name, String start) {
+  /** Returns the values of all keys of a secret that begin with {@code prefix}. */
+  public List<String> list(String name, String prefix) {
     List<String> values = new ArrayList<>();
-    for (String file : files(folder.resolve(name), start)) {
+    for (String file : files(folder.resolve(name), prefix)) {
       find(name, file).ifPresent(values::add);
     }
-    for (String file : files(folder, name + "_" + start)) {
+    for (String file : files(folder, name + "_" + prefix)) {
       find(name, file.substring(name.length() + 1)).ifPresent(values::add);
     }
     return values;
   }
 
-  private static List<String> files(Path in, String start) {
-    String[] names = in.toFile().list((parent, file) -> file.startsWith(start));
+  private static List<String> files(Path in, String prefix) {
+    String[] names = in.toFile().list((parent, file) -> file.startsWith(prefix));
     return names == null ? List.of() : List.of(names);
   }
 

@@ -63,7 +63,8 @@ public final class OutputGuard {
       if (viewer.admin()) {
         return true;
       }
-      if (access == null || (access.producer() != null && !isUndiminished(access.producer()))) {
+      if (access == null
+          || (access.producer() != null && !isProducerWithSamePermissions(access.producer()))) {
         return false;
       }
       resolve(access.sources().stream().map(OutputGuard::name).toList());
@@ -99,7 +100,7 @@ public final class OutputGuard {
      * Returns whether the viewer is the producer and has lost no permission since producing the
      * output.
      */
-    private boolean isUndiminished(OutputAccess.Producer producer) {
+    private boolean isProducerWithSamePermissions(OutputAccess.Producer producer) {
       return !producer.admin()
           && viewer.id().equals(producer.id())
           && viewer.roleRevisions().entrySet().containsAll(producer.roleRevisions().entrySet());

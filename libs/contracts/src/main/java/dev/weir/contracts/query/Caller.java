@@ -72,7 +72,7 @@ public record Caller(
   }
 
   /** Returns whether this is a guest principal, which represents a role rather than a user. */
-  public boolean hasNoName() {
+  public boolean hasGuestName() {
     return !admin && roles.size() == 1 && principal.equals(ROLE_PREFIX + roles.getFirst());
   }
 

@@ -23,7 +23,7 @@ public record Derivation(
     @Nullable Map<String, List<SourceColumn>> columns) {
 
   /** Returns the lineage of an empty table that was created or replaced. */
-  public static Derivation ofNothing(String target) {
+  public static Derivation ofEmptyTable(String target) {
     return new Derivation(target, true, null, List.of(), Map.of());
   }
 

@@ -6,17 +6,17 @@ public enum ExportFormat {
   XLSX("xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
   PARQUET("parquet", "application/vnd.apache.parquet");
 
-  private final String ending;
+  private final String extension;
   private final String mediaType;
 
-  ExportFormat(String ending, String mediaType) {
-    this.ending = ending;
+  ExportFormat(String extension, String mediaType) {
+    this.extension = extension;
     this.mediaType = mediaType;
   }
 
   /** Returns the file extension, without the dot. */
-  public String ending() {
-    return ending;
+  public String extension() {
+    return extension;
   }
 
   public String mediaType() {

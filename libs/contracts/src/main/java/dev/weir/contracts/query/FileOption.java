@@ -129,22 +129,22 @@ public enum FileOption {
 
   /** Finds an option by its name in any of the syntaxes. */
   public static Optional<FileOption> find(String name) {
-    String plain = plain(name);
-    return Stream.of(values()).filter(option -> plain(option.name()).equals(plain)).findFirst();
+    String plain = normalize(name);
+    return Stream.of(values()).filter(option -> normalize(option.name()).equals(plain)).findFirst();
   }
 
-  private static String plain(String name) {
+  private static String normalize(String name) {
     return name.replaceAll("[-_]", "").toUpperCase(Locale.ROOT);
   }
 
   private String camelCase() {
     StringBuilder text = new StringBuilder();
-    for (char letter : name().toCharArray()) {
+    for (char character : name().toCharArray()) {
       int end = text.length() - 1;
       if (end >= 0 && text.charAt(end) == '_') {
-        text.setCharAt(end, letter);
+        text.setCharAt(end, character);
       } else {
-        text.append(letter == '_' ? letter : Character.toLowerCase(letter));
+        text.append(character == '_' ? character : Character.toLowerCase(character));
       }
     }
     return text.toString();

@@ -43,7 +43,7 @@ public abstract class ForwardingQueryGateway implements QueryGateway {
   }
 
   @Override
-  public List<TableUseLog> uses(Map<String, Long> known) {
-    return delegate.uses(known);
+  public List<TableUseLog> listTableUses(Map<String, Long> known) {
+    return delegate.listTableUses(known);
   }
 }

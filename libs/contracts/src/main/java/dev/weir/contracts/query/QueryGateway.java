@@ -66,7 +66,7 @@ public interface QueryGateway {
    *
    * @param known the sequence number of the last collected entry, by gateway log ID
    */
-  default List<TableUseLog> uses(Map<String, Long> known) {
+  default List<TableUseLog> listTableUses(Map<String, Long> known) {
     return List.of();
   }
 }

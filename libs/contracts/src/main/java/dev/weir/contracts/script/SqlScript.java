@@ -36,7 +36,7 @@ public final class SqlScript {
    * @throws WeirException SYNTAX_ERROR for an unterminated string, quoted identifier or comment
    */
   public static List<Statement> split(String script) {
-    StatementText text = new StatementText(script);
+    StatementSource text = new StatementSource(script);
     SqlLexer lexer = new SqlLexer(script);
     List<Statement> statements = new ArrayList<>();
     int start = -1;

@@ -28,8 +28,8 @@ class RedisConfigTest {
     RedisConfig config = RedisConfig.parse("redis://:secret@localhost:7000/");
     assertThat(config.user()).isNull();
     assertThat(config.password()).isEqualTo("secret");
-    assertThat(config.with("", "", null, "").password()).isEqualTo("secret");
-    assertThat(config.with("bob", "other", null, "a/b").password()).isEqualTo("other");
+    assertThat(config.withOverrides("", "", null, "").password()).isEqualTo("secret");
+    assertThat(config.withOverrides("bob", "other", null, "a/b").password()).isEqualTo("other");
   }
 
   @Test

@@ -25,12 +25,13 @@ class SearchConfigTest {
 
   @Test
   void shouldApplySettingsFromOutsideTheUrl() {
-    SearchConfig config = SearchConfig.parse("http://search").with("bob", "other", null, "a.b");
+    SearchConfig config =
+        SearchConfig.parse("http://search").withOverrides("bob", "other", null, "a.b");
 
     assertThat(config.user()).isEqualTo("bob");
     assertThat(config.password()).isEqualTo("other");
-    assertThat(config.with("", "", null, "")).isEqualTo(config);
-    assertThatThrownBy(() -> config.with("", "", null, "A/b"))
+    assertThat(config.withOverrides("", "", null, "")).isEqualTo(config);
+    assertThatThrownBy(() -> config.withOverrides("", "", null, "A/b"))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("WEIR_SEARCH_PREFIX");
   }

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.AuditEntry;
-import dev.weir.database.AuditIds;
+import dev.weir.database.AuditIdGenerator;
 import dev.weir.database.AuditRepository;
 import dev.weir.database.MetadataDatabase;
 import java.time.Duration;
@@ -23,8 +23,8 @@ public final class AuditLog implements AutoCloseable {
   public static final String OK = "OK";
 
   private static final String UNKNOWN_PRINCIPAL = "";
-  private static final Duration ONCE_EVERY = Duration.ofMinutes(1);
-  private static final long ONCE_MAX = 10_000;
+  private static final Duration DEDUPLICATION_WINDOW = Duration.ofMinutes(1);
+  private static final long DEDUPLICATION_ENTRIES_MAX = 10_000;
   private static final long BUFFER_BYTES_MAX = 16L << 20;
   private static final int ENTRY_OVERHEAD_BYTES = 300;
 
@@ -36,10 +36,13 @@ public final class AuditLog implements AutoCloseable {
 
   private final Supplier<MetadataDatabase> database;
   private final InstantSource clock;
-  private final AuditIds ids = new AuditIds();
-  private final BatchWriter<AuditRepository.Kept> writer;
+  private final AuditIdGenerator ids = new AuditIdGenerator();
+  private final BatchWriter<AuditRepository.StoredEntry> writer;
   private final Cache<Seen, Boolean> recent =
-      Caffeine.newBuilder().maximumSize(ONCE_MAX).expireAfterWrite(ONCE_EVERY).build();
+      Caffeine.newBuilder()
+          .maximumSize(DEDUPLICATION_ENTRIES_MAX)
+          .expireAfterWrite(DEDUPLICATION_WINDOW)
+          .build();
 
   private record Seen(
       String tenant, String principal, String action, String object, String outcome) {}
@@ -62,7 +65,7 @@ public final class AuditLog implements AutoCloseable {
 
   /** Records a repeated action at most once a minute. */
   public void recordOnce(Caller caller, String action, String object, String outcome) {
-    Seen seen = new Seen(caller.tenant(), caller.principal(), action, line(object), outcome);
+    Seen seen = new Seen(caller.tenant(), caller.principal(), action, sanitize(object), outcome);
     if (recent.asMap().putIfAbsent(seen, true) == null) {
       record(caller, action, object, outcome);
     }
@@ -73,17 +76,18 @@ public final class AuditLog implements AutoCloseable {
       String tenant, String principal, String action, String object, String outcome) {
     long now = clock.millis();
     writer.add(
-        new AuditRepository.Kept(
-            ids.next(now), new AuditEntry(tenant, now, principal, action, line(object), outcome)));
+        new AuditRepository.StoredEntry(
+            ids.next(now),
+            new AuditEntry(tenant, now, principal, action, sanitize(object), outcome)));
   }
 
   /** Records an attempt of an unauthenticated caller. */
-  public void recordUnknown(String action, String outcome) {
-    record(AuditRepository.NOBODYS_TENANT, UNKNOWN_PRINCIPAL, action, "", outcome);
+  public void recordAnonymous(String action, String outcome) {
+    record(AuditRepository.ANONYMOUS_TENANT, UNKNOWN_PRINCIPAL, action, "", outcome);
   }
 
   /** Like {@link AuditRepository#list}, but includes the entries that this process has buffered. */
-  public List<AuditRepository.Kept> list(String tenant, AuditRepository.Page page) {
+  public List<AuditRepository.StoredEntry> list(String tenant, AuditRepository.Page page) {
     writer.flush();
     return new AuditRepository(database.get()).list(tenant, page);
   }
@@ -91,7 +95,7 @@ public final class AuditLog implements AutoCloseable {
   /** Records that a log has a gap. The entry has no tenant, so every administrator sees it. */
   void recordGap(String log, long entries) {
     record(
-        AuditRepository.NOBODYS_TENANT,
+        AuditRepository.ANONYMOUS_TENANT,
         UNKNOWN_PRINCIPAL,
         "gap",
         entries + " entries of the " + log + " could not be stored",
@@ -112,22 +116,22 @@ public final class AuditLog implements AutoCloseable {
     writer.close();
   }
 
-  private static String line(String object) {
+  private static String sanitize(String object) {
     String line = CONTROL.matcher(object).replaceAll(" ").trim();
     return line.length() <= AuditEntry.OBJECT_MAX
         ? line
         : line.substring(0, AuditEntry.OBJECT_MAX - 1) + "…";
   }
 
-  private final class Sink implements BatchWriter.Sink<AuditRepository.Kept> {
+  private final class Sink implements BatchWriter.Sink<AuditRepository.StoredEntry> {
     @Override
-    public void write(List<AuditRepository.Kept> batch) {
+    public void write(List<AuditRepository.StoredEntry> batch) {
       new AuditRepository(database.get()).insert(batch);
     }
 
     @Override
-    public long bytes(AuditRepository.Kept kept) {
-      return ENTRY_OVERHEAD_BYTES + kept.entry().object().length();
+    public long bytes(AuditRepository.StoredEntry stored) {
+      return ENTRY_OVERHEAD_BYTES + stored.entry().object().length();
     }
 
     @Override

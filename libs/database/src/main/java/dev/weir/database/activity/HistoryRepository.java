@@ -7,8 +7,8 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.QueryUsage;
+import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.Statements;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -102,7 +102,7 @@ final class HistoryRepository {
             connection -> {
               UsageTotals.prune(connection, tenant);
               Optional<String> newestExpired =
-                  Statements.find(
+                  JdbcStatements.find(
                       connection,
                       "SELECT id FROM query_history WHERE tenant = ?"
                           + " ORDER BY tenant DESC, id DESC LIMIT 1 OFFSET ?",
@@ -111,7 +111,7 @@ final class HistoryRepository {
                       entriesMax);
               return newestExpired.isEmpty()
                   ? 0
-                  : Statements.update(
+                  : JdbcStatements.update(
                       connection,
                       "DELETE FROM query_history WHERE tenant = ? AND id <= ?",
                       tenant,
@@ -153,7 +153,7 @@ final class HistoryRepository {
         .get()
         .transact(
             connection ->
-                Statements.list(
+                JdbcStatements.list(
                     connection,
                     "SELECT status FROM query_history WHERE " + condition,
                     row -> fromJson(row.getString(1)),

@@ -7,7 +7,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.QueryUsage;
-import dev.weir.database.Statements;
+import dev.weir.database.JdbcStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
@@ -85,8 +85,8 @@ final class UsageTotals {
         key.origin(),
         key.cluster()
       };
-      if (Statements.update(connection, UPDATE, values) == 0) {
-        Statements.update(connection, INSERT, values);
+      if (JdbcStatements.update(connection, UPDATE, values) == 0) {
+        JdbcStatements.update(connection, INSERT, values);
       }
     }
   }
@@ -98,7 +98,7 @@ final class UsageTotals {
 
   /** Lists the caller's totals, latest day first. An administrator sees the totals of all users. */
   static List<QueryUsage> list(Connection connection, Caller caller) throws SQLException {
-    return Statements.list(
+    return JdbcStatements.list(
         connection,
         "SELECT principal, origin, cluster_name, used_day, "
             + COUNTERS
@@ -124,8 +124,8 @@ final class UsageTotals {
 
   /** Deletes the totals that are older than the retention period. */
   static void prune(Connection connection, String tenant) throws SQLException {
-    long today = TimeUnit.MILLISECONDS.toDays(Statements.now(connection));
-    Statements.update(
+    long today = TimeUnit.MILLISECONDS.toDays(JdbcStatements.now(connection));
+    JdbcStatements.update(
         connection,
         "DELETE FROM query_usage WHERE tenant = ? AND used_day < ?",
         tenant,

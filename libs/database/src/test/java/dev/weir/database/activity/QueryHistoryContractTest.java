@@ -194,7 +194,7 @@ abstract class QueryHistoryContractTest {
 
   private List<String> auditLines() {
     return audit.list(tenant, new AuditRepository.Page(null, null, 100)).stream()
-        .map(AuditRepository.Kept::entry)
+        .map(AuditRepository.StoredEntry::entry)
         .map(entry -> String.join(" ", entry.action(), entry.object(), entry.outcome()))
         .toList();
   }

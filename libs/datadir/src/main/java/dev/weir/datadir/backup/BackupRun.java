@@ -37,31 +37,31 @@ import java.util.zip.ZipInputStream;
  * the run takes a new snapshot, most of whose files are already copied. Single-use.
  */
 public final class BackupRun {
-  /** The subdirectory of the data directory that holds table files; see {@code DataFolder}. */
+  /** The subdirectory of the data directory that holds table files; see {@code DataDirectory}. */
   static final String OBJECTS = "objects/";
 
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-  private static final int POINTS_MAX = 10;
-  private static final int COPIES_AT_ONCE = 4;
-  private static final long BYTES_BETWEEN_NOTES = 1L << 30;
+  private static final int SNAPSHOTS_MAX = 10;
+  private static final int COPY_CONCURRENCY = 4;
+  private static final long CHECKPOINT_INTERVAL_BYTES = 1L << 30;
 
   private final ObjectMapper json = JsonMappers.STRICT;
   private final BackupSource source;
-  private final BackupPlace place;
+  private final BackupLocation location;
   private final BiConsumer<Long, Long> progress;
-  private final Map<String, Backup.File> known = new ConcurrentHashMap<>();
+  private final Map<String, Backup.File> storedFiles = new ConcurrentHashMap<>();
   private final AtomicLong filesCopied = new AtomicLong();
   private final AtomicLong bytesCopied = new AtomicLong();
-  private final AtomicLong bytesNoted = new AtomicLong();
+  private final AtomicLong bytesCheckpointed = new AtomicLong();
   private List<String> incomplete = List.of();
 
   /**
    * @param progress receives the number of files and bytes copied so far
    */
-  public BackupRun(BackupSource source, BackupPlace place, BiConsumer<Long, Long> progress) {
+  public BackupRun(BackupSource source, BackupLocation location, BiConsumer<Long, Long> progress) {
     this.source = source;
-    this.place = place;
+    this.location = location;
     this.progress = progress;
   }
 
@@ -73,7 +73,7 @@ public final class BackupRun {
    *     damaged
    * @param incomplete the locations of tables whose files outside that location were not copied
    */
-  public record Made(
+  public record Result(
       Backup backup,
       long filesCopied,
       long bytesCopied,
@@ -85,35 +85,35 @@ public final class BackupRun {
    *
    * @throws WeirException UNAVAILABLE, DISK_FULL, or an error from the source
    */
-  public Made run() throws IOException, InterruptedException {
-    known.putAll(place.known());
+  public Result run() throws IOException, InterruptedException {
+    storedFiles.putAll(location.storedFiles());
     try {
       Set<String> missing = Set.of();
-      for (int points = 1; ; points++) {
+      for (int snapshots = 1; ; snapshots++) {
         String id = newId();
         List<Backup.File> files = new ArrayList<>();
-        List<NamedFile> tables = copyPoint(id, files);
-        Set<String> gone = copyTables(tables, files);
+        List<NamedFile> tables = copySnapshot(id, files);
+        Set<String> notFound = copyTables(tables, files);
         // A file that is missing from two consecutive snapshots is lost rather than concurrently
         // deleted.
-        if (gone.equals(missing)) {
+        if (notFound.equals(missing)) {
           Backup backup = new Backup(Backup.FORMAT, id, files);
-          place.save(backup);
-          return new Made(backup, filesCopied.get(), bytesCopied.get(), gone, incomplete);
+          location.save(backup);
+          return new Result(backup, filesCopied.get(), bytesCopied.get(), notFound, incomplete);
         }
-        if (points == POINTS_MAX) {
+        if (snapshots == SNAPSHOTS_MAX) {
           throw new WeirException(
               ErrorCode.UNAVAILABLE,
               "Tables are being rewritten faster than their files can be copied.",
               "Run the backup again. It reuses the files that were already copied.");
         }
-        missing = gone;
+        missing = notFound;
       }
     } catch (IOException | RuntimeException | InterruptedException failure) {
       try {
-        place.saveUnfinished(known.values());
-      } catch (IOException away) {
-        failure.addSuppressed(away);
+        location.saveUnfinished(storedFiles.values());
+      } catch (IOException saveFailure) {
+        failure.addSuppressed(saveFailure);
       }
       throw failure;
     }
@@ -121,29 +121,31 @@ public final class BackupRun {
 
   private String newId() throws IOException {
     Instant now = Instant.now();
-    while (place.ids().contains(ID.format(now))) {
+    while (location.ids().contains(ID.format(now))) {
       now = now.plusSeconds(1);
     }
     return ID.format(now);
   }
 
-  private List<NamedFile> copyPoint(String id, List<Backup.File> files) throws IOException {
+  private List<NamedFile> copySnapshot(String id, List<Backup.File> files) throws IOException {
     List<NamedFile> tables = List.of();
     incomplete = List.of();
-    try (ZipInputStream point = new ZipInputStream(source.point())) {
-      for (ZipEntry entry = point.getNextEntry(); entry != null; entry = point.getNextEntry()) {
+    try (ZipInputStream snapshot = new ZipInputStream(source.snapshot())) {
+      for (ZipEntry entry = snapshot.getNextEntry();
+          entry != null;
+          entry = snapshot.getNextEntry()) {
         if (entry.getName().equals(BackupSource.TABLES)) {
           try (MappingIterator<NamedFile> lines =
               json.readerFor(NamedFile.class)
                   .without(com.fasterxml.jackson.core.JsonParser.Feature.AUTO_CLOSE_SOURCE)
-                  .readValues(point)) {
+                  .readValues(snapshot)) {
             tables = lines.readAll();
           }
         } else if (entry.getName().equals(BackupSource.INCOMPLETE)) {
-          incomplete = List.of(json.readValue(point.readAllBytes(), String[].class));
+          incomplete = List.of(json.readValue(snapshot.readAllBytes(), String[].class));
         } else {
-          String key = BackupPlace.FILES + entry.getName() + "/" + id;
-          files.add(copy(entry.getName(), key, System.currentTimeMillis(), point));
+          String key = BackupLocation.FILES + entry.getName() + "/" + id;
+          files.add(copy(entry.getName(), key, System.currentTimeMillis(), snapshot));
         }
       }
     }
@@ -153,8 +155,8 @@ public final class BackupRun {
   /** Copies the table files and returns the keys of those that no longer exist. */
   private Set<String> copyTables(List<NamedFile> tables, List<Backup.File> files)
       throws IOException, InterruptedException {
-    Set<String> gone = new TreeSet<>();
-    try (ExecutorService threads = Executors.newFixedThreadPool(COPIES_AT_ONCE)) {
+    Set<String> notFound = new TreeSet<>();
+    try (ExecutorService threads = Executors.newFixedThreadPool(COPY_CONCURRENCY)) {
       List<Future<Backup.File>> copies = new ArrayList<>();
       tables.forEach(table -> copies.add(threads.submit(() -> copyTable(table))));
       try {
@@ -165,7 +167,7 @@ public final class BackupRun {
             if (!(failure.getCause() instanceof NoSuchFileException)) {
               throw failure;
             }
-            gone.add(tables.get(i).key());
+            notFound.add(tables.get(i).key());
           }
         }
       } catch (ExecutionException failure) {
@@ -173,15 +175,15 @@ public final class BackupRun {
         throw StorageFailures.toWeirException("copying a file", failure.getCause());
       }
     }
-    return gone;
+    return notFound;
   }
 
   private Backup.File copyTable(NamedFile table) throws IOException {
     String path = OBJECTS + table.key();
     String version =
         Long.toHexString(table.size()) + "-" + Long.toHexString(table.modifiedEpochMillis());
-    String key = BackupPlace.FILES + path + "/" + version;
-    Backup.File before = known.get(key);
+    String key = BackupLocation.FILES + path + "/" + version;
+    Backup.File before = storedFiles.get(key);
     if (before != null) {
       return before;
     }
@@ -190,15 +192,15 @@ public final class BackupRun {
       if (copied.size() != table.size()) {
         throw new IOException(table.key() + " was truncated during the transfer");
       }
-      known.put(key, copied);
-      noteSometimes();
+      storedFiles.put(key, copied);
+      maybeCheckpoint();
       return copied;
     }
   }
 
   private Backup.File copy(String path, String key, long modified, InputStream in)
       throws IOException {
-    try (ObjectStore.Upload upload = place.store().create(key, PutCondition.NONE)) {
+    try (ObjectStore.Upload upload = location.store().create(key, PutCondition.NONE)) {
       Copied copied;
       try {
         copied = CheckedCopy.copy(in, upload);
@@ -216,11 +218,12 @@ public final class BackupRun {
    * Saves a checkpoint periodically, so that little has to be copied again even after a power
    * failure.
    */
-  private void noteSometimes() throws IOException {
-    long noted = bytesNoted.get();
+  private void maybeCheckpoint() throws IOException {
+    long checkpointed = bytesCheckpointed.get();
     long copied = bytesCopied.get();
-    if (copied - noted > BYTES_BETWEEN_NOTES && bytesNoted.compareAndSet(noted, copied)) {
-      place.saveUnfinished(known.values());
+    if (copied - checkpointed > CHECKPOINT_INTERVAL_BYTES
+        && bytesCheckpointed.compareAndSet(checkpointed, copied)) {
+      location.saveUnfinished(storedFiles.values());
     }
   }
 }

@@ -6,12 +6,14 @@ import java.nio.file.NoSuchFileException;
 
 /** A running Weir server that is being backed up. Thread-safe. */
 public interface BackupSource {
-  /** The zip entry of {@link #point} that lists the table files, one {@link NamedFile} per line. */
+  /**
+   * The zip entry of {@link #snapshot} that lists the table files, one {@link NamedFile} per line.
+   */
   String TABLES = "tables.jsonl";
 
   /**
-   * The entry of {@link #point} with the tables that reference files outside of their location, as
-   * a JSON array of locations. Absent if there are none.
+   * The entry of {@link #snapshot} with the tables that reference files outside of their location,
+   * as a JSON array of locations. Absent if there are none.
    */
   String INCOMPLETE = "incomplete-tables.json";
 
@@ -28,7 +30,7 @@ public interface BackupSource {
    * Returns a point-in-time snapshot as a zip stream: the list of table files, and all other files
    * under their paths in the data directory. The caller closes the stream.
    */
-  InputStream point() throws IOException;
+  InputStream snapshot() throws IOException;
 
   /**
    * Opens a table file. The caller closes the stream.

@@ -2,7 +2,7 @@ package dev.weir.datadir.backup;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.datadir.DataFolder;
+import dev.weir.datadir.DataDirectory;
 import dev.weir.storage.ObjectKeys;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PreconditionFailedException;
@@ -26,9 +26,9 @@ import java.util.function.BiConsumer;
 public final class RestoreRun {
   private static final String VERSION = "VERSION";
 
-  private final BackupPlace place;
+  private final BackupLocation location;
   private final Backup backup;
-  private final DataFolder folder;
+  private final DataDirectory folder;
   private final ObjectStore objects;
   private final List<String> written = new ArrayList<>();
 
@@ -36,8 +36,9 @@ public final class RestoreRun {
    * @param folder an empty data directory
    * @param objects the store that receives the table files
    */
-  public RestoreRun(BackupPlace place, Backup backup, DataFolder folder, ObjectStore objects) {
-    this.place = place;
+  public RestoreRun(
+      BackupLocation location, Backup backup, DataDirectory folder, ObjectStore objects) {
+    this.location = location;
     this.backup = backup;
     this.folder = folder;
     this.objects = objects;
@@ -79,7 +80,7 @@ public final class RestoreRun {
 
   private void restore(Backup.File file) throws IOException {
     String path = ObjectKeys.require(file.path()); // rejects path traversal
-    try (InputStream in = place.store().open(file.key(), 0)) {
+    try (InputStream in = location.store().open(file.key(), 0)) {
       if (path.startsWith(BackupRun.OBJECTS)) {
         restoreObject(file, in);
         return;

@@ -3,8 +3,8 @@ package dev.weir.queue.database;
 import dev.weir.database.DatabaseKind;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
+import dev.weir.queue.InProcessTopics;
 import dev.weir.queue.JobQueue;
-import dev.weir.queue.Listeners;
 import dev.weir.queue.Locks;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.Topics;
@@ -18,11 +18,11 @@ public final class DatabaseCoordination implements Coordination {
   private static final int LOCK_LEASES = 3;
 
   private final Topics topics;
-  private final DatabaseJobs jobs;
+  private final DatabaseJobQueue jobs;
   private final Locks locks;
 
   public DatabaseCoordination(MetadataDatabase database, QueueLimits limits) {
-    this(database, limits, new Listeners());
+    this(database, limits, new InProcessTopics());
   }
 
   /**
@@ -30,7 +30,7 @@ public final class DatabaseCoordination implements Coordination {
    *
    * @param listeners the subscribers in this process
    */
-  DatabaseCoordination(MetadataDatabase database, QueueLimits limits, Listeners listeners) {
+  DatabaseCoordination(MetadataDatabase database, QueueLimits limits, InProcessTopics listeners) {
     if (database.kind() != DatabaseKind.POSTGRESQL) {
       this.topics = listeners;
     } else if (database.isProxied()) {
@@ -38,7 +38,7 @@ public final class DatabaseCoordination implements Coordination {
     } else {
       this.topics = new PostgresTopics(database, listeners);
     }
-    this.jobs = new DatabaseJobs(database, limits, topics);
+    this.jobs = new DatabaseJobQueue(database, limits, topics);
     this.locks = new DatabaseLocks(database, LOCK_LEASES * limits.leaseMillis());
   }
 

@@ -2,8 +2,8 @@ package dev.weir.queue.database;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.Statements;
 import dev.weir.queue.Locks;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,8 +31,8 @@ final class DatabaseLocks implements Locks {
   private boolean takeOver(String name, String holder) {
     return database.transact(
         connection -> {
-          long now = Statements.now(connection);
-          return Statements.update(
+          long now = JdbcStatements.now(connection);
+          return JdbcStatements.update(
                   connection,
                   "UPDATE held_lock SET holder = ?, held_until = ?"
                       + " WHERE name = ? AND held_until < ?",
@@ -48,12 +48,12 @@ final class DatabaseLocks implements Locks {
     try {
       return database.transact(
               connection ->
-                  Statements.update(
+                  JdbcStatements.update(
                       connection,
                       "INSERT INTO held_lock (name, holder, held_until) VALUES (?, ?, ?)",
                       name,
                       holder,
-                      Statements.now(connection) + leaseMillis))
+                      JdbcStatements.now(connection) + leaseMillis))
           > 0;
     } catch (WeirException e) {
       if (e.code() == ErrorCode.ALREADY_EXISTS) {
@@ -76,13 +76,13 @@ final class DatabaseLocks implements Locks {
     public boolean renew() {
       return database.transact(
               connection -> {
-                long now = Statements.now(connection);
+                long now = JdbcStatements.now(connection);
                 if (isHeldFor(connection, now + leaseMillis / 2)) {
                   // More than half of the lease remains. Skip the write, which would cause disk
                   // activity on an otherwise idle standalone server.
                   return 1;
                 }
-                return Statements.update(
+                return JdbcStatements.update(
                     connection,
                     "UPDATE held_lock SET held_until = ?"
                         + " WHERE name = ? AND holder = ? AND held_until >= ?",
@@ -95,7 +95,7 @@ final class DatabaseLocks implements Locks {
     }
 
     private boolean isHeldFor(Connection connection, long time) throws SQLException {
-      return Statements.find(
+      return JdbcStatements.find(
               connection,
               "SELECT held_until FROM held_lock WHERE name = ? AND holder = ? AND held_until > ?",
               row -> row.getLong(1),
@@ -109,7 +109,7 @@ final class DatabaseLocks implements Locks {
     public void close() {
       database.transact(
           connection ->
-              Statements.update(
+              JdbcStatements.update(
                   connection, "DELETE FROM held_lock WHERE name = ? AND holder = ?", name, holder));
     }
   }

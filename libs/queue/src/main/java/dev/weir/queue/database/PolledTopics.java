@@ -1,9 +1,9 @@
 package dev.weir.queue.database;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.Statements;
-import dev.weir.queue.Listeners;
+import dev.weir.queue.InProcessTopics;
 import dev.weir.queue.Topics;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -32,7 +32,7 @@ final class PolledTopics implements Topics, AutoCloseable {
   private static final long PUBLISH_LOCK = 0x77656972L;
 
   private final MetadataDatabase database;
-  private final Listeners listeners;
+  private final InProcessTopics listeners;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /** The id of the last delivered message. Confined to the polling thread once it has started. */
@@ -40,7 +40,7 @@ final class PolledTopics implements Topics, AutoCloseable {
 
   private record Message(long id, String topic, String text) {}
 
-  PolledTopics(MetadataDatabase database, Listeners listeners) {
+  PolledTopics(MetadataDatabase database, InProcessTopics listeners) {
     this.database = database;
     this.listeners = listeners;
     this.position = database.transact(PolledTopics::lastId);
@@ -49,7 +49,7 @@ final class PolledTopics implements Topics, AutoCloseable {
 
   @Override
   public void publish(String topic, String message) {
-    Listeners.requireShort(topic, message);
+    InProcessTopics.requireWithinSizeLimit(topic, message);
     database.transact(connection -> insert(connection, topic, message));
   }
 
@@ -57,12 +57,12 @@ final class PolledTopics implements Topics, AutoCloseable {
       throws SQLException {
     // Messages need not survive a crash, and a synchronous commit would flush while holding the
     // lock.
-    Statements.update(connection, "SET LOCAL synchronous_commit = off");
-    long now = Statements.now(connection);
+    JdbcStatements.update(connection, "SET LOCAL synchronous_commit = off");
+    long now = JdbcStatements.now(connection);
     // Ids must become visible in order, or a reader would skip a message that commits late.
-    Statements.list(connection, "SELECT pg_advisory_xact_lock(?)", row -> true, PUBLISH_LOCK);
+    JdbcStatements.list(connection, "SELECT pg_advisory_xact_lock(?)", row -> true, PUBLISH_LOCK);
     long id =
-        Statements.find(
+        JdbcStatements.find(
                 connection,
                 "INSERT INTO topic_message (topic, message, created_at) VALUES (?, ?, ?) RETURNING id",
                 row -> row.getLong(1),
@@ -71,7 +71,7 @@ final class PolledTopics implements Topics, AutoCloseable {
                 now)
             .orElseThrow();
     if (id % SWEEP_EVERY == 0) {
-      Statements.update(
+      JdbcStatements.update(
           connection, "DELETE FROM topic_message WHERE created_at < ?", now - RETENTION_MILLIS);
     }
     return id;
@@ -109,7 +109,7 @@ final class PolledTopics implements Topics, AutoCloseable {
     List<Message> messages =
         database.transact(
             connection ->
-                Statements.list(
+                JdbcStatements.list(
                     connection,
                     "SELECT id, topic, message FROM topic_message WHERE id > ? ORDER BY id LIMIT ?",
                     row -> new Message(row.getLong(1), row.getString(2), row.getString(3)),
@@ -123,7 +123,7 @@ final class PolledTopics implements Topics, AutoCloseable {
   }
 
   private static long lastId(Connection connection) throws SQLException {
-    return Statements.find(
+    return JdbcStatements.find(
             connection, "SELECT COALESCE(MAX(id), 0) FROM topic_message", row -> row.getLong(1))
         .orElseThrow();
   }

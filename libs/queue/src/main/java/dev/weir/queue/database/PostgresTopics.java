@@ -1,9 +1,9 @@
 package dev.weir.queue.database;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.Statements;
-import dev.weir.queue.Listeners;
+import dev.weir.queue.InProcessTopics;
 import dev.weir.queue.Topics;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,12 +28,12 @@ final class PostgresTopics implements Topics, AutoCloseable {
   private static final long START_SECONDS = 30;
 
   private final MetadataDatabase database;
-  private final Listeners listeners;
+  private final InProcessTopics listeners;
   private final CountDownLatch listening = new CountDownLatch(1);
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
 
-  PostgresTopics(MetadataDatabase database, Listeners listeners) {
+  PostgresTopics(MetadataDatabase database, InProcessTopics listeners) {
     this.database = database;
     this.listeners = listeners;
     this.thread = Thread.ofPlatform().daemon().name("topics").start(this::listen);
@@ -41,10 +41,10 @@ final class PostgresTopics implements Topics, AutoCloseable {
 
   @Override
   public void publish(String topic, String message) {
-    Listeners.requireShort(topic, message);
+    InProcessTopics.requireWithinSizeLimit(topic, message);
     database.transact(
         connection ->
-            Statements.list(
+            JdbcStatements.list(
                 connection,
                 "SELECT pg_notify(?, ?)",
                 row -> true,

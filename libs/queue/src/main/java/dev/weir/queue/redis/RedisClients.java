@@ -1,8 +1,8 @@
 package dev.weir.queue.redis;
 
-import dev.weir.contracts.config.Authorities;
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.config.RedisServers;
+import dev.weir.contracts.config.TrustedCertificates;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.BaseConfig;
 import org.redisson.config.BaseMasterSlaveServersConfig;
@@ -30,8 +30,8 @@ final class RedisClients {
         .setThreads(1)
         .setLazyInitialization(true)
         .setReferenceEnabled(false);
-    if (config.authorities() != null) {
-      client.setSslTrustManagerFactory(Authorities.read(config.authorities()));
+    if (config.caFile() != null) {
+      client.setSslTrustManagerFactory(TrustedCertificates.read(config.caFile()));
     }
     RedisServers servers = config.servers();
     String[] nodes = servers.nodeUrls().toArray(String[]::new);

@@ -7,7 +7,7 @@ import dev.weir.queue.JobQueue;
 import dev.weir.queue.Locks;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.Topics;
-import dev.weir.queue.database.LeftJobs;
+import dev.weir.queue.database.LeftoverJobs;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -30,56 +30,57 @@ public final class RedisCoordination implements Coordination {
    */
   private static final int LOCK_LEASES = 3;
 
-  private static final long LOOK_SECONDS = 5;
+  private static final long CHECK_INTERVAL_SECONDS = 5;
 
-  private final RedisLink redis;
+  private final RedisConnection redis;
   private final RedisHealth health;
-  private final LeftJobs left;
+  private final LeftoverJobs leftoverJobs;
   private final RedisTopics topics;
-  private final RedisJobs jobs;
+  private final RedisJobQueue jobs;
   private final Locks locks;
   private final ScheduledExecutorService watch =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("redis-watch").factory());
-  private volatile Carrier carrier =
-      new Carrier(Carrier.REDIS, false, "Redis has not been checked yet.");
+  private volatile BackendStatus backendStatus =
+      new BackendStatus(BackendStatus.REDIS, false, "Redis has not been checked yet.");
 
   /**
    * Starts connecting in the background.
    *
-   * @param left the jobs that remain in the metadata DB, which are migrated to Redis
+   * @param leftoverJobs the jobs that remain in the metadata DB, which are migrated to Redis
    */
-  public RedisCoordination(RedisConfig config, QueueLimits limits, LeftJobs left) {
-    this.redis = new RedisLink(config);
+  public RedisCoordination(RedisConfig config, QueueLimits limits, LeftoverJobs leftoverJobs) {
+    this.redis = new RedisConnection(config);
     this.health = new RedisHealth(redis, config);
-    this.left = left;
+    this.leftoverJobs = leftoverJobs;
     this.topics = new RedisTopics(redis);
-    watch.execute(this::look);
-    this.jobs = new RedisJobs(redis, limits, topics);
+    watch.execute(this::checkHealth);
+    this.jobs = new RedisJobQueue(redis, limits, topics);
     this.locks = new RedisLocks(redis, LOCK_LEASES * limits.leaseMillis());
-    watch.scheduleWithFixedDelay(this::takeOver, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+    watch.scheduleWithFixedDelay(
+        this::migrateLeftoverJobs, 0, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Updates the status, and returns whether Redis accepts jobs. */
-  private boolean look() {
-    Carrier now;
+  private boolean checkHealth() {
+    BackendStatus now;
     boolean acceptsJobs = false;
     // Subscribe first: messages also work on a Redis that is full.
     WeirException notSubscribed = subscribe();
     try {
       now = health.check();
       acceptsJobs = true;
-      if (now.answers() && notSubscribed != null) {
-        now = new Carrier(Carrier.REDIS, false, notSubscribed.getMessage());
+      if (now.available() && notSubscribed != null) {
+        now = new BackendStatus(BackendStatus.REDIS, false, notSubscribed.getMessage());
       }
     } catch (WeirException e) {
-      now = new Carrier(Carrier.REDIS, false, e.getMessage());
+      now = new BackendStatus(BackendStatus.REDIS, false, e.getMessage());
     }
-    if (!now.equals(carrier)) {
-      carrier = now;
+    if (!now.equals(backendStatus)) {
+      backendStatus = now;
       LOG.atLevel(now.detail().equals(RedisHealth.HEALTHY) ? Level.INFO : Level.WARN)
           .addKeyValue("detail", now.detail())
-          .log(now.answers() ? "Redis is healthy" : "Redis is unhealthy");
+          .log(now.available() ? "Redis is healthy" : "Redis is unhealthy");
     }
     return acceptsJobs;
   }
@@ -97,10 +98,10 @@ public final class RedisCoordination implements Coordination {
     }
   }
 
-  private void takeOver() {
+  private void migrateLeftoverJobs() {
     try {
-      if (look()) {
-        left.moveTo(jobs::adopt);
+      if (checkHealth()) {
+        leftoverJobs.moveTo(jobs::importJob);
       }
     } catch (RuntimeException e) {
       // Catch everything so that the next run can retry: a scheduled task that throws is never run
@@ -127,8 +128,8 @@ public final class RedisCoordination implements Coordination {
   }
 
   @Override
-  public Optional<Carrier> carrier() {
-    return Optional.of(carrier);
+  public Optional<BackendStatus> backendStatus() {
+    return Optional.of(backendStatus);
   }
 
   @Override

@@ -25,7 +25,7 @@ final class RedisFailures {
    * Translates a failure. The original exception is not attached, because its message contains the
    * command's arguments.
    */
-  static WeirException toWeir(RedisConfig config, Throwable failure) {
+  static WeirException translate(RedisConfig config, Throwable failure) {
     String reason = null;
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       // The innermost known cause is the most specific.

@@ -3,7 +3,7 @@ package dev.weir.queue.redis;
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.config.RedisServers.Topology;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.queue.Coordination.Carrier;
+import dev.weir.queue.Coordination.BackendStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +31,10 @@ final class RedisHealth {
       return {tostring(type(published) == 'number'), type(info) == 'string' and info or ''}
       """;
 
-  private final RedisLink redis;
+  private final RedisConnection redis;
   private final RedisConfig config;
 
-  RedisHealth(RedisLink redis, RedisConfig config) {
+  RedisHealth(RedisConnection redis, RedisConfig config) {
     this.redis = redis;
     this.config = config;
   }
@@ -44,7 +44,7 @@ final class RedisHealth {
    *
    * @throws WeirException UNAVAILABLE if it does not accept jobs
    */
-  Carrier check() {
+  BackendStatus check() {
     List<String> probe = redis.run(PROBE);
     if (!Boolean.parseBoolean(probe.get(0))) {
       return unhealthy(
@@ -58,11 +58,11 @@ final class RedisHealth {
       return unhealthy(RedisFailures.CLUSTER_NODE);
     }
     String problems = info.isEmpty() ? "" : RedisSettings.problems(info, findAppendFsync());
-    return new Carrier(Carrier.REDIS, true, problems.isEmpty() ? HEALTHY : problems);
+    return new BackendStatus(BackendStatus.REDIS, true, problems.isEmpty() ? HEALTHY : problems);
   }
 
-  private Carrier unhealthy(String reason) {
-    return new Carrier(Carrier.REDIS, false, RedisFailures.describe(config, reason));
+  private BackendStatus unhealthy(String reason) {
+    return new BackendStatus(BackendStatus.REDIS, false, RedisFailures.describe(config, reason));
   }
 
   private static Map<String, String> fields(String info) {
@@ -76,7 +76,9 @@ final class RedisHealth {
 
   private @Nullable String findAppendFsync() {
     try {
-      return redis.ask(client -> master(client).getConfigAsync("appendfsync")).get("appendfsync");
+      return redis
+          .execute(client -> master(client).getConfigAsync("appendfsync"))
+          .get("appendfsync");
     } catch (WeirException e) {
       return null;
     }

@@ -15,10 +15,10 @@ final class RedisLocks implements Locks {
   private static final String FREE = ifHeld("redis.call('DEL', key)");
   private static final String HELD = "held";
 
-  private final RedisLink redis;
+  private final RedisConnection redis;
   private final long leaseMillis;
 
-  RedisLocks(RedisLink redis, long leaseMillis) {
+  RedisLocks(RedisConnection redis, long leaseMillis) {
     this.redis = redis;
     this.leaseMillis = leaseMillis;
   }

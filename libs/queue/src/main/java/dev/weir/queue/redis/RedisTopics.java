@@ -1,7 +1,7 @@
 package dev.weir.queue.redis;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.queue.Listeners;
+import dev.weir.queue.InProcessTopics;
 import dev.weir.queue.Topics;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -16,13 +16,13 @@ import org.redisson.client.codec.StringCodec;
 final class RedisTopics implements Topics {
   private static final long START_SECONDS = 10;
 
-  private final RedisLink redis;
+  private final RedisConnection redis;
   private final String channel;
-  private final Listeners listeners = new Listeners();
+  private final InProcessTopics listeners = new InProcessTopics();
   private final CountDownLatch tried = new CountDownLatch(1);
   private boolean listening;
 
-  RedisTopics(RedisLink redis) {
+  RedisTopics(RedisConnection redis) {
     this.redis = redis;
     this.channel = redis.root() + "messages";
   }
@@ -38,7 +38,7 @@ final class RedisTopics implements Topics {
     }
     MessageListener<String> listener = (unused, text) -> deliver(text);
     try {
-      redis.ask(
+      redis.execute(
           client ->
               client
                   .getTopic(channel, StringCodec.INSTANCE)
@@ -59,8 +59,8 @@ final class RedisTopics implements Topics {
 
   @Override
   public void publish(String topic, String message) {
-    Listeners.requireShort(topic, message);
-    redis.ask(
+    InProcessTopics.requireWithinSizeLimit(topic, message);
+    redis.execute(
         client ->
             client.getTopic(channel, StringCodec.INSTANCE).publishAsync(topic + "\n" + message));
   }

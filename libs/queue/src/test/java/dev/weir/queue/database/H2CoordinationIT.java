@@ -1,11 +1,11 @@
 package dev.weir.queue.database;
 
 import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.Statements;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.CoordinationContractTest;
-import dev.weir.queue.Listeners;
+import dev.weir.queue.InProcessTopics;
 import dev.weir.queue.QueueLimits;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,8 +34,9 @@ class H2CoordinationIT extends CoordinationContractTest {
 
   @Override
   protected Coordination open(QueueLimits limits) {
-    Listeners shared = only == null ? null : (Listeners) only.topics();
-    only = new DatabaseCoordination(database, limits, shared == null ? new Listeners() : shared);
+    InProcessTopics shared = only == null ? null : (InProcessTopics) only.topics();
+    only =
+        new DatabaseCoordination(database, limits, shared == null ? new InProcessTopics() : shared);
     return only;
   }
 
@@ -44,7 +45,7 @@ class H2CoordinationIT extends CoordinationContractTest {
     database.transact(
         connection -> {
           for (String table : List.of("job", "held_lock")) {
-            Statements.update(connection, "DELETE FROM " + table);
+            JdbcStatements.update(connection, "DELETE FROM " + table);
           }
           return true;
         });

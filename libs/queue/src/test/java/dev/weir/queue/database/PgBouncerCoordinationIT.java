@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.testing.TestingPorts;
+import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.Statements;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.CoordinationContractTest;
 import dev.weir.queue.QueueLimits;
@@ -96,7 +96,7 @@ class PgBouncerCoordinationIT extends CoordinationContractTest {
 
   @Override
   protected void clear() {
-    database.transact(connection -> Statements.update(connection, "TRUNCATE job, held_lock"));
+    database.transact(connection -> JdbcStatements.update(connection, "TRUNCATE job, held_lock"));
   }
 
   @Test

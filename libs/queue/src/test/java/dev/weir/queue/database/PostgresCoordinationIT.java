@@ -1,8 +1,8 @@
 package dev.weir.queue.database;
 
 import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.Statements;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.CoordinationContractTest;
 import dev.weir.queue.QueueLimits;
@@ -46,7 +46,7 @@ class PostgresCoordinationIT extends CoordinationContractTest {
     database.transact(
         connection -> {
           for (String table : List.of("job", "held_lock")) {
-            Statements.update(connection, "DELETE FROM " + table);
+            JdbcStatements.update(connection, "DELETE FROM " + table);
           }
           return true;
         });

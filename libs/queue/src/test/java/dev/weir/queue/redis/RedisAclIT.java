@@ -8,7 +8,7 @@ import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.CoordinationContractTest;
 import dev.weir.queue.QueueLimits;
-import dev.weir.queue.database.LeftJobs;
+import dev.weir.queue.database.LeftoverJobs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class RedisAclIT extends CoordinationContractTest {
   protected Coordination open(QueueLimits limits) {
     RedisConfig config =
         RedisConfig.parse("redis://weir:PASSWORD@127.0.0.1:" + server.port() + "/1");
-    return new RedisCoordination(config, limits, new LeftJobs(database));
+    return new RedisCoordination(config, limits, new LeftoverJobs(database));
   }
 
   @Override

@@ -20,7 +20,7 @@ import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.database.DatabaseCoordination;
-import dev.weir.queue.database.LeftJobs;
+import dev.weir.queue.database.LeftoverJobs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -59,7 +59,7 @@ class RedisCoordinationIT extends CoordinationContractTest {
 
   @Override
   protected Coordination open(QueueLimits limits) {
-    return new RedisCoordination(server.config(), limits, new LeftJobs(database));
+    return new RedisCoordination(server.config(), limits, new LeftoverJobs(database));
   }
 
   @Override
@@ -104,11 +104,11 @@ class RedisCoordinationIT extends CoordinationContractTest {
         server.start();
 
         // Then no state is lost, and both clients reconnect
-        await(() -> begunWithout.carrier().orElseThrow().answers());
-        await(() -> before.carrier().orElseThrow().answers());
+        await(() -> begunWithout.backendStatus().orElseThrow().available());
+        await(() -> before.backendStatus().orElseThrow().available());
         assertThat(jobs.find(done).orElseThrow().result()).isEqualTo("{\"rows\": 1}");
         assertThat(jobs.submit(job("eve").withKey("once")).state()).isEqualTo(JobState.QUEUED);
-        assertThat(jobs.renew(running, JobProgress.NONE)).isEqualTo(Claim.Standing.HELD);
+        assertThat(jobs.renew(running, JobProgress.NONE)).isEqualTo(Claim.RenewalResult.HELD);
         assertThat(jobs.end(running, new JobEnd.Succeeded(null))).isTrue();
         assertThat(claim(begunWithout.jobs()).job().principal()).isEqualTo("eve");
         assertThat(jobs.list(new JobFilter("default", null, null, 10))).hasSize(3);
@@ -186,13 +186,13 @@ class RedisCoordinationIT extends CoordinationContractTest {
       RedisConfig config = RedisConfig.parse("rediss://127.0.0.1:" + port);
 
       // When
-      try (Coordination with = open(config.with("", PASSWORD, certificate, "lake"));
-          Coordination without = open(config.with("", "wrong", certificate, "lake"))) {
+      try (Coordination with = open(config.withOverrides("", PASSWORD, certificate, "lake"));
+          Coordination without = open(config.withOverrides("", "wrong", certificate, "lake"))) {
         with.jobs().submit(job("ada"));
 
         // Then the queue works, and the status warns about the server's settings
         assertThat(claim(with.jobs()).job().principal()).isEqualTo("ada");
-        await(() -> with.carrier().orElseThrow().detail().contains("maxmemory-policy"));
+        await(() -> with.backendStatus().orElseThrow().detail().contains("maxmemory-policy"));
         assertThatThrownBy(() -> without.jobs().depth())
             .isInstanceOf(WeirException.class)
             .hasMessageNotContaining("wrong");
@@ -201,7 +201,7 @@ class RedisCoordinationIT extends CoordinationContractTest {
   }
 
   private static Coordination open(RedisConfig config) {
-    return new RedisCoordination(config, QueueLimits.standard(), new LeftJobs(database));
+    return new RedisCoordination(config, QueueLimits.standard(), new LeftoverJobs(database));
   }
 
   /** Generates a self-signed certificate that is valid for the loopback address. */

@@ -13,7 +13,7 @@ import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
 import dev.weir.queue.QueueLimits;
 import dev.weir.queue.Topics;
-import dev.weir.queue.database.LeftJobs;
+import dev.weir.queue.database.LeftoverJobs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,8 @@ abstract class RedisDeploymentTest {
   }
 
   Coordination open(RedisConfig config) {
-    return closing(new RedisCoordination(config, QueueLimits.standard(), new LeftJobs(database)));
+    return closing(
+        new RedisCoordination(config, QueueLimits.standard(), new LeftoverJobs(database)));
   }
 
   static NewJob job() {
@@ -86,11 +87,11 @@ abstract class RedisDeploymentTest {
     try {
       until(
           "it reports " + cause,
-          () -> coordination.carrier().orElseThrow().detail().contains(cause));
+          () -> coordination.backendStatus().orElseThrow().detail().contains(cause));
     } catch (AssertionError e) {
-      throw new AssertionError(coordination.carrier().toString(), e);
+      throw new AssertionError(coordination.backendStatus().toString(), e);
     }
-    assertThat(coordination.carrier().orElseThrow().answers()).isFalse();
+    assertThat(coordination.backendStatus().orElseThrow().available()).isFalse();
   }
 
   /**
@@ -98,8 +99,8 @@ abstract class RedisDeploymentTest {
    * messages.
    */
   static void assertWorks(Coordination coordination) throws InterruptedException {
-    until("it is healthy", () -> coordination.carrier().orElseThrow().answers());
-    assertThat(coordination.carrier().orElseThrow().detail()).isEqualTo(RedisHealth.HEALTHY);
+    until("it is healthy", () -> coordination.backendStatus().orElseThrow().available());
+    assertThat(coordination.backendStatus().orElseThrow().detail()).isEqualTo(RedisHealth.HEALTHY);
     JobQueue jobs = coordination.jobs();
     until("it accepts a job", () -> !jobs.submit(job()).id().isEmpty());
     assertThat(jobs.end(claim(jobs), new JobEnd.Succeeded(null))).isTrue();

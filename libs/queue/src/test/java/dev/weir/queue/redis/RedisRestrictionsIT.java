@@ -36,14 +36,14 @@ class RedisRestrictionsIT extends RedisDeploymentTest {
     assertThatThrownBy(() -> jobs.submit(job())).hasMessageContaining("maxmemory");
     Claim claim = claim(jobs);
     assertThat(jobs.renew(claim, new JobProgress(50, "half", "page 2")))
-        .isEqualTo(Claim.Standing.HELD);
+        .isEqualTo(Claim.RenewalResult.HELD);
     assertThat(jobs.end(claim, new JobEnd.Succeeded("{}"))).isTrue();
     assertThat(jobs.find(first).orElseThrow())
         .extracting(Job::state, Job::attempt)
         .containsExactly(JobState.SUCCEEDED, 1);
     Claim cancelled = claim(jobs);
     jobs.cancel(second);
-    assertThat(jobs.renew(cancelled, JobProgress.NONE)).isEqualTo(Claim.Standing.STOPPING);
+    assertThat(jobs.renew(cancelled, JobProgress.NONE)).isEqualTo(Claim.RenewalResult.STOPPING);
     assertThat(coordination.locks().tryLock("scheduler").orElseThrow().renew()).isTrue();
     awaitUnhealthy(open(server.config()), "maxmemory");
   }
@@ -63,7 +63,7 @@ class RedisRestrictionsIT extends RedisDeploymentTest {
     // Given a Redis 7 user, which has no channels by default
     TestingRedis server = startInstalled();
     server.require("ACL SETUSER weir on >PASSWORD ~* +@all");
-    Coordination coordination = open(server.config().with("weir", "PASSWORD", null, ""));
+    Coordination coordination = open(server.config().withOverrides("weir", "PASSWORD", null, ""));
 
     // When
     String id = coordination.jobs().submit(job()).id();
@@ -82,7 +82,8 @@ class RedisRestrictionsIT extends RedisDeploymentTest {
     TestingRedis server = startInstalled();
     server.require("ACL SETUSER weir on >PASSWORD ~* &* +@all -@scripting");
 
-    awaitUnhealthy(open(server.config().with("weir", "PASSWORD", null, "")), "grant the ACL rules");
+    awaitUnhealthy(
+        open(server.config().withOverrides("weir", "PASSWORD", null, "")), "grant the ACL rules");
   }
 
   @Test
@@ -98,7 +99,7 @@ class RedisRestrictionsIT extends RedisDeploymentTest {
             "CONFIG",
             "");
 
-    until("it warns", () -> own.carrier().orElseThrow().detail().contains("appendonly"));
+    until("it warns", () -> own.backendStatus().orElseThrow().detail().contains("appendonly"));
     assertWorks(open(managed.config()));
   }
 }

@@ -35,11 +35,12 @@ class RedisTopologiesIT extends RedisDeploymentTest {
     // Given
     TestingRedis master = start();
     TestingRedis replica = start("--replicaof", "127.0.0.1", Integer.toString(master.port()));
-    until("it replicates", () -> replica.ask("INFO replication").contains("master_link_status:up"));
+    until(
+        "it replicates", () -> replica.send("INFO replication").contains("master_link_status:up"));
     TestingRedis sentinel = startSentinel(master);
     Coordination coordination =
         open(RedisConfig.parse("redis+sentinel://127.0.0.1:" + sentinel.port() + "/jobs"));
-    until("the replica is known", () -> sentinel.ask("INFO sentinel").contains("slaves=1"));
+    until("the replica is known", () -> sentinel.send("INFO sentinel").contains("slaves=1"));
 
     assertFailover(coordination, master, replica);
   }
@@ -69,9 +70,10 @@ class RedisTopologiesIT extends RedisDeploymentTest {
     TestingRedis third = startNode();
     TestingRedis replica = startNode();
     formCluster(owner, other, third, replica);
-    String ownerId = owner.ask("CLUSTER MYID");
-    until("it follows", () -> replica.ask("CLUSTER REPLICATE " + ownerId).equals("+OK"));
-    until("it replicates", () -> replica.ask("INFO replication").contains("master_link_status:up"));
+    String ownerId = owner.send("CLUSTER MYID");
+    until("it follows", () -> replica.send("CLUSTER REPLICATE " + ownerId).equals("+OK"));
+    until(
+        "it replicates", () -> replica.send("INFO replication").contains("master_link_status:up"));
     Coordination coordination =
         open(RedisConfig.parse("redis+cluster://127.0.0.1:" + owner.port()));
 
@@ -83,8 +85,8 @@ class RedisTopologiesIT extends RedisDeploymentTest {
     assertWorks(coordination);
     String id = coordination.jobs().submit(job()).id();
     // Replication is asynchronous.
-    String keys = master.ask("DBSIZE");
-    until("the replica has the job", () -> replica.ask("DBSIZE").equals(keys));
+    String keys = master.send("DBSIZE");
+    until("the replica has the job", () -> replica.send("DBSIZE").equals(keys));
 
     master.kill();
 
@@ -94,7 +96,7 @@ class RedisTopologiesIT extends RedisDeploymentTest {
   }
 
   private static boolean isMaster(TestingRedis node) {
-    return node.ask("INFO replication").contains("role:master");
+    return node.send("INFO replication").contains("role:master");
   }
 
   private TestingRedis startSentinel(TestingRedis master, String... settings) throws Exception {
@@ -114,16 +116,16 @@ class RedisTopologiesIT extends RedisDeploymentTest {
    * fourth none.
    */
   private static void formCluster(TestingRedis... nodes) {
-    int slot = Integer.parseInt(nodes[0].ask("CLUSTER KEYSLOT weir").substring(1));
+    int slot = Integer.parseInt(nodes[0].send("CLUSTER KEYSLOT weir").substring(1));
     nodes[0].require("CLUSTER ADDSLOTS " + slot);
     nodes[1].require("CLUSTER ADDSLOTSRANGE 1 %d %d %d".formatted(slot - 1, slot + 1, SLOTS - 1));
     nodes[Math.min(2, nodes.length - 1)].require("CLUSTER ADDSLOTS 0");
-    String bus = nodes[0].ask("CLUSTER NODES").replaceAll("(?s).*@(\\d+).*", "$1");
+    String bus = nodes[0].send("CLUSTER NODES").replaceAll("(?s).*@(\\d+).*", "$1");
     for (int i = 1; i < nodes.length; i++) {
       nodes[i].require("CLUSTER MEET 127.0.0.1 " + nodes[0].port() + " " + bus);
     }
     for (TestingRedis node : nodes) {
-      until("the cluster is up", () -> node.ask("CLUSTER INFO").contains("cluster_state:ok"));
+      until("the cluster is up", () -> node.send("CLUSTER INFO").contains("cluster_state:ok"));
     }
   }
 }

@@ -87,13 +87,13 @@ public final class TestingRedis implements AutoCloseable {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
     // A server that requires a password replies with an error, which also shows that it is up.
-    String answer = "";
-    while (answer.isEmpty() || answer.contains("LOADING")) {
+    String reply = "";
+    while (reply.isEmpty() || reply.contains("LOADING")) {
       if (!process.isAlive()) {
         throw new IOException("redis-server ended with " + process.exitValue());
       }
       Thread.sleep(20);
-      answer = ask("PING");
+      reply = send("PING");
     }
   }
 
@@ -101,19 +101,19 @@ public final class TestingRedis implements AutoCloseable {
    * Sends a command and returns the bulk string reply, or else the reply's first line. Returns an
    * empty string if there is no reply.
    */
-  String ask(String line) {
+  String send(String line) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.getOutputStream().write((line + "\r\n").getBytes(StandardCharsets.UTF_8));
-      BufferedReader answer =
+      BufferedReader reply =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-      String first = String.valueOf(answer.readLine());
+      String first = String.valueOf(reply.readLine());
       if (!first.matches("\\$\\d+")) {
         return first;
       }
       StringBuilder bulk = new StringBuilder();
       for (int i = Integer.parseInt(first.substring(1)); i > 0; i--) {
-        bulk.append((char) answer.read());
+        bulk.append((char) reply.read());
       }
       return bulk.toString();
     } catch (IOException e) {
@@ -128,9 +128,9 @@ public final class TestingRedis implements AutoCloseable {
 
   /** Runs a command that must reply OK. */
   void require(String line) {
-    String answer = ask(line);
-    if (!answer.equals("+OK")) {
-      throw new UncheckedIOException(new IOException("Redis says: " + answer));
+    String reply = send(line);
+    if (!reply.equals("+OK")) {
+      throw new UncheckedIOException(new IOException("Redis says: " + reply));
     }
   }
 

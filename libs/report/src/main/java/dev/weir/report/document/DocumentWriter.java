@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.report.ReportFormat;
+import dev.weir.report.image.ChartRenderer;
 import dev.weir.report.image.Page;
-import dev.weir.report.image.Pictures;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportRows;
 import java.nio.charset.StandardCharsets;
@@ -20,25 +20,25 @@ public final class DocumentWriter {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int NAME_MAX = 80;
 
-  private final Pictures pictures = new Pictures();
-  private final RowFiles rowFiles = new RowFiles();
+  private final ChartRenderer renderer = new ChartRenderer();
+  private final TabularDocumentWriter tabularWriter = new TabularDocumentWriter();
 
   /** Writes the report to a file named after its title. */
   public Document write(ReportRows report, ReportFormat format) {
     return switch (format) {
-      case CSV -> rowFiles.csv(report, name(report, "csv"));
-      case EXCEL -> rowFiles.excel(report, name(report, "xlsx"));
+      case CSV -> tabularWriter.csv(report, name(report, "csv"));
+      case EXCEL -> tabularWriter.excel(report, name(report, "xlsx"));
       case PNG -> {
-        List<Page> pages = pictures.draw(drawing(report, false));
-        yield rendered(report, pages, "png", "image/png", pictures.png(pages.getFirst()));
+        List<Page> pages = renderer.renderPages(renderInput(report, false));
+        yield rendered(report, pages, "png", "image/png", renderer.png(pages.getFirst()));
       }
       case PDF -> {
-        List<Page> pages = pictures.draw(drawing(report, true));
+        List<Page> pages = renderer.renderPages(renderInput(report, true));
         yield rendered(
-            report, pages, "pdf", "application/pdf", pictures.pdf(pages, report.title()));
+            report, pages, "pdf", "application/pdf", renderer.pdf(pages, report.title()));
       }
       case HTML -> {
-        List<Page> pages = pictures.draw(drawing(report, true));
+        List<Page> pages = renderer.renderPages(renderInput(report, true));
         byte[] html = html(report, pages).getBytes(StandardCharsets.UTF_8);
         yield rendered(report, pages, "html", "text/html; charset=UTF-8", html);
       }
@@ -46,11 +46,11 @@ public final class DocumentWriter {
   }
 
   private static Document rendered(
-      ReportRows report, List<Page> pages, String ending, String type, byte[] bytes) {
+      ReportRows report, List<Page> pages, String extension, String type, byte[] bytes) {
     List<String> notices =
         Stream.concat(report.failureNotices().stream(), pages.getFirst().notices().stream())
             .toList();
-    return new Document(name(report, ending), type, bytes, notices);
+    return new Document(name(report, extension), type, bytes, notices);
   }
 
   /** Renders the top of a dashboard as a small PNG without a title. */
@@ -65,7 +65,7 @@ public final class DocumentWriter {
             dashboard.charts(),
             dashboard.tables(),
             dashboard.zone());
-    return pictures.thumbnail(pictures.draw(drawing(plain, false)).getFirst());
+    return renderer.thumbnail(renderer.renderPages(renderInput(plain, false)).getFirst());
   }
 
   private static String html(ReportRows report, List<Page> pages) {
@@ -78,34 +78,35 @@ public final class DocumentWriter {
   }
 
   /** Builds the chart script's JSON input, which is declared in the web UI's {@code pages.ts}. */
-  private static String drawing(ReportRows report, boolean paged) {
-    ObjectNode drawing = JSON.createObjectNode();
-    drawing.put("title", report.title());
-    drawing.put("note", report.note());
-    drawing.set("spec", report.spec());
-    drawing.put("flow", report.flow());
-    drawing.put("paged", paged);
-    ObjectNode answers = drawing.putObject("answers");
+  private static String renderInput(ReportRows report, boolean paged) {
+    ObjectNode input = JSON.createObjectNode();
+    input.put("title", report.title());
+    input.put("note", report.note());
+    input.set("spec", report.spec());
+    input.put("flow", report.flow());
+    input.put("paged", paged);
+    ObjectNode results = input.putObject("answers");
     report
         .charts()
         .forEach(
-            (name, chart) -> answers.set(name, answer(LocalTimes.convert(chart, report.zone()))));
-    return drawing.toString();
+            (name, chart) ->
+                results.set(name, chartJson(LocalTimes.convert(chart, report.zone()))));
+    return input.toString();
   }
 
-  private static ObjectNode answer(ChartRows chart) {
-    ObjectNode answer = JSON.createObjectNode();
-    answer.set("columns", JSON.valueToTree(chart.columns()));
-    answer.putRawValue("rows", new RawValue(chart.rows()));
-    answer.put("truncated", chart.truncated());
-    answer.put("totalRows", chart.totalRows());
+  private static ObjectNode chartJson(ChartRows chart) {
+    ObjectNode chartJson = JSON.createObjectNode();
+    chartJson.set("columns", JSON.valueToTree(chart.columns()));
+    chartJson.putRawValue("rows", new RawValue(chart.rows()));
+    chartJson.put("truncated", chart.truncated());
+    chartJson.put("totalRows", chart.totalRows());
     if (chart.error() != null) {
-      answer.put("error", chart.error());
+      chartJson.put("error", chart.error());
     }
-    return answer;
+    return chartJson;
   }
 
-  private static String name(ReportRows report, String ending) {
+  private static String name(ReportRows report, String extension) {
     String name =
         report
             .title()
@@ -114,6 +115,6 @@ public final class DocumentWriter {
             .replaceAll("^-|-$", "");
     return (name.isEmpty() ? "report" : name.substring(0, Math.min(NAME_MAX, name.length())))
         + "."
-        + ending;
+        + extension;
   }
 }

@@ -35,13 +35,13 @@ public final class ResultFile implements AutoCloseable {
   private static final Pattern FORMULA_NAME = Pattern.compile(FORMULA);
   private static final Pattern NUMBER_NAME = Pattern.compile(NEGATIVE_NUMBER);
 
-  private final Path folder;
+  private final Path directory;
   private final Path path;
   private final FileOptions options;
 
-  private ResultFile(Path folder, FileOptions options) {
-    this.folder = folder;
-    this.path = folder.resolve("result");
+  private ResultFile(Path directory, FileOptions options) {
+    this.directory = directory;
+    this.path = directory.resolve("result");
     this.options = options;
   }
 
@@ -56,11 +56,11 @@ public final class ResultFile implements AutoCloseable {
   }
 
   /** Writes CSV in which NULL is an empty field and the empty string is {@code ""}. */
-  public void writeCsv(RowSource rows) throws IOException {
+  public void writeCsv(ArrowResultSource rows) throws IOException {
     String lineEnd = options.excelCsv() ? ", NEW_LINE '\\r\\n'" : "";
     copy(rows, ResultFile::csvValue, ResultFile::csvName, "FORMAT csv, HEADER true" + lineEnd);
     if (options.excelCsv()) {
-      Path marked = folder.resolve("marked");
+      Path marked = directory.resolve("marked");
       try (OutputStream out = Files.newOutputStream(marked)) {
         out.write("\ufeff".getBytes(StandardCharsets.UTF_8));
         Files.copy(path, out);
@@ -70,10 +70,10 @@ public final class ResultFile implements AutoCloseable {
   }
 
   /** Writes the rows as zstd-compressed Parquet. */
-  public void writeParquet(RowSource rows) throws IOException {
+  public void writeParquet(ArrowResultSource rows) throws IOException {
     copy(
         rows,
-        (column, place) -> column.getType() instanceof ArrowType.Null ? text(place) : place,
+        (column, alias) -> column.getType() instanceof ArrowType.Null ? text(alias) : alias,
         UnaryOperator.identity(),
         "FORMAT parquet, COMPRESSION zstd");
   }
@@ -87,15 +87,17 @@ public final class ResultFile implements AutoCloseable {
    *     sheets
    * @throws WeirException VALUE_ERROR if a string exceeds the cell limit and truncation is disabled
    */
-  public List<String> writeWorkbook(Map<String, RowSource> results, List<String> notes)
+  public List<String> writeWorkbook(Map<String, ArrowResultSource> results, List<String> notes)
       throws IOException {
     return writeWorkbook(results, notes, WorkbookWriter.ROWS_MAX);
   }
 
-  List<String> writeWorkbook(Map<String, RowSource> results, List<String> notes, int sheetRowsMax)
+  List<String> writeWorkbook(
+      Map<String, ArrowResultSource> results, List<String> notes, int sheetRowsMax)
       throws IOException {
-    try (WorkbookWriter book = new WorkbookWriter(folder.resolve("draft"), options, sheetRowsMax)) {
-      for (Map.Entry<String, RowSource> result : results.entrySet()) {
+    try (WorkbookWriter book =
+        new WorkbookWriter(directory.resolve("draft"), options, sheetRowsMax)) {
+      for (Map.Entry<String, ArrowResultSource> result : results.entrySet()) {
         scan(
             result.getValue(),
             (statement, columns) -> {
@@ -110,7 +112,7 @@ public final class ResultFile implements AutoCloseable {
   }
 
   private void copy(
-      RowSource rows,
+      ArrowResultSource rows,
       BiFunction<Field, String, String> value,
       UnaryOperator<String> name,
       String format)
@@ -123,9 +125,9 @@ public final class ResultFile implements AutoCloseable {
                 "COPY (%s) TO %s (%s)".formatted(select(columns, value, name), target, format)));
   }
 
-  private void scan(RowSource rows, ArrowRows.Scan scan) throws IOException {
+  private void scan(ArrowResultSource rows, ArrowStreamScanner.Scan scan) throws IOException {
     try {
-      ArrowRows.scan(rows, options.zone(), folder.resolve("spill"), scan);
+      ArrowStreamScanner.scan(rows, options.zone(), directory.resolve("spill"), scan);
     } catch (IOException e) {
       if (String.valueOf(e.getMessage()).contains("No space left")) {
         throw new WeirException(
@@ -141,15 +143,15 @@ public final class ResultFile implements AutoCloseable {
   /** Columns are selected by position, because their names need not be unique. */
   private static String select(
       List<Field> columns, BiFunction<Field, String, String> value, UnaryOperator<String> name) {
-    List<String> places = new ArrayList<>();
+    List<String> aliases = new ArrayList<>();
     List<String> values = new ArrayList<>();
     for (Field column : columns) {
-      String place = "c" + places.size();
-      places.add(place);
-      values.add(value.apply(column, place) + " AS " + SqlText.name(name.apply(column.getName())));
+      String alias = "c" + aliases.size();
+      aliases.add(alias);
+      values.add(value.apply(column, alias) + " AS " + SqlText.name(name.apply(column.getName())));
     }
     return "SELECT %s FROM %s AS r(%s)"
-        .formatted(String.join(", ", values), ArrowRows.TABLE, String.join(", ", places));
+        .formatted(String.join(", ", values), ArrowStreamScanner.TABLE, String.join(", ", aliases));
   }
 
   private static String csvName(String name) {
@@ -157,24 +159,24 @@ public final class ResultFile implements AutoCloseable {
     return formula ? "'" + name : name;
   }
 
-  private static String csvValue(Field column, String place) {
+  private static String csvValue(Field column, String alias) {
     if (isScalar(column)) {
-      return place;
+      return alias;
     }
     return ("CASE WHEN regexp_full_match(%1$s, '%2$s') AND NOT regexp_full_match(%1$s, '%3$s')"
             + " THEN chr(39) || %1$s ELSE %1$s END")
-        .formatted(text(place), FORMULA, NEGATIVE_NUMBER);
+        .formatted(text(alias), FORMULA, NEGATIVE_NUMBER);
   }
 
   /**
    * Returns the expression for an Excel cell. Casting a TIMESTAMPTZ yields local time in the
    * session time zone.
    */
-  private static String cellValue(Field column, String place) {
+  private static String cellValue(Field column, String alias) {
     if (column.getType() instanceof ArrowType.Timestamp) {
-      return "CAST(" + place + " AS TIMESTAMP)";
+      return "CAST(" + alias + " AS TIMESTAMP)";
     }
-    return isScalar(column) ? place : text(place);
+    return isScalar(column) ? alias : text(alias);
   }
 
   /** Returns whether spreadsheets have a native type other than text for the column. */
@@ -186,14 +188,14 @@ public final class ResultFile implements AutoCloseable {
         };
   }
 
-  private static String text(String place) {
-    return "CAST(" + place + " AS VARCHAR)";
+  private static String text(String alias) {
+    return "CAST(" + alias + " AS VARCHAR)";
   }
 
   @Override
   public void close() throws IOException {
     List<Path> deepestFirst;
-    try (Stream<Path> found = Files.walk(folder)) {
+    try (Stream<Path> found = Files.walk(directory)) {
       deepestFirst = found.toList().reversed();
     }
     for (Path each : deepestFirst) {

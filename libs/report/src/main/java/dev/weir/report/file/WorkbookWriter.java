@@ -127,8 +127,8 @@ final class WorkbookWriter implements AutoCloseable {
    *
    * @return the writer's own notes
    */
-  List<String> finish(List<String> given, Path target) throws IOException {
-    List<String> all = new ArrayList<>(given);
+  List<String> finish(List<String> callerNotes, Path target) throws IOException {
+    List<String> all = new ArrayList<>(callerNotes);
     all.addAll(notes);
     if (!all.isEmpty()) {
       Worksheet sheet = book.newWorksheet(sheetName("Notes"));
@@ -172,9 +172,9 @@ final class WorkbookWriter implements AutoCloseable {
    * Returns a unique sheet name within Excel's length limit. Shortening preserves the suffix, where
    * similar names usually differ.
    */
-  private String sheetName(String wanted) {
+  private String sheetName(String preferred) {
     for (int number = 1; ; number++) {
-      String name = number == 1 ? wanted : wanted + " (" + number + ")";
+      String name = number == 1 ? preferred : preferred + " (" + number + ")";
       if (name.length() > NAME_CHARS_MAX) {
         name =
             name.substring(0, NAME_CHARS_MAX - NAME_END_CHARS - 1)
@@ -218,11 +218,11 @@ final class WorkbookWriter implements AutoCloseable {
       case null -> {}
       case Boolean yes -> sheet.value(row, column, yes);
       case Number number when isExact(number) -> sheet.value(row, column, number);
-      case LocalDate day when isKnown(day) -> {
+      case LocalDate day when isSupportedDate(day) -> {
         sheet.value(row, column, day);
         sheet.style(row, column).format("yyyy-mm-dd").set();
       }
-      case LocalDateTime time when isKnown(time.toLocalDate()) -> {
+      case LocalDateTime time when isSupportedDate(time.toLocalDate()) -> {
         sheet.value(row, column, time);
         sheet.style(row, column).format(timestampFormat).set();
       }
@@ -231,7 +231,7 @@ final class WorkbookWriter implements AutoCloseable {
     }
   }
 
-  private static boolean isKnown(LocalDate day) {
+  private static boolean isSupportedDate(LocalDate day) {
     return !day.isBefore(FIRST_DAY) && !day.isAfter(LAST_DAY);
   }
 

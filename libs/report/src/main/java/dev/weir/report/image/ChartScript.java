@@ -70,11 +70,11 @@ final class ChartScript {
     engine.setMemoryLimit(MEMORY_BYTES_MAX);
     engine.setMaxStackSize(STACK_BYTES_MAX);
     FunctionBinding<Double> measure =
-        given ->
+        arguments ->
             fonts.width(
-                Characters.printable(decode((String) given[0])),
-                ((Number) given[1]).doubleValue(),
-                (boolean) given[2]);
+                PrintableCharacters.printable(decode((String) arguments[0])),
+                ((Number) arguments[1]).doubleValue(),
+                (boolean) arguments[2]);
     engine.defineBinding("weirWidth", measure);
     ChartScript script = new ChartScript(engine);
     String unused = script.evaluate(BRIDGE + script() + "\n;''");
@@ -82,9 +82,9 @@ final class ChartScript {
   }
 
   /** Renders the JSON input and returns the pages as JSON. */
-  String pages(String drawing) {
+  String pages(String input) {
     try {
-      return evaluate("weirAscii(weirPages(" + JSON.writeValueAsString(drawing) + "))");
+      return evaluate("weirAscii(weirPages(" + JSON.writeValueAsString(input) + "))");
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(e);
     }
@@ -102,17 +102,17 @@ final class ChartScript {
     try {
       return (String)
           BuildersKt.runBlocking(
-              EmptyCoroutineContext.INSTANCE, (scope, rest) -> start(code, rest));
+              EmptyCoroutineContext.INSTANCE, (scope, continuation) -> start(code, continuation));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("chart rendering was interrupted", e);
     }
   }
 
-  private @Nullable Object start(String code, Continuation<? super String> rest) {
+  private @Nullable Object start(String code, Continuation<? super String> continuation) {
     try {
       return QuickJs_jniKt.evaluate(
-          engine, code, Reflection.typeOf(String.class), SCRIPT, false, rest);
+          engine, code, Reflection.typeOf(String.class), SCRIPT, false, continuation);
     } catch (QuickJsException e) {
       throw new IllegalStateException(e);
     }

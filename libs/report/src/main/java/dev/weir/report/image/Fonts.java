@@ -137,7 +137,9 @@ final class Fonts {
   private Run run(int codePoint) {
     String character = Character.toString(codePoint);
     String substitute =
-        Character.getType(codePoint) == Character.FORMAT ? ZERO_WIDTH : Characters.code(codePoint);
+        Character.getType(codePoint) == Character.FORMAT
+            ? ZERO_WIDTH
+            : PrintableCharacters.code(codePoint);
     return find(character)
         .map(font -> new Run(character, font))
         .orElseGet(() -> new Run(substitute, regular));

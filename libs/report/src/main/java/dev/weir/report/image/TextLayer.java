@@ -20,30 +20,30 @@ import org.apache.pdfbox.util.Matrix;
  * thread-safe.
  */
 final class TextLayer extends Graphics2DOutput {
-  private final Letters letters;
+  private final TextCollector collector;
 
   TextLayer(Graphics2D graphics) {
-    this(graphics, new Letters());
+    this(graphics, new TextCollector());
   }
 
-  private TextLayer(Graphics2D graphics, Letters letters) {
+  private TextLayer(Graphics2D graphics, TextCollector collector) {
     super(graphics);
-    this.letters = letters;
+    this.collector = collector;
   }
 
   @Override
   public Output createChild() {
-    return new TextLayer((Graphics2D) graphics().create(), letters);
+    return new TextLayer((Graphics2D) graphics().create(), collector);
   }
 
   @Override
   public TextOutput textOutput() {
-    return letters;
+    return collector;
   }
 
   @Override
   public void fillShape(Shape shape) {
-    letters.place(transform());
+    collector.place(transform());
     super.fillShape(shape);
   }
 
@@ -59,7 +59,7 @@ final class TextLayer extends Graphics2DOutput {
    * Collects characters before their shapes are rendered. Their position on the page is known only
    * at rendering time.
    */
-  private static final class Letters implements TextOutput {
+  private static final class TextCollector implements TextOutput {
     private final List<Line> placed = new ArrayList<>();
     private final List<Line> waiting = new ArrayList<>();
     private boolean ended = true;
@@ -71,13 +71,13 @@ final class TextLayer extends Graphics2DOutput {
     }
 
     @Override
-    public void codepoint(String letter, AffineTransform glyph, RenderContext context) {
+    public void codepoint(String character, AffineTransform glyph, RenderContext context) {
       if (ended) {
         float size = context.measureContext().em();
         waiting.add(new Line(new AffineTransform(glyph), size, new StringBuilder()));
         ended = false;
       }
-      waiting.getLast().text().append(letter);
+      waiting.getLast().text().append(character);
     }
 
     @Override
@@ -90,9 +90,9 @@ final class TextLayer extends Graphics2DOutput {
       waiting.clear();
     }
 
-    private void place(AffineTransform drawing) {
+    private void place(AffineTransform transform) {
       for (Line line : waiting) {
-        line.at().preConcatenate(drawing);
+        line.at().preConcatenate(transform);
         placed.add(line);
       }
       waiting.clear();
@@ -106,7 +106,7 @@ final class TextLayer extends Graphics2DOutput {
   void write(PDPageContentStream content, int height, InvisibleText text) throws IOException {
     content.beginText();
     content.setRenderingMode(RenderingMode.NEITHER);
-    for (Line line : letters.placed) {
+    for (Line line : collector.placed) {
       AffineTransform at = new AffineTransform(1, 0, 0, -1, 0, height);
       at.concatenate(line.at());
       at.scale(1, -1);

@@ -22,7 +22,7 @@ import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.report.WebhookType;
-import dev.weir.crds.schedule.Timetable;
+import dev.weir.crds.schedule.CronSchedule;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReportReader {
   /** Row limit for a SQL report in a rendered format such as PDF. */
-  private static final int PAPER_ROWS = 1_000;
+  private static final int RENDERED_ROWS = 1_000;
 
   /** Row limit for the body of a Json webhook. The accompanying file is complete. */
   private static final int WEBHOOK_ROWS = 100_000;
@@ -59,14 +59,14 @@ public final class ReportReader {
    * Transient errors. They fail the whole report so that it is retried instead of sent without the
    * chart.
    */
-  private static final Set<String> PASSING =
+  private static final Set<String> TRANSIENT_ERRORS =
       Set.of(
           ErrorCode.UNAVAILABLE.name(),
           ErrorCode.QUEUE_FULL.name(),
           ErrorCode.CANCELLED.name(),
           ErrorCode.INTERNAL.name());
 
-  private static final DateTimeFormatter MOMENT =
+  private static final DateTimeFormatter TIMESTAMP_FORMAT =
       DateTimeFormatter.ofPattern("d MMM yyyy, HH:mm", Locale.UK);
 
   private final QueryGateway gateway;
@@ -104,7 +104,7 @@ public final class ReportReader {
   public static ZoneId zone(ReportSpec spec) {
     return spec.schedule() == null
         ? ZoneOffset.UTC
-        : Timetable.zone(spec.schedule().timeZone()).normalized();
+        : CronSchedule.zone(spec.schedule().timeZone()).normalized();
   }
 
   private static int messageRows(ReportSpec spec) {
@@ -149,7 +149,7 @@ public final class ReportReader {
           continue;
         }
         WeirException failure = failure(query.getKey(), error);
-        if (error == null || PASSING.contains(error.code())) {
+        if (error == null || TRANSIENT_ERRORS.contains(error.code())) {
           throw failure;
         }
         first = first == null ? failure : first;
@@ -165,7 +165,11 @@ public final class ReportReader {
     String note = (charts.note().isEmpty() ? "" : charts.note() + " · ") + limits(charts);
     return new ReportRows(
         charts.title(),
-        note + "data as of " + MOMENT.format(asOf) + " " + TimeZones.engineName(asOf.getZone()),
+        note
+            + "data as of "
+            + TIMESTAMP_FORMAT.format(asOf)
+            + " "
+            + TimeZones.engineName(asOf.getZone()),
         charts.link(),
         charts.spec(),
         charts.flow(),
@@ -211,7 +215,7 @@ public final class ReportReader {
                 spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
                 asOf.toInstant(),
                 0,
-                PAPER_ROWS,
+                RENDERED_ROWS,
                 true)
             .withTimeZone(asOf.getZone());
     ObjectNode charts = JsonNodeFactory.instance.objectNode();

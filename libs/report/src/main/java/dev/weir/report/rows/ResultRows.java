@@ -61,7 +61,7 @@ public final class ResultRows {
   }
 
   private static String json(QueryHandle result, int rowsMax) {
-    Limited out = new Limited();
+    BoundedOutputStream out = new BoundedOutputStream();
     try {
       result.writeJsonRows(0, rowsMax, out);
     } catch (IOException e) {
@@ -74,25 +74,25 @@ public final class ResultRows {
       }
       throw new UncheckedIOException(e);
     }
-    return out.kept.toString(StandardCharsets.UTF_8);
+    return out.buffer.toString(StandardCharsets.UTF_8);
   }
 
-  private static final class Limited extends OutputStream {
-    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+  private static final class BoundedOutputStream extends OutputStream {
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private boolean full;
 
     @Override
-    public void write(int one) throws IOException {
-      write(new byte[] {(byte) one}, 0, 1);
+    public void write(int value) throws IOException {
+      write(new byte[] {(byte) value}, 0, 1);
     }
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      if (length > JSON_BYTES_MAX - kept.size()) {
+      if (length > JSON_BYTES_MAX - buffer.size()) {
         full = true;
         throw new IOException("output size limit exceeded");
       }
-      kept.write(bytes, offset, length);
+      buffer.write(bytes, offset, length);
     }
   }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class ResultFileTest {
   private static final FileOptions KOLKATA = FileOptions.report(ZoneId.of("Asia/Kolkata"));
 
-  private static RowSource rows(String sql) {
+  private static ArrowResultSource rows(String sql) {
     return out -> {
       try (Connection engine = DriverManager.getConnection("jdbc:duckdb:");
           DuckDBResultSet rows = (DuckDBResultSet) engine.createStatement().executeQuery(sql);
@@ -136,7 +136,7 @@ class ResultFileTest {
 
   @Test
   void shouldGiveLongNamesDistinctSheets() throws IOException {
-    Map<String, RowSource> results = new LinkedHashMap<>();
+    Map<String, ArrowResultSource> results = new LinkedHashMap<>();
     results.put("deliveries-by-carrier-and-north-depot-weekly", rows("SELECT 1"));
     results.put("deliveries-by-carrier-and-south-depot-weekly", rows("SELECT 2"));
     results.put("notes", rows("SELECT 3"));
@@ -151,7 +151,7 @@ class ResultFileTest {
 
   @Test
   void shouldTruncateOrRejectAStringThatExceedsTheCellLimit() throws IOException {
-    Map<String, RowSource> result = Map.of("rows", rows("SELECT repeat('x', 40000) AS t"));
+    Map<String, ArrowResultSource> result = Map.of("rows", rows("SELECT repeat('x', 40000) AS t"));
     try (ResultFile report = ResultFile.create(KOLKATA);
         ResultFile export = ResultFile.create(FileOptions.EXPORT)) {
       List<String> notes = report.writeWorkbook(result, List.of());
@@ -167,7 +167,7 @@ class ResultFileTest {
 
   @Test
   void shouldFailWhenTheRowStreamIsAborted() throws IOException {
-    RowSource expiring =
+    ArrowResultSource expiring =
         out -> {
           rows("SELECT 1").writeArrow(out);
           throw new WeirException(ErrorCode.QUERY_NOT_FOUND, "The result has expired.");

@@ -22,13 +22,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UnicodeTextTest {
-  private static final Pictures PICTURES = new Pictures();
+  private static final ChartRenderer PICTURES = new ChartRenderer();
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Renders a bar chart and a table of the labels. */
-  private static List<Page> draw(String title, List<String> labels) throws IOException {
+  private static List<Page> render(String title, List<String> labels) throws IOException {
     String rows = JSON.writeValueAsString(labels.stream().map(one -> List.of(one, 1)).toList());
-    return PICTURES.draw(
+    return PICTURES.renderPages(
         """
         {"title": %s, "note": "", "flow": true, "paged": true,
          "spec": {"layout": [], "charts": [
@@ -55,7 +55,7 @@ class UnicodeTextTest {
         List.of(
             "日本の大学", "臺灣 & 广州", "부산", "🚚 van", "ภูเก็ต", "שלום", "مرحبا", "हिन्दी", "👩‍🔬❤️🇳🇿");
 
-    List<Page> pages = draw("月報 🎉", labels);
+    List<Page> pages = render("月報 🎉", labels);
     byte[] pdf = PICTURES.pdf(pages, "月報 🎉");
 
     assertThat(pages.getFirst().svg()).contains(">月報 🎉<", ">🚚 van<");
@@ -94,7 +94,7 @@ class UnicodeTextTest {
 
   @Test
   void shouldShowTheCodesOfControlCharacters() throws IOException {
-    List<Page> pages = draw("a\u0007b", List.of("nul\0end", "esc\u001b"));
+    List<Page> pages = render("a\u0007b", List.of("nul\0end", "esc\u001b"));
 
     assertThat(text(PICTURES.pdf(pages, "a\u0007b")))
         .contains("a[U+0007]b", "nul[U+0000]end", "esc[U+001B]");
@@ -113,7 +113,7 @@ class UnicodeTextTest {
                         .collect(Collectors.joining()))
             .toList();
 
-    List<Page> pages = draw(labels.get(3), labels);
+    List<Page> pages = render(labels.get(3), labels);
 
     assertThat(pages.getFirst().svg()).doesNotContain("could not be rendered");
     assertThat(text(PICTURES.pdf(pages, "random"))).contains("label");

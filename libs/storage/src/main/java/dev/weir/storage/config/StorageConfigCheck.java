@@ -89,8 +89,8 @@ final class StorageConfigCheck {
     return problems;
   }
 
-  private static void require(boolean holds, List<String> problems, String problem) {
-    if (!holds) {
+  private static void require(boolean valid, List<String> problems, String problem) {
+    if (!valid) {
       problems.add(problem);
     }
   }

@@ -127,8 +127,8 @@ public final class StorageProperties {
   }
 
   private static boolean flag(
-      Map<String, String> properties, String key, boolean absent, List<String> problems) {
-    String value = properties.getOrDefault(key, Boolean.toString(absent));
+      Map<String, String> properties, String key, boolean defaultValue, List<String> problems) {
+    String value = properties.getOrDefault(key, Boolean.toString(defaultValue));
     if (!value.equals("true") && !value.equals("false")) {
       problems.add(key + " is '" + value + "', not true or false");
     }
@@ -136,16 +136,16 @@ public final class StorageProperties {
   }
 
   private static long number(
-      Map<String, String> properties, String key, long absent, List<String> problems) {
+      Map<String, String> properties, String key, long defaultValue, List<String> problems) {
     @Nullable String value = properties.get(key);
     if (value == null) {
-      return absent;
+      return defaultValue;
     }
     try {
       return Integer.parseInt(value.strip());
     } catch (NumberFormatException expected) {
       problems.add(key + " is '" + value + "', not an integer below 2,147,483,648");
-      return absent;
+      return defaultValue;
     }
   }
 }

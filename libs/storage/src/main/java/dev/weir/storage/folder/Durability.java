@@ -18,22 +18,22 @@ final class Durability {
   }
 
   /** Flushes a directory's entries to disk. */
-  static void syncFolder(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+  static void syncDirectory(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }
 
   /** Durably creates a directory under {@code root}, including its parents. */
-  static void createFolders(Path root, Path folder) throws IOException {
-    if (Files.isDirectory(folder)) {
+  static void createDirectories(Path root, Path directory) throws IOException {
+    if (Files.isDirectory(directory)) {
       return;
     }
-    Files.createDirectories(folder);
-    for (Path level = folder.getParent();
+    Files.createDirectories(directory);
+    for (Path level = directory.getParent();
         level != null && level.startsWith(root);
         level = level.getParent()) {
-      syncFolder(level);
+      syncDirectory(level);
     }
   }
 }

@@ -21,11 +21,11 @@ import java.util.Optional;
 record FolderLayout(Path root) {
 
   Path temporaryFolder() {
-    return root.resolve(ObjectKeys.RESERVED_LEVEL).resolve("tmp");
+    return root.resolve(ObjectKeys.RESERVED_SEGMENT).resolve("tmp");
   }
 
   Path lockFolder() {
-    return root.resolve(ObjectKeys.RESERVED_LEVEL).resolve("locks");
+    return root.resolve(ObjectKeys.RESERVED_SEGMENT).resolve("locks");
   }
 
   /**

@@ -38,7 +38,7 @@ final class FolderListing {
     String deepest = prefix.substring(0, prefix.lastIndexOf('/') + 1);
     Path start = root.resolve(deepest);
     // A path that differs from its real path contains a symbolic link and has no keys.
-    if (ObjectKeys.canStart(prefix)
+    if (ObjectKeys.isValidPrefix(prefix)
         && Files.isDirectory(start)
         && start.toRealPath().toString().equals(textOf(deepest))) {
       visit(start, deepest);
@@ -71,10 +71,10 @@ final class FolderListing {
       for (Path child : children) {
         String name = child.getFileName().toString();
         if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
-          if (mayHoldWanted(folderKey + name + "/")) {
+          if (mayContainMatch(folderKey + name + "/")) {
             names.add(name + "/");
           }
-        } else if (isWanted(folderKey + name)
+        } else if (matches(folderKey + name)
             && Files.isRegularFile(child, LinkOption.NOFOLLOW_LINKS)) {
           names.add(name);
         }
@@ -88,18 +88,18 @@ final class FolderListing {
     return names;
   }
 
-  private boolean isWanted(String key) {
+  private boolean matches(String key) {
     return key.startsWith(prefix) && ObjectKeys.UTF8_ORDER.compare(key, startAfter) > 0;
   }
 
-  private boolean mayHoldWanted(String folderKey) {
-    if (folderKey.equals(ObjectKeys.RESERVED_LEVEL + "/")) {
+  private boolean mayContainMatch(String folderKey) {
+    if (folderKey.equals(ObjectKeys.RESERVED_SEGMENT + "/")) {
       return false;
     }
     boolean underPrefix = folderKey.startsWith(prefix) || prefix.startsWith(folderKey);
-    boolean behind =
+    boolean afterStart =
         startAfter.startsWith(folderKey)
             || ObjectKeys.UTF8_ORDER.compare(folderKey, startAfter) > 0;
-    return underPrefix && behind;
+    return underPrefix && afterStart;
   }
 }

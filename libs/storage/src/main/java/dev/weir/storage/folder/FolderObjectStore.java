@@ -106,7 +106,7 @@ public final class FolderObjectStore implements ObjectStore {
       Files.copy(source, temporary);
       return publisher.publish(key, temporary, condition);
     } catch (IOException failure) {
-      throw publisher.explain(key, Files.size(source), failure);
+      throw publisher.translate(key, Files.size(source), failure);
     } finally {
       Files.deleteIfExists(temporary);
     }
@@ -125,7 +125,7 @@ public final class FolderObjectStore implements ObjectStore {
       Files.deleteIfExists(source);
       return info;
     } catch (IOException failure) {
-      throw publisher.explain(key, 0, failure);
+      throw publisher.translate(key, 0, failure);
     }
   }
 
@@ -135,7 +135,7 @@ public final class FolderObjectStore implements ObjectStore {
     try {
       return new FolderUpload(publisher, key, condition, newTemporaryFile());
     } catch (IOException failure) {
-      throw publisher.explain(key, 0, failure);
+      throw publisher.translate(key, 0, failure);
     }
   }
 
@@ -143,10 +143,10 @@ public final class FolderObjectStore implements ObjectStore {
   public List<ObjectInfo> list(String prefix, String startAfter, int limit) throws IOException {
     ObjectKeys.requirePage(prefix, limit);
     List<ObjectInfo> page = new ArrayList<>();
-    String behind = startAfter;
+    String after = startAfter;
     while (page.size() < limit) {
       int wanted = limit - page.size();
-      List<String> keys = new FolderListing(layout.root(), prefix, behind, wanted).keys();
+      List<String> keys = new FolderListing(layout.root(), prefix, after, wanted).keys();
       for (String key : keys) {
         publisher.infoOf(key, layout.root().resolve(key)).ifPresent(page::add);
       }
@@ -155,7 +155,7 @@ public final class FolderObjectStore implements ObjectStore {
       if (keys.size() < wanted) {
         break;
       }
-      behind = keys.getLast();
+      after = keys.getLast();
     }
     return page;
   }
@@ -234,9 +234,9 @@ public final class FolderObjectStore implements ObjectStore {
       }
       current = current.getParent();
     }
-    for (Path kept = current; kept != null; kept = kept.getParent()) {
-      if (Files.isDirectory(kept)) {
-        Durability.syncFolder(kept);
+    for (Path remaining = current; remaining != null; remaining = remaining.getParent()) {
+      if (Files.isDirectory(remaining)) {
+        Durability.syncDirectory(remaining);
         return;
       }
     }

@@ -56,7 +56,7 @@ final class FolderPublisher {
    * Returns a {@link DiskFullException} if the failure was caused by a full disk, otherwise {@code
    * failure}.
    */
-  IOException explain(String key, long bytes, IOException failure) {
+  IOException translate(String key, long bytes, IOException failure) {
     if (failure instanceof DiskFullException || failure instanceof PreconditionFailedException) {
       return failure;
     }
@@ -89,7 +89,7 @@ final class FolderPublisher {
   private void rename(String key, Path source, Path target) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
-        Durability.createFolders(layout.root(), target.getParent());
+        Durability.createDirectories(layout.root(), target.getParent());
         if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
           throw new FileSystemException(
               target.toString(), null, "key " + key + " is the parent directory of other objects");
@@ -106,7 +106,7 @@ final class FolderPublisher {
 
   private void syncParent(Path target) throws IOException {
     try {
-      Durability.syncFolder(target.getParent());
+      Durability.syncDirectory(target.getParent());
     } catch (NoSuchFileException removed) {
       // Deleted concurrently with its directory, so there is nothing to make durable.
       return;

@@ -49,7 +49,7 @@ final class FolderUpload extends ObjectStore.Upload {
     } catch (IOException failure) {
       // Check for a full disk before deleting the temporary file frees space. Then abort, because
       // later writes would leave a gap that close() must not publish.
-      IOException explained = publisher.explain(key, length, failure);
+      IOException explained = publisher.translate(key, length, failure);
       abort();
       throw explained;
     }
@@ -65,7 +65,7 @@ final class FolderUpload extends ObjectStore.Upload {
       out.close();
       info = publisher.publish(key, temporary, condition);
     } catch (IOException failure) {
-      throw publisher.explain(key, 0, failure);
+      throw publisher.translate(key, 0, failure);
     } finally {
       Files.deleteIfExists(temporary);
     }

@@ -53,7 +53,7 @@ public final class GuardedFileIO implements SupportsBulkOperations {
   public void deleteFiles(Iterable<String> paths) throws BulkDeletionFailureException {
     List<String> own = new ArrayList<>();
     for (String path : paths) {
-      if (guard.holds(path)) {
+      if (guard.contains(path)) {
         own.add(path);
       }
     }

@@ -40,14 +40,14 @@ public record LocationGuard(String table, String location) implements Serializab
     }
   }
 
-  public boolean holds(String file) {
-    return TableFolder.holds(location, file);
+  public boolean contains(String file) {
+    return TableFolder.contains(location, file);
   }
 
   /** Rejects a file outside the table's location. */
   public void require(String file) {
-    if (!holds(file)) {
-      throw refusal();
+    if (!contains(file)) {
+      throw denied();
     }
   }
 
@@ -93,7 +93,7 @@ public record LocationGuard(String table, String location) implements Serializab
     return new GuardedFileIO(io, this);
   }
 
-  private WeirException refusal() {
+  private WeirException denied() {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "table " + table + " references data files outside of its folder, which Weir does not read",

@@ -43,8 +43,8 @@ final class ObjectPositionOutputStream extends PositionOutputStream {
   public void close() throws IOException {
     try {
       upload.close();
-    } catch (PreconditionFailedException taken) {
-      throw new AlreadyExistsException(taken, "an object already exists at %s", location);
+    } catch (PreconditionFailedException exists) {
+      throw new AlreadyExistsException(exists, "an object already exists at %s", location);
     }
   }
 }

@@ -14,15 +14,15 @@ public final class TableFolder {
    *
    * @param folder the location of a table, or of all tables of a tenant
    */
-  public static boolean holds(String folder, String file) {
+  public static boolean contains(String folder, String file) {
     String inside = folder.endsWith("/") ? folder : folder + "/";
-    return file.startsWith(inside) && isPlain(file);
+    return file.startsWith(inside) && isNormalized(file);
   }
 
   /** Returns whether the location has no {@code .} or {@code ..} segments. */
-  public static boolean isPlain(String file) {
+  public static boolean isNormalized(String file) {
     return !file.contains("/.")
         || Stream.of(file.split("/", -1))
-            .noneMatch(level -> level.equals("..") || level.equals("."));
+            .noneMatch(segment -> segment.equals("..") || segment.equals("."));
   }
 }

@@ -71,10 +71,10 @@ final class S3Calls {
   }
 
   /** Wraps the last failure of a request that is not retried again. */
-  static final class GivenUpException extends Exception {
+  static final class RequestFailedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    GivenUpException(Throwable last) {
+    RequestFailedException(Throwable last) {
       super(last);
     }
   }
@@ -83,17 +83,17 @@ final class S3Calls {
   <T> T call(String key, Attempt<T> attempt) throws IOException {
     try {
       return callRaw(attempt);
-    } catch (GivenUpException failure) {
+    } catch (RequestFailedException failure) {
       throw S3Failures.translate(key, failure.getCause());
     }
   }
 
   /** Runs a request. On failure, the exception's cause is the SDK's original error. */
-  <T> T callRaw(Attempt<T> attempt) throws GivenUpException, InterruptedIOException {
+  <T> T callRaw(Attempt<T> attempt) throws RequestFailedException, InterruptedIOException {
     try {
       return RETRIES.<T>get(execution -> attemptOrGiveUp(attempt, execution));
     } catch (FailsafeException failure) {
-      if (failure.getCause() instanceof GivenUpException givenUp) {
+      if (failure.getCause() instanceof RequestFailedException givenUp) {
         throw givenUp;
       }
       throw new InterruptedIOException("interrupted while waiting to repeat a request");
@@ -115,7 +115,7 @@ final class S3Calls {
 
   /** Throws the failure unchanged if the request is to be retried. */
   private <T> T attemptOrGiveUp(Attempt<T> attempt, ExecutionContext<T> execution)
-      throws IOException, MinioException, GivenUpException {
+      throws IOException, MinioException, RequestFailedException {
     try {
       return attempt.run();
     } catch (IOException | MinioException failure) {
@@ -124,7 +124,7 @@ final class S3Calls {
         throw failure;
       }
       if (!shouldRetry(execution.getAttemptCount() + 1, execution.getElapsedTime(), failure)) {
-        throw new GivenUpException(failure);
+        throw new RequestFailedException(failure);
       }
       if (failure instanceof IOException) {
         onBroken.run();
@@ -136,7 +136,7 @@ final class S3Calls {
   }
 
   private boolean shouldRetry(int tries, Duration elapsed, Exception failure) {
-    if (!S3Failures.isPassing(failure)) {
+    if (!S3Failures.isTransient(failure)) {
       return false;
     }
     Duration wait = OutageWait.limit(outageWait);

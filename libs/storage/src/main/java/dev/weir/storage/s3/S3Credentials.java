@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Loads the credentials for a bucket. They are never logged. */
 final class S3Credentials {
   /** How long credentials read from a mounted secret are cached. */
-  static final long FILES_FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
+  static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private S3Credentials() {}
 
@@ -37,7 +37,7 @@ final class S3Credentials {
   /** Discards cached credentials after they expired, if their source can be updated. */
   static void renew(Provider credentials) {
     if (credentials instanceof MountedSecret files) {
-      files.forget();
+      files.invalidate();
     }
   }
 
@@ -90,7 +90,7 @@ final class S3Credentials {
     public synchronized Credentials fetch() {
       long now = nanoTime.getAsLong();
       Credentials known = latest;
-      if (known == null || now - readNanos > FILES_FRESH_NANOS) {
+      if (known == null || now - readNanos > CACHE_NANOS) {
         known =
             new Credentials(
                 require(read("access-key-id"), folder.resolve("access-key-id").toString()),
@@ -104,7 +104,7 @@ final class S3Credentials {
     }
 
     /** Makes the next request read the files again. */
-    synchronized void forget() {
+    synchronized void invalidate() {
       latest = null;
     }
 

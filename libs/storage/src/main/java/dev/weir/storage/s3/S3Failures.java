@@ -23,7 +23,7 @@ final class S3Failures {
           "XMinioAdminBucketQuotaExceeded");
 
   /** Error codes that are transient, although some arrive with status 200 or 400. */
-  private static final Set<String> PASSING =
+  private static final Set<String> TRANSIENT =
       Set.of(
           "SlowDown",
           "RequestTimeout",
@@ -42,13 +42,13 @@ final class S3Failures {
    * @param key the key of the failed request
    */
   static IOException translate(String key, Throwable failure) {
-    if (failure instanceof ErrorResponseException answer) {
-      return ofAnswer(key, answer);
+    if (failure instanceof ErrorResponseException response) {
+      return translateResponse(key, response);
     }
     if (failure instanceof IOException io) {
       return new StoreUnreachableException("the S3 server did not respond: " + io.getMessage(), io);
     }
-    if (isPassing(failure)) {
+    if (isTransient(failure)) {
       return new StoreUnreachableException(
           "the S3 server failed: " + failure.getMessage(), failure);
     }
@@ -56,14 +56,14 @@ final class S3Failures {
   }
 
   /** Returns whether the failure is transient, so that a retry may succeed. */
-  static boolean isPassing(Throwable failure) {
-    if (failure instanceof ErrorResponseException answer) {
-      int status = statusOf(answer);
+  static boolean isTransient(Throwable failure) {
+    if (failure instanceof ErrorResponseException response) {
+      int status = statusOf(response);
       return status >= 500
           || status == 429
           || status == 408
-          || PASSING.contains(codeOf(answer))
-          || isExpired(answer);
+          || TRANSIENT.contains(codeOf(response))
+          || isExpired(response);
     }
     return failure instanceof IOException
         || failure instanceof InsufficientDataException
@@ -76,7 +76,7 @@ final class S3Failures {
     boolean untrusted =
         failure instanceof SSLPeerUnverifiedException
             || failure.getCause() instanceof CertificateException;
-    return isPassing(failure) && !isExpired(failure) && !full && !untrusted;
+    return isTransient(failure) && !isExpired(failure) && !full && !untrusted;
   }
 
   private static boolean isFull(ErrorResponseException response) {
@@ -85,63 +85,63 @@ final class S3Failures {
 
   /** Returns whether the credentials have expired, in which case new ones may be available. */
   static boolean isExpired(Throwable failure) {
-    return failure instanceof ErrorResponseException answer && EXPIRED.contains(codeOf(answer));
+    return failure instanceof ErrorResponseException response && EXPIRED.contains(codeOf(response));
   }
 
   /** Returns whether the server rejected the request because a precondition failed. */
   static boolean isPreconditionFailed(@Nullable Throwable failure) {
-    return failure instanceof ErrorResponseException answer
-        && (statusOf(answer) == 412 || hasCode(answer, "PreconditionFailed"));
+    return failure instanceof ErrorResponseException response
+        && (statusOf(response) == 412 || hasCode(response, "PreconditionFailed"));
   }
 
   /**
    * Returns whether the object or multipart upload does not exist. A missing bucket does not count.
    */
   static boolean isMissing(@Nullable Throwable failure) {
-    return failure instanceof ErrorResponseException answer
-        && statusOf(answer) == 404
-        && !hasCode(answer, "NoSuchBucket");
+    return failure instanceof ErrorResponseException response
+        && statusOf(response) == 404
+        && !hasCode(response, "NoSuchBucket");
   }
 
   /** Returns whether a read started at or past the end of the object. */
-  static boolean isBehindEnd(@Nullable Throwable failure) {
-    return failure instanceof ErrorResponseException answer
-        && (statusOf(answer) == 416 || hasCode(answer, "InvalidRange"));
+  static boolean isPastEnd(@Nullable Throwable failure) {
+    return failure instanceof ErrorResponseException response
+        && (statusOf(response) == 416 || hasCode(response, "InvalidRange"));
   }
 
-  private static IOException ofAnswer(String key, ErrorResponseException answer) {
-    String code = codeOf(answer);
-    String said = code + ": " + answer.errorResponse().message();
-    int status = statusOf(answer);
-    if (isFull(answer)) {
+  private static IOException translateResponse(String key, ErrorResponseException response) {
+    String code = codeOf(response);
+    String detail = code + ": " + response.errorResponse().message();
+    int status = statusOf(response);
+    if (isFull(response)) {
       return new DiskFullException(
-          "the S3 server has no space left for " + key, new IOException(said, answer));
+          "the S3 server has no space left for " + key, new IOException(detail, response));
     }
-    if (isMissing(answer)) {
+    if (isMissing(response)) {
       IOException missing = new NoSuchFileException(key);
-      missing.initCause(answer);
+      missing.initCause(response);
       return missing;
     }
-    if (status == 403 || status == 401 || isExpired(answer)) {
-      IOException denied = new AccessDeniedException(key, null, said);
-      denied.initCause(answer);
+    if (status == 403 || status == 401 || isExpired(response)) {
+      IOException denied = new AccessDeniedException(key, null, detail);
+      denied.initCause(response);
       return denied;
     }
-    String answered = "the S3 server returned " + status + " for " + key + ": " + said;
-    return isPassing(answer)
-        ? new StoreUnreachableException(answered, answer)
-        : new IOException(answered, answer);
+    String message = "the S3 server returned " + status + " for " + key + ": " + detail;
+    return isTransient(response)
+        ? new StoreUnreachableException(message, response)
+        : new IOException(message, response);
   }
 
-  private static int statusOf(ErrorResponseException answer) {
-    return answer.response() == null ? 0 : answer.response().code();
+  private static int statusOf(ErrorResponseException response) {
+    return response.response() == null ? 0 : response.response().code();
   }
 
-  private static boolean hasCode(ErrorResponseException answer, String code) {
-    return code.equals(codeOf(answer));
+  private static boolean hasCode(ErrorResponseException response, String code) {
+    return code.equals(codeOf(response));
   }
 
-  private static String codeOf(ErrorResponseException answer) {
-    return String.valueOf(answer.errorResponse().code());
+  private static String codeOf(ErrorResponseException response) {
+    return String.valueOf(response.errorResponse().code());
   }
 }

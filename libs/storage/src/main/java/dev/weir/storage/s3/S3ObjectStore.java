@@ -162,16 +162,16 @@ public final class S3ObjectStore implements ObjectStore {
   public List<ObjectInfo> list(String prefix, String startAfter, int limit) throws IOException {
     ObjectKeys.requirePage(prefix, limit);
     List<ObjectInfo> page = new ArrayList<>();
-    String behind = startAfter.isEmpty() ? "" : keyPrefix + startAfter;
-    boolean more = ObjectKeys.canStart(prefix);
+    String after = startAfter.isEmpty() ? "" : keyPrefix + startAfter;
+    boolean more = ObjectKeys.isValidPrefix(prefix);
     while (more && page.size() < limit) {
-      ListBucketResultV2 answer = requestPage(keyPrefix + prefix, behind, limit - page.size());
-      for (Contents item : answer.contents()) {
-        item.setEncodingType(answer.encodingType());
-        behind = item.objectName();
-        addOwn(item, page);
+      ListBucketResultV2 response = requestPage(keyPrefix + prefix, after, limit - page.size());
+      for (Contents item : response.contents()) {
+        item.setEncodingType(response.encodingType());
+        after = item.objectName();
+        addIfValid(item, page);
       }
-      more = answer.isTruncated() && !answer.contents().isEmpty();
+      more = response.isTruncated() && !response.contents().isEmpty();
     }
     return page;
   }
@@ -240,7 +240,7 @@ public final class S3ObjectStore implements ObjectStore {
         // A put that is silently resent would fail its own precondition, so S3Calls does the
         // retrying.
         .retryOnConnectionFailure(false)
-        .addInterceptor(S3ObjectStore::requireAnswerOfServer)
+        .addInterceptor(S3ObjectStore::rejectProxyErrors)
         .build();
   }
 
@@ -248,15 +248,15 @@ public final class S3ObjectStore implements ObjectStore {
    * Treats a proxy's non-XML error page as a connection failure. The SDK would otherwise report it
    * as a protocol error, which is not retried.
    */
-  private static Response requireAnswerOfServer(Interceptor.Chain chain) throws IOException {
-    Response answer = chain.proceed(chain.request());
-    String type = answer.header("Content-Type", "");
-    boolean passing = answer.code() >= 500 || answer.code() == 429;
-    if (passing && (type == null || !type.contains("xml"))) {
-      answer.close();
-      throw new IOException("a proxy returned " + answer.code());
+  private static Response rejectProxyErrors(Interceptor.Chain chain) throws IOException {
+    Response response = chain.proceed(chain.request());
+    String type = response.header("Content-Type", "");
+    boolean isTransient = response.code() >= 500 || response.code() == 429;
+    if (isTransient && (type == null || !type.contains("xml"))) {
+      response.close();
+      throw new IOException("a proxy returned " + response.code());
     }
-    return answer;
+    return response;
   }
 
   private S3Key nameOf(String key) {
@@ -267,7 +267,7 @@ public final class S3ObjectStore implements ObjectStore {
     return new S3Upload(writer, executor, name, condition, config.partBytes());
   }
 
-  private ListBucketResultV2 requestPage(String prefix, String behind, int limit)
+  private ListBucketResultV2 requestPage(String prefix, String after, int limit)
       throws IOException {
     return calls.call(
         prefix,
@@ -277,7 +277,7 @@ public final class S3ObjectStore implements ObjectStore {
                         ListObjectsV2Args.builder()
                             .bucket(config.bucket())
                             .prefix(prefix)
-                            .startAfter(behind.isEmpty() ? null : behind)
+                            .startAfter(after.isEmpty() ? null : after)
                             .maxKeys(limit)
                             .encodingType("url")
                             .build()))
@@ -287,7 +287,7 @@ public final class S3ObjectStore implements ObjectStore {
   /**
    * Skips objects whose names are not valid keys, such as folder markers written by other tools.
    */
-  private void addOwn(Contents item, List<ObjectInfo> page) {
+  private void addIfValid(Contents item, List<ObjectInfo> page) {
     String key = item.objectName().substring(keyPrefix.length());
     if (ObjectKeys.isKey(key)) {
       page.add(
@@ -300,7 +300,7 @@ public final class S3ObjectStore implements ObjectStore {
   }
 
   private void deleteBatch(List<DeleteRequest.Object> names) throws IOException {
-    DeleteResult answer =
+    DeleteResult response =
         calls
             .forCleanup()
             .call(
@@ -314,7 +314,7 @@ public final class S3ObjectStore implements ObjectStore {
                                     .quiet(true)
                                     .build()))
                         .result());
-    for (DeleteResult.Error error : answer.errors()) {
+    for (DeleteResult.Error error : response.errors()) {
       if (!"NoSuchKey".equals(error.code())) {
         throw new IOException(
             "the S3 server did not delete " + error.objectName() + ": " + error.code());

@@ -28,8 +28,8 @@ final class S3Reader {
               return in.readNBytes(length);
             }
           });
-    } catch (S3Calls.GivenUpException failure) {
-      if (S3Failures.isBehindEnd(failure.getCause())) {
+    } catch (S3Calls.RequestFailedException failure) {
+      if (S3Failures.isPastEnd(failure.getCause())) {
         return new byte[0];
       }
       throw S3Failures.translate(key.key(), failure.getCause());
@@ -56,8 +56,8 @@ final class S3Reader {
             }
             return S3Calls.await(client.getObject(args.build()));
           });
-    } catch (S3Calls.GivenUpException failure) {
-      if (S3Failures.isBehindEnd(failure.getCause())) {
+    } catch (S3Calls.RequestFailedException failure) {
+      if (S3Failures.isPastEnd(failure.getCause())) {
         return null;
       }
       if (S3Failures.isPreconditionFailed(failure.getCause())) {

@@ -57,8 +57,8 @@ final class S3Writer {
                               .headers(new Http.Headers(metadata(putId)))
                               .extraHeaders(conditionHeaders(condition))
                               .build()))));
-    } catch (S3Calls.GivenUpException failure) {
-      return requireOwn(key, putId, condition, failure);
+    } catch (S3Calls.RequestFailedException failure) {
+      return recoverOrThrow(key, putId, condition, failure);
     }
   }
 
@@ -114,8 +114,8 @@ final class S3Writer {
                               .parts(parts.toArray(Part[]::new))
                               .extraHeaders(conditionHeaders(condition))
                               .build()))));
-    } catch (S3Calls.GivenUpException failure) {
-      return requireOwn(upload.key(), upload.putId(), condition, failure);
+    } catch (S3Calls.RequestFailedException failure) {
+      return recoverOrThrow(upload.key(), upload.putId(), condition, failure);
     }
   }
 
@@ -132,7 +132,7 @@ final class S3Writer {
                               .object(upload.key().full())
                               .uploadId(upload.uploadId())
                               .build())));
-    } catch (S3Calls.GivenUpException failure) {
+    } catch (S3Calls.RequestFailedException failure) {
       if (!S3Failures.isMissing(failure.getCause())) {
         throw S3Failures.translate(upload.key().key(), failure.getCause());
       }
@@ -150,7 +150,7 @@ final class S3Writer {
               S3Calls.await(
                   client.headObject(
                       HeadObjectArgs.builder().bucket(bucket).object(key.full()).build())));
-    } catch (S3Calls.GivenUpException failure) {
+    } catch (S3Calls.RequestFailedException failure) {
       if (S3Failures.isMissing(failure.getCause())) {
         return null;
       }
@@ -170,40 +170,41 @@ final class S3Writer {
    * Builds the metadata from the write response. A separate HEAD could return the ETag of a
    * concurrent write, which the caller would mistake for its own.
    */
-  private static ObjectInfo written(S3Key key, long size, ObjectWriteResponse answer) {
-    Date date = answer.headers().getDate("Date");
+  private static ObjectInfo written(S3Key key, long size, ObjectWriteResponse response) {
+    Date date = response.headers().getDate("Date");
     long modified = date == null ? System.currentTimeMillis() : date.getTime();
-    return new ObjectInfo(key.key(), size, S3Key.plainEtag(answer.etag()), modified);
+    return new ObjectInfo(key.key(), size, S3Key.plainEtag(response.etag()), modified);
   }
 
   /**
    * Returns the object if a put that reported failure actually took effect; otherwise throws the
    * translated failure.
    */
-  private ObjectInfo requireOwn(
-      S3Key key, String putId, PutCondition condition, S3Calls.GivenUpException failure)
+  private ObjectInfo recoverOrThrow(
+      S3Key key, String putId, PutCondition condition, S3Calls.RequestFailedException failure)
       throws IOException {
     Throwable cause = failure.getCause();
     boolean maybeOwn =
-        S3Failures.isPassing(cause)
+        S3Failures.isTransient(cause)
             || S3Failures.isPreconditionFailed(cause)
             || S3Failures.isMissing(cause);
-    ObjectInfo own = maybeOwn ? findOwn(key, putId, failure) : null;
+    ObjectInfo own = maybeOwn ? findByPutId(key, putId, failure) : null;
     if (own != null) {
       return own;
     }
     boolean absentAsMatch =
         condition.kind() == PutCondition.Kind.IF_MATCH && S3Failures.isMissing(cause);
     if (S3Failures.isPreconditionFailed(cause) || absentAsMatch) {
-      PreconditionFailedException refused = new PreconditionFailedException(key.key(), condition);
-      refused.initCause(cause);
-      throw refused;
+      PreconditionFailedException rejected = new PreconditionFailedException(key.key(), condition);
+      rejected.initCause(cause);
+      throw rejected;
     }
     throw S3Failures.translate(key.key(), cause);
   }
 
   /** Returns the object if this put created it; null if it did not or the check fails. */
-  private @Nullable ObjectInfo findOwn(S3Key key, String putId, S3Calls.GivenUpException failure) {
+  private @Nullable ObjectInfo findByPutId(
+      S3Key key, String putId, S3Calls.RequestFailedException failure) {
     try {
       HeadObjectResponse present = head(key, calls.once());
       return present != null && putId.equals(present.userMetadata().getFirst(PUT_ID))

@@ -27,7 +27,7 @@ class S3CredentialsTest {
 
     // Then
     assertThat(source.fetch().secretKey()).isEqualTo("first");
-    now.addAndGet(S3Credentials.FILES_FRESH_NANOS + 1);
+    now.addAndGet(S3Credentials.CACHE_NANOS + 1);
     assertThat(source.fetch().secretKey()).isEqualTo("second");
   }
 

@@ -92,7 +92,7 @@ class S3FaultsIT {
   @Test
   void shouldRetryReads() throws IOException {
     store.put("k", new byte[] {1, 2, 3}, PutCondition.NONE);
-    network.loseAnswers(2);
+    network.dropResponses(2);
 
     assertThat(store.readRange("k", 1, 2)).containsExactly(2, 3);
     assertThat(network.broken()).isEqualTo(2);
@@ -100,14 +100,14 @@ class S3FaultsIT {
 
   @Test
   void shouldRecognizeItsConditionalPutWhenTheResponseIsLost() throws IOException {
-    network.loseAnswers(1);
+    network.dropResponses(1);
     ObjectInfo first = store.put("k", new byte[] {1}, PutCondition.IF_ABSENT);
-    network.loseAnswers(1);
+    network.dropResponses(1);
     ObjectInfo second = store.put("k", new byte[] {2}, PutCondition.ifMatch(first.etag()));
 
     assertThat(network.broken()).isEqualTo(2);
     assertThat(store.head("k").orElseThrow().etag()).isEqualTo(second.etag());
-    network.loseAnswers(1);
+    network.dropResponses(1);
     assertThatThrownBy(() -> store.put("k", new byte[] {3}, PutCondition.IF_ABSENT))
         .isInstanceOf(PreconditionFailedException.class);
     assertThat(store.readRange("k", 0, 10)).containsExactly(2);
@@ -118,7 +118,7 @@ class S3FaultsIT {
     byte[] content = random(12 * 1024 * 1024);
     ObjectStore.Upload upload = store.create("k", PutCondition.IF_ABSENT);
     upload.write(content, 0, 6 * 1024 * 1024);
-    network.loseAnswers(3);
+    network.dropResponses(3);
     upload.write(content, 6 * 1024 * 1024, 6 * 1024 * 1024);
 
     upload.close();
@@ -136,7 +136,7 @@ class S3FaultsIT {
     ObjectStore.Upload upload = store.create("k", PutCondition.NONE);
     upload.write(content);
     // Parts use PUT; only the completion is a POST with the upload ID.
-    network.loseAnswersTo("POST /faults-" + buckets + "/k?uploadId=");
+    network.dropResponsesTo("POST /faults-" + buckets + "/k?uploadId=");
 
     upload.close();
 
@@ -149,13 +149,13 @@ class S3FaultsIT {
   @Test
   void shouldRetryWhenAProxyCannotReachTheServer() throws IOException {
     store.put("k", new byte[] {1, 2, 3}, PutCondition.NONE);
-    network.answerAsProxy(2);
+    network.respondWithProxyError(2);
     assertThat(store.readRange("k", 0, 3)).containsExactly(1, 2, 3);
-    network.answerAsProxy(2);
+    network.respondWithProxyError(2);
     store.put("k", new byte[] {4}, PutCondition.NONE);
     assertThat(store.readRange("k", 0, 3)).containsExactly(4);
 
-    network.answerAsProxy(1000);
+    network.respondWithProxyError(1000);
     assertThatThrownBy(() -> store.readRange("k", 0, 3))
         .satisfies(
             failure ->
@@ -236,7 +236,7 @@ class S3FaultsIT {
   @Test
   void shouldGiveUpAfterABoundedNumberOfAttempts() throws IOException {
     store.put("k", new byte[1], PutCondition.NONE);
-    network.loseAnswers(1000);
+    network.dropResponses(1000);
 
     assertThatThrownBy(() -> store.readRange("k", 0, 1)).isInstanceOf(IOException.class);
     assertThat(network.broken()).isEqualTo(4);

@@ -46,19 +46,19 @@ final class TestingFaultyNetwork implements AutoCloseable {
   }
 
   /** Drops the next {@code count} responses after the server has processed the requests. */
-  void loseAnswers(int count) {
+  void dropResponses(int count) {
     answersToLose.set(count);
   }
 
   /** Replaces the next {@code count} responses with a proxy's error page. */
-  void answerAsProxy(int count) {
+  void respondWithProxyError(int count) {
     answersOfProxy.set(count);
   }
 
   /**
    * Drops all responses to requests that contain this text in their first lines. Pass null to stop.
    */
-  void loseAnswersTo(@Nullable String request) {
+  void dropResponsesTo(@Nullable String request) {
     lostRequest = request;
   }
 
@@ -107,20 +107,20 @@ final class TestingFaultyNetwork implements AutoCloseable {
     }
   }
 
-  private void pump(Socket from, Socket to, boolean answers, AtomicBoolean lost) {
+  private void pump(Socket from, Socket to, boolean responses, AtomicBoolean lost) {
     byte[] buffer = new byte[16 * 1024];
     try (Closeable first = from;
         Closeable second = to) {
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
       int count = in.read(buffer);
-      while (count >= 0 && !(answers && (shouldBreak(count) || lost.get()))) {
-        if (answers && answersOfProxy.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+      while (count >= 0 && !(responses && (shouldBreak(count) || lost.get()))) {
+        if (responses && answersOfProxy.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
           out.write(BAD_GATEWAY.getBytes(StandardCharsets.US_ASCII));
           return;
         }
         String awaited = lostRequest;
-        if (!answers && awaited != null) {
+        if (!responses && awaited != null) {
           lost.set(new String(buffer, 0, count, StandardCharsets.ISO_8859_1).contains(awaited));
         }
         out.write(buffer, 0, count);

@@ -24,6 +24,6 @@ record EntryDocument(SearchEntry entry, String owner, String slug, String name, 
         entry.owner(),
         entry.slug().toLowerCase(Locale.ROOT),
         SearchWords.name(entry),
-        SearchWords.plain(entry.body()));
+        SearchWords.normalize(entry.body()));
   }
 }

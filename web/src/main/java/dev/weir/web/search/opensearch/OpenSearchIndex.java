@@ -2,7 +2,7 @@ package dev.weir.web.search.opensearch;
 
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.web.search.SearchMarks;
+import dev.weir.web.search.SearchHighlighter;
 import dev.weir.web.search.SearchObject;
 import dev.weir.web.search.SearchServer;
 import dev.weir.web.search.SearchWords;
@@ -21,12 +21,12 @@ import org.opensearch.client.opensearch.core.search.Hit;
  * to the index and an administrator may clear it. Thread-safe.
  */
 public final class OpenSearchIndex implements SearchServer {
-  private static final long TRUSTED_MILLIS = 60_000;
+  private static final long CACHE_MILLIS = 60_000;
 
-  private final OpenSearchLink link;
+  private final OpenSearchConnection connection;
   private final TenantIndexes indexes;
   private final InstantSource clock;
-  private final Map<String, Known> known = new ConcurrentHashMap<>();
+  private final Map<String, IndexState> states = new ConcurrentHashMap<>();
 
   /**
    * The cached contents of a tenant's index.
@@ -34,7 +34,8 @@ public final class OpenSearchIndex implements SearchServer {
    * @param stamps object stamps by key
    * @param entries number of entries by object key
    */
-  private record Known(Map<String, String> stamps, Map<String, Integer> entries, long readMillis) {}
+  private record IndexState(
+      Map<String, String> stamps, Map<String, Integer> entries, long readMillis) {}
 
   /**
    * Creates the index client without contacting OpenSearch.
@@ -42,50 +43,51 @@ public final class OpenSearchIndex implements SearchServer {
    * @throws WeirException INVALID_CONFIGURATION if the CA certificates cannot be read
    */
   public OpenSearchIndex(SearchConfig config, InstantSource clock) {
-    this.link = new OpenSearchLink(config);
-    this.indexes = new TenantIndexes(link, config.prefix());
+    this.connection = new OpenSearchConnection(config);
+    this.indexes = new TenantIndexes(connection, config.prefix());
     this.clock = clock;
   }
 
   @Override
   public String product() {
-    return "OpenSearch " + link.ask(client -> client.info()).version().number();
+    return "OpenSearch " + connection.execute(client -> client.info()).version().number();
   }
 
   @Override
   public void verifyIndex(String tenant) {
     if (indexes.createIfMissing(tenant)) {
-      known.remove(tenant);
+      states.remove(tenant);
     }
-    new ObjectWriter(link, indexes.alias(tenant), true, clock.millis()).probe();
+    new BulkIndexWriter(connection, indexes.alias(tenant), true, clock.millis()).probe();
   }
 
   @Override
   public Map<String, String> stamps(String tenant) {
-    return known(tenant).stamps();
+    return state(tenant).stamps();
   }
 
-  private Known known(String tenant) {
+  private IndexState state(String tenant) {
     long now = clock.millis();
-    Known held = known.get(tenant);
-    if (held != null && now - held.readMillis() < TRUSTED_MILLIS) {
-      return held;
+    IndexState cached = states.get(tenant);
+    if (cached != null && now - cached.readMillis() < CACHE_MILLIS) {
+      return cached;
     }
-    Known read = new Known(new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), now);
+    IndexState read = new IndexState(new ConcurrentHashMap<>(), new ConcurrentHashMap<>(), now);
     for (ObjectDocument object : indexes.listObjects(tenant)) {
       read.stamps().put(object.key(), object.stamp());
       read.entries().put(object.key(), object.entries());
     }
-    known.put(tenant, read);
+    states.put(tenant, read);
     return read;
   }
 
   @Override
   public void write(String tenant, List<SearchObject> objects) {
-    Known before = known(tenant);
+    IndexState before = state(tenant);
     // Invalidate the cache during the write, because a failure leaves the index contents unknown.
-    known.remove(tenant);
-    ObjectWriter writer = new ObjectWriter(link, indexes.alias(tenant), true, clock.millis());
+    states.remove(tenant);
+    BulkIndexWriter writer =
+        new BulkIndexWriter(connection, indexes.alias(tenant), true, clock.millis());
     for (SearchObject object : objects) {
       int entries = writer.write(object, before.entries().getOrDefault(object.key(), 0));
       if (entries == 0) {
@@ -97,7 +99,7 @@ public final class OpenSearchIndex implements SearchServer {
       }
     }
     if (writer.finish()) {
-      known.put(tenant, before);
+      states.put(tenant, before);
     }
   }
 
@@ -105,22 +107,22 @@ public final class OpenSearchIndex implements SearchServer {
   public void replace(String tenant, List<SearchObject> objects) {
     long now = clock.millis();
     String index = indexes.create(tenant, now);
-    ObjectWriter writer = new ObjectWriter(link, index, false, now);
+    BulkIndexWriter writer = new BulkIndexWriter(connection, index, false, now);
     objects.forEach(object -> writer.write(object, 0));
     writer.finish();
-    indexes.serve(tenant, index, now);
-    known.remove(tenant);
+    indexes.activate(tenant, index, now);
+    states.remove(tenant);
   }
 
   @Override
-  public List<Marked> find(
+  public List<Highlighted> find(
       String tenant, String owner, String text, UnaryOperator<List<Match>> choose) {
     List<String> words = SearchWords.of(text);
     if (words.isEmpty() && owner.isEmpty()) {
       return List.of();
     }
-    SearchResponse<EntryDocument> answer =
-        link.ask(
+    SearchResponse<EntryDocument> response =
+        connection.execute(
             client ->
                 client.search(
                     search ->
@@ -136,36 +138,37 @@ public final class OpenSearchIndex implements SearchServer {
                                                 .includes(EntryDocument.ENTRY)
                                                 .excludes(EntryDocument.ENTRY + ".body"))),
                     EntryDocument.class));
-    List<Hit<EntryDocument>> hits = answer.hits().hits();
+    List<Hit<EntryDocument>> hits = response.hits().hits();
     List<Match> matches = new ArrayList<>();
     for (Hit<EntryDocument> hit : hits) {
       matches.add(new Match(matches.size(), hit.source().entry(), hit.score().floatValue()));
     }
-    return mark(
+    return highlight(
         tenant,
         choose.apply(matches).stream().map(match -> hits.get(match.document()).id()).toList(),
-        new SearchMarks(words));
+        new SearchHighlighter(words));
   }
 
   /** Fetches and highlights only the selected documents, because bodies can be large. */
-  private List<Marked> mark(String tenant, List<String> ids, SearchMarks marks) {
+  private List<Highlighted> highlight(
+      String tenant, List<String> ids, SearchHighlighter highlighter) {
     if (ids.isEmpty()) {
       return List.of();
     }
-    return link
-        .ask(
+    return connection
+        .execute(
             client ->
                 client.mget(get -> get.index(indexes.alias(tenant)).ids(ids), EntryDocument.class))
         .docs()
         .stream()
         // A document may have been deleted since the search.
         .filter(item -> item.isResult() && item.result().found())
-        .map(item -> marks.mark(item.result().source().entry()))
+        .map(item -> highlighter.highlight(item.result().source().entry()))
         .toList();
   }
 
   @Override
   public void close() {
-    link.close();
+    connection.close();
   }
 }

@@ -51,28 +51,30 @@ final class OpenSearchQueries {
         any ->
             any.disMax(
                 best ->
-                    best.tieBreaker(SearchWords.OTHER_WAYS)
+                    best.tieBreaker(SearchWords.TIE_BREAKER)
                         .queries(
-                            SearchWords.ways(word).stream().map(way -> way(word, way)).toList())));
+                            SearchWords.matchRules(word).stream()
+                                .map(rule -> ruleQuery(word, rule))
+                                .toList())));
   }
 
-  private static Query way(String word, SearchWords.Way way) {
-    String field = way.field();
-    float weight = way.weight();
+  private static Query ruleQuery(String word, SearchWords.MatchRule rule) {
+    String field = rule.field();
+    float weight = rule.weight();
     return Query.of(
         any ->
-            switch (way.likeness()) {
-              case SAME -> any.term(term -> term.field(field).value(value(word)).boost(weight));
-              case BEGINS -> any.prefix(term -> term.field(field).value(word).boost(weight));
+            switch (rule.type()) {
+              case EXACT -> any.term(term -> term.field(field).value(value(word)).boost(weight));
+              case PREFIX -> any.prefix(term -> term.field(field).value(word).boost(weight));
               case CONTAINS ->
                   any.wildcard(term -> term.field(field).value("*" + word + "*").boost(weight));
-              case MISSPELT ->
+              case FUZZY ->
                   any.fuzzy(
                       term ->
                           term.field(field)
                               .value(value(word))
-                              .fuzziness(Integer.toString(SearchWords.typos(word)))
-                              .prefixLength(SearchWords.TYPO_AFTER)
+                              .fuzziness(Integer.toString(SearchWords.maxEdits(word)))
+                              .prefixLength(SearchWords.FUZZY_PREFIX_LENGTH)
                               .boost(weight));
             });
   }

@@ -20,35 +20,35 @@ import org.opensearch.client.opensearch.indices.update_aliases.Action;
  * name ends with its creation time. Thread-safe.
  */
 final class TenantIndexes {
-  private static final int OBJECTS_AT_ONCE = 5_000;
+  private static final int PAGE_SIZE = 5_000;
 
   /**
    * Fields that are indexed but excluded from the source. {@link EntryDocument#ENTRY} holds the
    * original text.
    */
-  private static final List<String> LOOKED_THROUGH =
+  private static final List<String> INDEXED_FIELDS =
       List.of(EntryDocument.OWNER, EntryDocument.SLUG, SearchWords.NAME, SearchWords.BODY);
 
   /**
    * Age at which an index without an alias is assumed to be left over from an interrupted rebuild.
    */
-  private static final long FORSAKEN_MILLIS = Duration.ofDays(1).toMillis();
+  private static final long ABANDONED_MILLIS = Duration.ofDays(1).toMillis();
 
   /** Enough for an OpenSearch cluster that spans six zones. */
   private static final int REPLICAS_MAX = 5;
 
   private static final int BAD_REQUEST = 400;
 
-  private final OpenSearchLink link;
+  private final OpenSearchConnection connection;
   private final String prefix;
 
-  TenantIndexes(OpenSearchLink link, String prefix) {
-    this.link = link;
+  TenantIndexes(OpenSearchConnection connection, String prefix) {
+    this.connection = connection;
     this.prefix = prefix;
   }
 
   String alias(String tenant) {
-    return prefix + "-search-" + Ids.of(tenant);
+    return prefix + "-search-" + OpenSearchIds.of(tenant);
   }
 
   /** Lists the objects in the active index, creating an empty index if there is none. */
@@ -60,13 +60,14 @@ final class TenantIndexes {
     do {
       String after = objects.isEmpty() ? "" : objects.getLast().key();
       page =
-          link.ask(
+          connection
+              .execute(
                   client ->
                       client.search(
                           search ->
                               search
                                   .index(alias)
-                                  .size(OBJECTS_AT_ONCE)
+                                  .size(PAGE_SIZE)
                                   .query(
                                       query ->
                                           query.exists(
@@ -83,14 +84,16 @@ final class TenantIndexes {
               .hits()
               .hits();
       page.forEach(hit -> objects.add(hit.source()));
-    } while (page.size() == OBJECTS_AT_ONCE);
+    } while (page.size() == PAGE_SIZE);
     return objects;
   }
 
   /** Creates the tenant's first index if it has none, and returns whether it did. */
   boolean createIfMissing(String tenant) {
     String alias = alias(tenant);
-    if (link.ask(client -> client.indices().existsAlias(exists -> exists.name(alias))).value()) {
+    if (connection
+        .execute(client -> client.indices().existsAlias(exists -> exists.name(alias)))
+        .value()) {
       return false;
     }
     // The first index has a fixed name, so that two web servers cannot create two.
@@ -111,7 +114,7 @@ final class TenantIndexes {
    * number of zones, and reading that number would need a cluster-wide permission.
    */
   private void create(String index, Map<String, Alias> aliases) {
-    link.write(
+    connection.write(
         client -> {
           for (int replicas = 1; ; replicas++) {
             try {
@@ -143,7 +146,7 @@ final class TenantIndexes {
         mapping ->
             mapping
                 .dynamic(DynamicMapping.False)
-                .source(source -> source.excludes(LOOKED_THROUGH))
+                .source(source -> source.excludes(INDEXED_FIELDS))
                 .properties(EntryDocument.ENTRY, any -> any.object(entry -> entry.enabled(false)))
                 .properties(EntryDocument.OWNER, any -> any.keyword(word -> word))
                 .properties(EntryDocument.SLUG, any -> any.keyword(word -> word))
@@ -154,9 +157,9 @@ final class TenantIndexes {
   }
 
   /** Atomically activates the index and deletes previously active and abandoned indexes. */
-  void serve(String tenant, String index, long nowMillis) {
+  void activate(String tenant, String index, long nowMillis) {
     String alias = alias(tenant);
-    link.write(
+    connection.write(
         client -> {
           List<Action> actions = new ArrayList<>();
           actions.add(Action.of(any -> any.add(add -> add.index(index).alias(alias))));
@@ -166,9 +169,10 @@ final class TenantIndexes {
               .result()
               .forEach(
                   (other, aliases) -> {
-                    long begun = Long.parseLong(other.substring(alias.length() + 1));
+                    long createdMillis = Long.parseLong(other.substring(alias.length() + 1));
                     if (!other.equals(index)
-                        && (!aliases.aliases().isEmpty() || nowMillis - begun > FORSAKEN_MILLIS)) {
+                        && (!aliases.aliases().isEmpty()
+                            || nowMillis - createdMillis > ABANDONED_MILLIS)) {
                       actions.add(Action.of(any -> any.removeIndex(old -> old.index(other))));
                     }
                   });

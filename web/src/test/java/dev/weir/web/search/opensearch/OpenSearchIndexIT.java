@@ -15,7 +15,7 @@ import dev.weir.web.search.SearchIndexContractTest;
 import dev.weir.web.search.SearchObject;
 import dev.weir.web.search.SharedIndex;
 import dev.weir.web.testing.TestingDashboards;
-import dev.weir.web.testing.TestingWarehouse;
+import dev.weir.web.testing.TestingWebWarehouse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,8 +93,8 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
       assertThat(other.stamps("emptied")).containsEntry("k", "1");
 
       // When
-      String name = "/weir-search-" + Ids.of("emptied") + "-0";
-      assertThat(server.ask("DELETE", name)).contains("true");
+      String name = "/weir-search-" + OpenSearchIds.of("emptied") + "-0";
+      assertThat(server.request("DELETE", name)).contains("true");
       List<SearchObject> objects = List.of(object("k", "1", entry("a", "Delay", "")));
 
       // Then
@@ -114,7 +114,10 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
     index.replace("rebuilt", List.of(object("k", "1", entry("a", "Delay", ""))));
 
     // Then
-    assertThat(server.ask("GET", "/_cat/indices/*" + Ids.of("rebuilt") + "*?h=index").lines())
+    assertThat(
+            server
+                .request("GET", "/_cat/indices/*" + OpenSearchIds.of("rebuilt") + "*?h=index")
+                .lines())
         .singleElement()
         .asString()
         .matches("weir-search-[0-9a-f]{32}-[1-9][0-9]+");
@@ -127,17 +130,17 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
         {"transient": {"cluster.routing.allocation.awareness.balance": %s,
          "cluster.routing.allocation.awareness.attributes": "zone",
          "cluster.routing.allocation.awareness.force.zone.values": "a,b,c"}}""";
-    assertThat(server.ask("PUT", "/_cluster/settings", settings.formatted(true)))
+    assertThat(server.request("PUT", "/_cluster/settings", settings.formatted(true)))
         .contains("\"acknowledged\":true");
     try {
       index.write("zones", List.of(object("k", "1", entry("a", "Delay", ""))));
       index.replace("zones", List.of(object("k", "1", entry("b", "Delay", ""))));
 
       assertThat(find(index, "zones", "delay")).containsExactly("b");
-      assertThat(server.ask("GET", "/weir-search-" + Ids.of("zones") + "/_settings"))
+      assertThat(server.request("GET", "/weir-search-" + OpenSearchIds.of("zones") + "/_settings"))
           .contains("\"auto_expand_replicas\":\"0-2\"");
     } finally {
-      server.ask(
+      server.request(
           "PUT",
           "/_cluster/settings",
           "{\"transient\": {\"cluster.routing.allocation.awareness.*\": null}}");
@@ -161,27 +164,27 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
   @Test
   void shouldNotReportAHealthyServerWithoutAWritableIndex(@TempDir Path data) throws Exception {
     index.verifyIndex("default");
-    String settings = "/weir-search-" + Ids.of("default") + "/_settings";
-    server.ask("PUT", settings, "{\"index.blocks.write\": true}");
-    try (TestingWarehouse warehouse = new TestingWarehouse();
+    String settings = "/weir-search-" + OpenSearchIds.of("default") + "/_settings";
+    server.request("PUT", settings, "{\"index.blocks.write\": true}");
+    try (TestingWebWarehouse warehouse = new TestingWebWarehouse();
         WebNode web = web(data, warehouse)) {
       SharedIndex shared = web.search().shared().orElseThrow();
       while (!shared.state().detail().contains("OpenSearch")) {
         Thread.sleep(20);
       }
 
-      assertThat(shared.state().answers()).isFalse();
+      assertThat(shared.state().available()).isFalse();
       assertThat(shared.state().detail()).contains("cluster_block_exception");
 
-      server.ask("PUT", settings, "{\"index.blocks.write\": null}");
+      server.request("PUT", settings, "{\"index.blocks.write\": null}");
       awaitServer(web, true);
     }
   }
 
   @Test
   void shouldReportFailuresWithoutThePassword() {
-    SearchConfig nobody = SearchConfig.parse("http://ada:secret@127.0.0.1:1");
-    try (OpenSearchIndex away = new OpenSearchIndex(nobody, () -> NOW)) {
+    SearchConfig unreachable = SearchConfig.parse("http://ada:secret@127.0.0.1:1");
+    try (OpenSearchIndex away = new OpenSearchIndex(unreachable, () -> NOW)) {
       assertThatThrownBy(away::product)
           .isInstanceOfSatisfying(
               WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE))
@@ -192,7 +195,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
 
   @Test
   void shouldFallBackToLocalIndexesWhileOpenSearchIsDown(@TempDir Path data) throws Exception {
-    try (TestingWarehouse warehouse = new TestingWarehouse();
+    try (TestingWebWarehouse warehouse = new TestingWebWarehouse();
         WebNode one = web(data, warehouse);
         WebNode other = web(data, warehouse)) {
       // Given
@@ -223,7 +226,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
       // Then
       assertThat(search(one, warehouse, "time")).first().isEqualTo("on-time");
       assertThat(search(other, warehouse, "flihgts")).contains("default.flights");
-      assertThat(one.search().shared().orElseThrow().state().answers()).isFalse();
+      assertThat(one.search().shared().orElseThrow().state().available()).isFalse();
 
       // When
       one.dashboards().service().delete(warehouse.ada(), "on-time");
@@ -236,19 +239,19 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
     }
   }
 
-  private static WebNode web(Path data, TestingWarehouse warehouse) {
+  private static WebNode web(Path data, TestingWebWarehouse warehouse) {
     return WebNode.start(
         WebConfig.standard("http://127.0.0.1:7400").withSearch(server.config()),
         warehouse.ports(data));
   }
 
-  private static void awaitServer(WebNode web, boolean answers) throws InterruptedException {
-    while (web.search().shared().orElseThrow().state().answers() != answers) {
+  private static void awaitServer(WebNode web, boolean available) throws InterruptedException {
+    while (web.search().shared().orElseThrow().state().available() != available) {
       Thread.sleep(20);
     }
   }
 
-  private static List<String> search(WebNode web, TestingWarehouse warehouse, String text) {
+  private static List<String> search(WebNode web, TestingWebWarehouse warehouse, String text) {
     return web.search().search(warehouse.ada(), text, 10).stream().map(SearchHit::slug).toList();
   }
 

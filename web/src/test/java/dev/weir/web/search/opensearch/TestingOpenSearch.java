@@ -82,7 +82,8 @@ final class TestingOpenSearch implements AutoCloseable {
             .redirectOutput(log.toFile())
             .start();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
-    while (!ask("GET", "/_cluster/health?wait_for_status=yellow").contains("\"timed_out\":false")) {
+    while (!request("GET", "/_cluster/health?wait_for_status=yellow")
+        .contains("\"timed_out\":false")) {
       if (!process.isAlive() || System.nanoTime() > end) {
         close();
         throw new IOException("OpenSearch did not start; it says\n" + Files.readString(log));
@@ -92,15 +93,15 @@ final class TestingOpenSearch implements AutoCloseable {
   }
 
   /** Sends a request and returns the response body, or an empty string if there is no response. */
-  String ask(String method, String path) throws InterruptedException {
-    return ask(method, path, "");
+  String request(String method, String path) throws InterruptedException {
+    return request(method, path, "");
   }
 
   /**
    * Sends a request with a JSON body and returns the response body, or an empty string if there is
    * no response.
    */
-  String ask(String method, String path, String body) throws InterruptedException {
+  String request(String method, String path, String body) throws InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client
           .send(

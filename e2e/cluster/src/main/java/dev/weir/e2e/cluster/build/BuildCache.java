@@ -1,6 +1,6 @@
 package dev.weir.e2e.cluster.build;
 
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -30,7 +30,7 @@ public final class BuildCache {
   // A file lock is held by the whole JVM, so threads in the same JVM need a separate lock.
   private static final ConcurrentHashMap<Path, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
 
-  private static final int KEPT = 2;
+  private static final int RETAINED_ENTRIES = 2;
   private static final Duration IN_USE = Duration.ofHours(2);
 
   private final Path folder;
@@ -134,12 +134,12 @@ public final class BuildCache {
     Instant old = Instant.now().minus(IN_USE);
     used.keySet().stream()
         .sorted(Comparator.comparing(used::get).reversed())
-        .skip(KEPT)
+        .skip(RETAINED_ENTRIES)
         .filter(entry -> used.get(entry).toInstant().isBefore(old))
         .forEach(BuildCache::delete);
   }
 
   private static void delete(Path folder) {
-    Command.of("rm", "-rf", "--one-file-system", folder.toString()).run("delete " + folder);
+    HostCommand.of("rm", "-rf", "--one-file-system", folder.toString()).run("delete " + folder);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.e2e.cluster.build;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ public record DebianPackages(List<String> names) {
    * @return the archives, sorted by name
    */
   public List<Path> download(Path folder) {
-    if (!Command.exists("apt-get") || !Command.exists("dpkg-deb")) {
+    if (!HostCommand.exists("apt-get") || !HostCommand.exists("dpkg-deb")) {
       throw notDebian();
     }
     try {
@@ -43,7 +43,7 @@ public record DebianPackages(List<String> names) {
       // With an empty dpkg status file, apt downloads every dependency regardless of what the host
       // has installed.
       Path noneInstalled = Files.createFile(folder.resolve("status"));
-      Command download =
+      HostCommand download =
           apt("install", "--yes", "--no-install-recommends", "--download-only")
               .and("-o", "Dir::State::status=" + noneInstalled)
               .and("-o", "Dir::Cache::archives=" + folder)
@@ -62,8 +62,8 @@ public record DebianPackages(List<String> names) {
     }
   }
 
-  private static Command apt(String... words) {
-    return Command.of("apt-get", "-q", "-o", "Debug::NoLocking=1", "-o", "APT::Sandbox::User=")
+  private static HostCommand apt(String... words) {
+    return HostCommand.of("apt-get", "-q", "-o", "Debug::NoLocking=1", "-o", "APT::Sandbox::User=")
         .and(words);
   }
 

@@ -2,7 +2,7 @@ package dev.weir.e2e.cluster.build;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param variables the Go variables that the linker sets, as {@code package.name=value}
  */
 record GoBuild(String name, Path module, String commands, List<String> variables) {
-  private static final String OURS = "./";
+  private static final String LOCAL_PREFIX = "./";
 
-  private static final Duration LIMIT = Duration.ofMinutes(40);
+  private static final Duration TIMEOUT = Duration.ofMinutes(40);
   private static final long REPORT_NANOS = Duration.ofSeconds(20).toNanos();
 
   /** Returns the hash of all build inputs. */
@@ -35,36 +35,36 @@ record GoBuild(String name, Path module, String commands, List<String> variables
             .add(commands)
             .addAll(variables)
             .add(System.getProperty("os.arch"));
-    return commands.startsWith(OURS) ? hash.addFolder(module.resolve(name)) : hash;
+    return commands.startsWith(LOCAL_PREFIX) ? hash.addFolder(module.resolve(name)) : hash;
   }
 
   /** Builds the executables into a directory. */
   void build(Path target, Progress progress) {
-    if (!Command.exists("go")) {
+    if (!HostCommand.exists("go")) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "building " + name + " requires Go, but go is not on the PATH",
           "Install Go 1.24 or newer (Debian: apt-get install golang-go -t bookworm-backports), then"
               + " try again.");
     }
-    progress.say("building " + name + " with Go (first run only)");
+    progress.report("building " + name + " with Go (first run only)");
     AtomicLong packages = new AtomicLong();
     AtomicLong reported = new AtomicLong(System.nanoTime());
-    Command.of("go", "build", "-v", "-trimpath", "-mod=readonly", "-buildvcs=false")
+    HostCommand.of("go", "build", "-v", "-trimpath", "-mod=readonly", "-buildvcs=false")
         // The linker drops debug information, so the compiler need not write it.
         .and("-gcflags=all=-dwarf=false", "-ldflags", linkerFlags())
         .and("-o", target + "/", commands)
         .in(module)
         .with("CGO_ENABLED", "0")
         .with("GOGC", "400")
-        .within(LIMIT)
+        .within(TIMEOUT)
         .follow(
             "build " + name,
             line -> {
               long count = packages.incrementAndGet();
               if (System.nanoTime() - reported.get() > REPORT_NANOS) {
                 reported.set(System.nanoTime());
-                progress.say("building %s: %d packages so far".formatted(name, count));
+                progress.report("building %s: %d packages so far".formatted(name, count));
               }
             });
   }

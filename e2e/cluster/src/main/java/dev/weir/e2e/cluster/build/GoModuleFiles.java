@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +27,12 @@ record GoModuleFiles(String module, String version, String sum, List<String> fil
 
   /** Copies the files into a directory, dropping their parent paths. */
   void copyTo(Path target) throws IOException {
-    Path answer = Files.createTempFile(target, "module", ".json");
-    Command.of("go", "mod", "download", "-json", module + "@" + version)
+    Path output = Files.createTempFile(target, "module", ".json");
+    HostCommand.of("go", "mod", "download", "-json", module + "@" + version)
         .in(target)
-        .writeTo(answer, "download " + module + " " + version);
-    JsonNode download = JsonMappers.STRICT.readTree(answer.toFile());
-    Files.delete(answer);
+        .writeTo(output, "download " + module + " " + version);
+    JsonNode download = JsonMappers.STRICT.readTree(output.toFile());
+    Files.delete(output);
     if (!sum.equals(download.path("Sum").asText())) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,

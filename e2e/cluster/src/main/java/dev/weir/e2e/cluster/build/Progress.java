@@ -14,7 +14,7 @@ public final class Progress {
   }
 
   /** Prints one step. */
-  public void say(String step) {
+  public void report(String step) {
     out.printf(Locale.ROOT, "  %6.1f s  %s%n", seconds(), step);
   }
 

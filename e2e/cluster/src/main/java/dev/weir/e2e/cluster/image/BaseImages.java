@@ -26,32 +26,32 @@ public final class BaseImages {
     this.binaries = binaries;
   }
 
-  public List<Image> all() {
+  public List<ContainerImage> all() {
     return List.of(
-        ofProgram(PAUSE, binaries.pause()), ofProgram(COREDNS, binaries.coredns()), java());
+        ofExecutable(PAUSE, binaries.pause()), ofExecutable(COREDNS, binaries.coredns()), java());
   }
 
   /** Returns the base image for Java applications. */
-  public Image java() {
-    return Image.of(JAVA, DebianLayer.require(binaries.cache()))
-        .over(JAVA, RuntimeLayer.require(binaries.cache()))
-        .with("JAVA_HOME", "/" + RuntimeLayer.HOME)
-        .with("LANG", "C.UTF-8")
-        .with("PATH", "/" + RuntimeLayer.HOME + "/bin:/usr/sbin:/usr/bin");
+  public ContainerImage java() {
+    return ContainerImage.of(JAVA, DebianLayer.require(binaries.cache()))
+        .withLayer(JAVA, RuntimeLayer.require(binaries.cache()))
+        .withEnv("JAVA_HOME", "/" + RuntimeLayer.HOME)
+        .withEnv("LANG", "C.UTF-8")
+        .withEnv("PATH", "/" + RuntimeLayer.HOME + "/bin:/usr/sbin:/usr/bin");
   }
 
   /** Returns an image that contains the given Debian packages. */
-  public Image ofPackages(String reference, String name, List<String> packages) {
-    return Image.of(reference, DebianLayer.require(binaries.cache()))
-        .over(reference, DebianLayer.of(binaries.cache(), name, new DebianPackages(packages)))
-        .with("PATH", "/usr/sbin:/usr/bin");
+  public ContainerImage ofPackages(String reference, String name, List<String> packages) {
+    return ContainerImage.of(reference, DebianLayer.require(binaries.cache()))
+        .withLayer(reference, DebianLayer.of(binaries.cache(), name, new DebianPackages(packages)))
+        .withEnv("PATH", "/usr/sbin:/usr/bin");
   }
 
-  private Image ofProgram(String reference, Path program) {
+  private ContainerImage ofExecutable(String reference, Path program) {
     String name = program.getFileName().toString();
     Layer layer =
         Layer.require(binaries.cache(), name, hash(program), writer -> writer.copy(program, name));
-    return Image.of(reference, layer).startedBy("/" + name);
+    return ContainerImage.of(reference, layer).withEntrypoint("/" + name);
   }
 
   /** Returns the input hash of a layer that contains a cached executable. */

@@ -19,19 +19,19 @@ public final class ContourImages {
   }
 
   /** Returns the Contour and Envoy images. */
-  public List<Image> all() {
+  public List<ContainerImage> all() {
     return List.of(contour(), envoy());
   }
 
-  private Image contour() {
-    return Image.of(CONTOUR, layer("contour", binaries.contour(), "bin/contour"))
-        .with("PATH", "/bin");
+  private ContainerImage contour() {
+    return ContainerImage.of(CONTOUR, layer("contour", binaries.contour(), "bin/contour"))
+        .withEnv("PATH", "/bin");
   }
 
-  private Image envoy() {
-    return Image.of(ENVOY, DebianLayer.require(binaries.cache()))
-        .over(ENVOY, layer("envoy", binaries.envoy(), "usr/bin/envoy"))
-        .with("PATH", "/usr/bin");
+  private ContainerImage envoy() {
+    return ContainerImage.of(ENVOY, DebianLayer.require(binaries.cache()))
+        .withLayer(ENVOY, layer("envoy", binaries.envoy(), "usr/bin/envoy"))
+        .withEnv("PATH", "/usr/bin");
   }
 
   private Layer layer(String name, Path program, String path) {

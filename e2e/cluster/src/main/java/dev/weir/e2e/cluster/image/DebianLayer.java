@@ -2,7 +2,7 @@ package dev.weir.e2e.cluster.image;
 
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.DebianPackages;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,13 +32,13 @@ final class DebianLayer {
           "usr/share/lintian/",
           "usr/share/initramfs-tools/",
           "usr/share/bug/");
-  private static final String SMALL_PROGRAMS =
+  private static final String APPLETS =
       "awk cat chmod cp cut date dd df du echo env expr false find free grep gzip head hostname id ip kill"
           + " ln ls mkdir mktemp mv nc netstat nslookup od ping printf ps pwd readlink rm rmdir sed seq sh"
           + " sha256sum sleep sort stat sync tail tar tee test time top touch tr true uname uniq uptime"
           + " vi watch wc wget which whoami xargs yes";
   private static final int MODE_BITS = 07777;
-  private static final int OPEN_TO_ALL = 01777;
+  private static final int WORLD_WRITABLE = 01777;
 
   private DebianLayer() {}
 
@@ -58,7 +58,7 @@ final class DebianLayer {
   private static void write(LayerWriter layer) throws IOException {
     skeleton(layer);
     unpack(PACKAGES, layer);
-    smallPrograms(layer);
+    linkApplets(layer);
   }
 
   private static void unpack(DebianPackages packages, LayerWriter layer) throws IOException {
@@ -66,14 +66,14 @@ final class DebianLayer {
     try {
       Path fileSystem = work.resolve("package.tar");
       for (Path archive : packages.download(Files.createDirectory(work.resolve("downloads")))) {
-        Command.of("dpkg-deb", "--fsys-tarfile", archive.toString())
+        HostCommand.of("dpkg-deb", "--fsys-tarfile", archive.toString())
             .writeTo(fileSystem, "read " + archive.getFileName());
         try (InputStream content = new BufferedInputStream(Files.newInputStream(fileSystem))) {
           append(new TarArchiveInputStream(content), layer);
         }
       }
     } finally {
-      Command.of("rm", "-rf", work.toString()).run("delete " + work);
+      HostCommand.of("rm", "-rf", work.toString()).run("delete " + work);
     }
   }
 
@@ -83,14 +83,14 @@ final class DebianLayer {
    */
   private static void skeleton(LayerWriter layer) throws IOException {
     for (String merged : MERGED) {
-      layer.folder("usr/" + merged, LayerWriter.FOLDER_MODE);
+      layer.directory("usr/" + merged, LayerWriter.DIRECTORY_MODE);
       layer.link(merged, "usr/" + merged);
     }
     for (String folder : List.of("dev", "proc", "sys", "run", "root")) {
-      layer.folder(folder, LayerWriter.FOLDER_MODE);
+      layer.directory(folder, LayerWriter.DIRECTORY_MODE);
     }
-    layer.folder("tmp", OPEN_TO_ALL);
-    layer.folder("var/tmp", OPEN_TO_ALL);
+    layer.directory("tmp", WORLD_WRITABLE);
+    layer.directory("var/tmp", WORLD_WRITABLE);
     text(
         layer,
         "etc/passwd",
@@ -109,7 +109,7 @@ final class DebianLayer {
         continue;
       }
       if (entry.isDirectory()) {
-        layer.folder(path, mode);
+        layer.directory(path, mode);
       } else if (entry.isSymbolicLink()) {
         layer.link(path, entry.getLinkName());
       } else if (entry.isLink()) {
@@ -133,8 +133,8 @@ final class DebianLayer {
   /**
    * Creates links for common commands. BusyBox selects the applet by the name it is invoked with.
    */
-  private static void smallPrograms(LayerWriter layer) throws IOException {
-    for (String name : SMALL_PROGRAMS.split(" ", -1)) {
+  private static void linkApplets(LayerWriter layer) throws IOException {
+    for (String name : APPLETS.split(" ", -1)) {
       layer.link("usr/bin/" + name, "busybox");
     }
   }

@@ -24,11 +24,11 @@ public final class ImageArchive {
   private ImageArchive() {}
 
   /** Returns the image configuration, whose digest is the image ID. */
-  static byte[] configuration(Image image) {
+  static byte[] configuration(ContainerImage image) {
     return configuration(image, architecture());
   }
 
-  static byte[] configuration(Image image, String architecture) {
+  static byte[] configuration(ContainerImage image, String architecture) {
     List<String> environment =
         new TreeMap<>(image.environment())
             .entrySet().stream()
@@ -55,12 +55,12 @@ public final class ImageArchive {
   }
 
   /** Returns a string that identifies the image by reference and content. */
-  public static String identity(Image image) {
+  public static String identity(ContainerImage image) {
     return image.reference() + "@" + digest(configuration(image));
   }
 
   /** Writes images to an archive. Shared layers are written once. */
-  public static void write(List<Image> images, Path archive) throws IOException {
+  public static void write(List<ContainerImage> images, Path archive) throws IOException {
     try (OutputStream file = Files.newOutputStream(archive);
         LayerWriter tar = new LayerWriter(file)) {
       for (Layer layer :
@@ -81,7 +81,7 @@ public final class ImageArchive {
     }
   }
 
-  private static Map<String, Object> manifest(Image image) {
+  private static Map<String, Object> manifest(ContainerImage image) {
     return sorted(
         Map.of(
             "Config",
@@ -92,7 +92,7 @@ public final class ImageArchive {
             image.layers().stream().map(ImageArchive::nameOf).toList()));
   }
 
-  private static String nameOf(Image image) {
+  private static String nameOf(ContainerImage image) {
     return digest(configuration(image)) + ".json";
   }
 

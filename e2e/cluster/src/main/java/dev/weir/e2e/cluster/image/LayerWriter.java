@@ -30,7 +30,7 @@ public final class LayerWriter implements AutoCloseable {
    */
   static final String FORMAT = "1";
 
-  static final int FOLDER_MODE = 0755;
+  static final int DIRECTORY_MODE = 0755;
 
   private static final int MODE_BITS = 0777;
 
@@ -38,7 +38,7 @@ public final class LayerWriter implements AutoCloseable {
   public static final int FILE_MODE = 0644;
 
   /** The mode of an executable file. */
-  public static final int PROGRAM_MODE = 0755;
+  public static final int EXECUTABLE_MODE = 0755;
 
   private final TarArchiveOutputStream tar;
   private final long modifiedMillis;
@@ -59,7 +59,7 @@ public final class LayerWriter implements AutoCloseable {
   }
 
   /** Adds a directory unless it has already been added. */
-  public void folder(String path, int mode) throws IOException {
+  public void directory(String path, int mode) throws IOException {
     if (!path.isEmpty() && !written.contains(path)) {
       parents(path);
       put(new TarArchiveEntry(path + "/"), path, mode);
@@ -89,7 +89,7 @@ public final class LayerWriter implements AutoCloseable {
 
   /** Adds a copy of a file, preserving whether it is executable. */
   public void copy(Path original, String path) throws IOException {
-    int mode = Files.isExecutable(original) ? PROGRAM_MODE : FILE_MODE;
+    int mode = Files.isExecutable(original) ? EXECUTABLE_MODE : FILE_MODE;
     try (InputStream content = Files.newInputStream(original)) {
       file(path, mode, Files.size(original), content);
     }
@@ -129,7 +129,7 @@ public final class LayerWriter implements AutoCloseable {
       if (Files.isSymbolicLink(file) && file.toRealPath().startsWith(root)) {
         link(target, Files.readSymbolicLink(file).toString());
       } else if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-        folder(target, FOLDER_MODE);
+        directory(target, DIRECTORY_MODE);
       } else {
         copy(file, target);
       }
@@ -161,7 +161,7 @@ public final class LayerWriter implements AutoCloseable {
   private void parents(String path) throws IOException {
     int slash = path.lastIndexOf('/');
     if (slash > 0) {
-      folder(path.substring(0, slash), FOLDER_MODE);
+      directory(path.substring(0, slash), DIRECTORY_MODE);
     }
   }
 

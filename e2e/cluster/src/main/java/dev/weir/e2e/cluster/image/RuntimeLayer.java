@@ -2,7 +2,7 @@ package dev.weir.e2e.cluster.image;
 
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.InputHash;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,14 +66,14 @@ public final class RuntimeLayer {
     Path work = Files.createTempDirectory("weir-runtime");
     try {
       Path runtime = work.resolve("java");
-      Command.of(Path.of(System.getProperty("java.home"), "bin", "jlink").toString())
+      HostCommand.of(Path.of(System.getProperty("java.home"), "bin", "jlink").toString())
           .and(LINK.toArray(String[]::new))
           .and("--add-modules", String.join(",", MODULES), "--output", runtime.toString())
           .run("link a Java runtime");
       Files.delete(runtime.resolve(UNUSED));
       layer.tree(runtime, HOME);
     } finally {
-      Command.of("rm", "-rf", work.toString()).run("delete " + work);
+      HostCommand.of("rm", "-rf", work.toString()).run("delete " + work);
     }
   }
 }

@@ -32,7 +32,7 @@ public final class Contour {
   private static final String CONTOUR = "contour";
   private static final int HTTP = 80;
   private static final int HTTPS = 443;
-  private static final long LIMIT_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   /**
    * The manifest sets no CPU request, so its pods starve on a busy host. Envoy then resets requests
@@ -76,7 +76,7 @@ public final class Contour {
           .withLabel("app", app)
           .informOnCondition(
               pods -> !pods.isEmpty() && pods.stream().allMatch(Readiness::isPodReady))
-          .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
+          .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
           .join();
     }
   }
@@ -114,15 +114,15 @@ public final class Contour {
   /** Adapts a workload to the test cluster: one replica, preloaded images and a CPU request. */
   private static void adapt(HasMetadata object, String node) {
     switch (object) {
-      case Job job -> runHere(job.getSpec().getTemplate().getSpec());
+      case Job job -> useLocalImages(job.getSpec().getTemplate().getSpec());
       case Deployment deployment -> {
         deployment.getSpec().setReplicas(1);
-        runHere(deployment.getSpec().getTemplate().getSpec());
+        useLocalImages(deployment.getSpec().getTemplate().getSpec());
       }
       case DaemonSet set -> {
         PodSpec pod = set.getSpec().getTemplate().getSpec();
         pod.setNodeSelector(Map.of("kubernetes.io/hostname", node));
-        runHere(pod);
+        useLocalImages(pod);
       }
       default -> {
         // RBAC objects, CRDs and Services are applied unchanged.
@@ -130,7 +130,7 @@ public final class Contour {
     }
   }
 
-  private static void runHere(PodSpec pod) {
+  private static void useLocalImages(PodSpec pod) {
     Stream.of(pod.getInitContainers(), pod.getContainers())
         .filter(Objects::nonNull)
         .flatMap(List::stream)

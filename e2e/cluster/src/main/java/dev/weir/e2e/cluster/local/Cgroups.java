@@ -1,7 +1,7 @@
 package dev.weir.e2e.cluster.local;
 
-import dev.weir.e2e.cluster.process.Command;
-import dev.weir.e2e.cluster.process.Waiting;
+import dev.weir.e2e.cluster.process.HostCommand;
+import dev.weir.e2e.cluster.process.Poller;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,13 +37,13 @@ final class Cgroups {
   static void delete(String name) {
     for (Path hierarchy : hierarchies()) {
       Path group = hierarchy.resolve(name);
-      Waiting.until("the cgroup " + group + " to be empty", () -> isDeleted(group));
+      Poller.until("the cgroup " + group + " to be empty", () -> isDeleted(group));
     }
   }
 
   private static boolean isDeleted(Path group) {
     if (Files.exists(group)) {
-      Command.of("find", group.toString(), "-depth", "-type", "d", "-exec", "rmdir", "{}", ";")
+      HostCommand.of("find", group.toString(), "-depth", "-type", "d", "-exec", "rmdir", "{}", ";")
           .succeeds();
     }
     return !Files.exists(group);

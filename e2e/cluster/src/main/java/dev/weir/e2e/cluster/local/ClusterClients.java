@@ -21,7 +21,7 @@ final class ClusterClients {
   }
 
   /** Creates a client with short timeouts and no retries, for callers that poll. */
-  static KubernetesClient impatient(ClusterLayout layout) {
+  static KubernetesClient failFast(ClusterLayout layout) {
     Config config = Config.fromKubeconfig(layout.kubeconfig().toFile());
     config.setRequestRetryBackoffLimit(0);
     config.setConnectionTimeout(SHORT_MILLIS);

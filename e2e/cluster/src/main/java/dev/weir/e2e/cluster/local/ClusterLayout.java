@@ -1,6 +1,6 @@
 package dev.weir.e2e.cluster.local;
 
-import dev.weir.e2e.cluster.process.ProcessLedger;
+import dev.weir.e2e.cluster.process.ProcessRegistry;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -73,7 +73,7 @@ record ClusterLayout(String name, Path folder) {
     return folder.resolve("nodes").resolve(node);
   }
 
-  ProcessLedger processes() {
-    return new ProcessLedger(folder.resolve("processes"), logs());
+  ProcessRegistry processes() {
+    return new ProcessRegistry(folder.resolve("processes"), logs());
   }
 }

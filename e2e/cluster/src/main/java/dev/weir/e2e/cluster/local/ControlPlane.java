@@ -1,7 +1,7 @@
 package dev.weir.e2e.cluster.local;
 
-import dev.weir.e2e.cluster.process.Command;
-import dev.weir.e2e.cluster.process.ProcessLedger;
+import dev.weir.e2e.cluster.process.HostCommand;
+import dev.weir.e2e.cluster.process.ProcessRegistry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,23 +21,24 @@ record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints e
   static final String SCHEDULER = "kube-scheduler";
 
   /** Starts etcd and the API server. The API server waits for etcd on its own. */
-  void startStore(ProcessLedger processes, Command prefix) {
+  void startStore(ProcessRegistry processes, HostCommand prefix) {
     start(processes, prefix, ETCD, etcd());
     start(processes, prefix, API_SERVER, apiServer());
   }
 
   /** Starts the controller manager and the scheduler. The API server must be ready. */
-  void startControllers(ProcessLedger processes, Command prefix) {
+  void startControllers(ProcessRegistry processes, HostCommand prefix) {
     start(processes, prefix, CONTROLLER_MANAGER, controllerManager());
     start(processes, prefix, SCHEDULER, scheduler());
   }
 
-  private void start(ProcessLedger processes, Command prefix, String part, List<String> arguments) {
-    Command command =
-        prefix.and(binaries.resolve(part).toString()).and(arguments.toArray(String[]::new));
+  private void start(
+      ProcessRegistry processes, HostCommand prefix, String component, List<String> arguments) {
+    HostCommand command =
+        prefix.and(binaries.resolve(component).toString()).and(arguments.toArray(String[]::new));
     // A cluster without pods has spare memory, and less frequent garbage collection saves 10% of
     // the CPU time.
-    processes.start(part, endpoints.onLoopback() ? command.with("GOGC", "400") : command);
+    processes.start(component, endpoints.onLoopback() ? command.with("GOGC", "400") : command);
   }
 
   List<String> etcd() {

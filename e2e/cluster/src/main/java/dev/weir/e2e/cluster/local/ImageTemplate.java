@@ -2,9 +2,9 @@ package dev.weir.e2e.cluster.local;
 
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.InputHash;
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import dev.weir.e2e.cluster.image.ImageArchive;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ record ImageTemplate(Path root) {
   private static final int DATABASE_DEPTH = 2;
 
   /** Returns the cached template for these images, creating it first if necessary. */
-  static ImageTemplate require(ClusterBinaries binaries, List<Image> images) {
+  static ImageTemplate require(ClusterBinaries binaries, List<ContainerImage> images) {
     NodeTools tools = new NodeTools(binaries.tools());
     InputHash hash = new InputHash().add(VERSION).add(tools.root().getFileName().toString());
     images.forEach(image -> hash.add(ImageArchive.identity(image)));
@@ -35,7 +35,9 @@ record ImageTemplate(Path root) {
                 "images",
                 hash,
                 target -> {
-                  binaries.progress().say("unpacking " + images.size() + " images for the nodes");
+                  binaries
+                      .progress()
+                      .report("unpacking " + images.size() + " images for the nodes");
                   fill(target, tools, images);
                 });
     return new ImageTemplate(entry.resolve(ROOT));
@@ -43,17 +45,17 @@ record ImageTemplate(Path root) {
 
   /** Copies the template to a node's containerd root directory, which must not exist yet. */
   void copyTo(Path folder) {
-    Command copy = Command.of("cp", "--archive");
+    HostCommand copy = HostCommand.of("cp", "--archive");
     if (!copy.and("--link", root.toString(), folder.toString()).succeeds()) {
       // Hard links cannot cross file systems, so fall back to copying.
-      Command.of("rm", "-rf", folder.toString()).run("delete " + folder);
+      HostCommand.of("rm", "-rf", folder.toString()).run("delete " + folder);
       copy.and(root.toString(), folder.toString()).run("copy the images to " + folder);
     }
     // Image files are read-only and can be shared. Databases are written to, so each node needs its
     // own copy.
     for (Path database : databases()) {
       Path own = folder.resolve(root.relativize(database));
-      Command.of("cp", "--remove-destination", database.toString(), own.toString())
+      HostCommand.of("cp", "--remove-destination", database.toString(), own.toString())
           .run("copy " + database);
     }
   }
@@ -66,17 +68,18 @@ record ImageTemplate(Path root) {
     }
   }
 
-  private static void fill(Path target, NodeTools tools, List<Image> images) throws IOException {
+  private static void fill(Path target, NodeTools tools, List<ContainerImage> images)
+      throws IOException {
     Path root = target.resolve(ROOT);
     Files.writeString(target.resolve("containerd.toml"), NodeFiles.containerd(root, target, tools));
-    Path script = Scripts.unpack("template.sh", target);
+    Path script = BundledScripts.unpack("template.sh", target);
     Path archive = target.resolve("images.tar");
     ImageArchive.write(images, archive);
-    Command isolated =
-        Command.of("unshare", "--mount", "--propagation", "private", "--pid", "--fork")
+    HostCommand isolated =
+        HostCommand.of("unshare", "--mount", "--propagation", "private", "--pid", "--fork")
             .and("--kill-child=KILL", "--mount-proc", "bash", script.toString())
             .and(target.toString(), archive.toString());
-    tools.offerTo(isolated, List.of()).run("unpack images");
+    tools.addToEnvironment(isolated, List.of()).run("unpack images");
     Files.delete(archive);
   }
 }

@@ -3,10 +3,10 @@ package dev.weir.e2e.cluster.local;
 import dev.weir.e2e.cluster.TestCluster;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
-import dev.weir.e2e.cluster.image.Image;
+import dev.weir.e2e.cluster.image.ContainerImage;
 import dev.weir.e2e.cluster.image.ImageArchive;
-import dev.weir.e2e.cluster.process.ProcessRecord;
-import dev.weir.e2e.cluster.process.Waiting;
+import dev.weir.e2e.cluster.process.ClusterProcess;
+import dev.weir.e2e.cluster.process.Poller;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,17 +70,17 @@ public final class LocalCluster implements TestCluster {
 
   /** Returns whether all started processes are still running. */
   public boolean isRunning() {
-    List<ProcessRecord> processes = processes();
-    return !processes.isEmpty() && processes.stream().allMatch(ProcessRecord::isRunning);
+    List<ClusterProcess> processes = processes();
+    return !processes.isEmpty() && processes.stream().allMatch(ClusterProcess::isRunning);
   }
 
   /** Returns the processes that were started and not explicitly stopped. */
-  public List<ProcessRecord> processes() {
+  public List<ClusterProcess> processes() {
     return layout.processes().list();
   }
 
   @Override
-  public void load(Image image) {
+  public void load(ContainerImage image) {
     NodeTools tools = new NodeTools(binaries.tools());
     Path archive = layout.folder().resolve("image.tar");
     try {
@@ -99,12 +99,12 @@ public final class LocalCluster implements TestCluster {
 
   @Override
   public URI serve(Path files) {
-    ProcessRecord unused =
+    ClusterProcess unused =
         layout
             .processes()
             .start(
                 "files",
-                Network.inside(layout.controlPlaneNamespace())
+                ClusterNetwork.inside(layout.controlPlaneNamespace())
                     .and(Path.of(System.getProperty("java.home"), "bin", "jwebserver").toString())
                     .and("--bind-address", ClusterLayout.CONTROL_PLANE_ADDRESS)
                     .and("--port", String.valueOf(FILES_PORT), "--output", "none")
@@ -114,39 +114,39 @@ public final class LocalCluster implements TestCluster {
 
   @Override
   public int forward(String address, int port) {
-    Forwarding forwarding =
-        new Forwarding(
+    LoopbackForward forwarding =
+        new LoopbackForward(
             ControlPlaneEndpoints.freePorts(1).getFirst(), layout.controlPlaneNamespace());
     layout
         .processes()
         .start(
             "forward-%s-%d".formatted(address, port),
             forwarding.to(binaries.forward(), address, port));
-    Waiting.until("the port forward to " + address, forwarding::isOpen);
+    Poller.until("the port forward to " + address, forwarding::isOpen);
     return forwarding.port();
   }
 
   @Override
   public void powerCut(String node) {
     new LocalNode(layout, node).powerCut();
-    progress.say(node + " is powered off");
+    progress.report(node + " is powered off");
   }
 
   @Override
   public void powerOn(String node) {
     Instant started = Instant.now();
     new LocalNode(layout, node).start(new NodeTools(binaries.tools()), binaries.kubernetes());
-    try (KubernetesClient client = ClusterClients.impatient(layout)) {
-      Readiness readiness = new Readiness(layout, client);
+    try (KubernetesClient client = ClusterClients.failFast(layout)) {
+      ClusterReadiness readiness = new ClusterReadiness(layout, client);
       readiness.awaitNode(node, started);
       readiness.awaitDns(List.of(node));
     }
-    progress.say(node + " is ready again");
+    progress.report(node + " is ready again");
   }
 
   @Override
   public void close() {
     new Teardown(layout, nodes()).run();
-    progress.say("cluster " + name() + " is down");
+    progress.report("cluster " + name() + " is down");
   }
 }

@@ -16,15 +16,15 @@ import java.util.Optional;
 
 /** Creates local clusters and finds existing ones, including those started by another process. */
 public final class LocalClusters {
-  private final Path clone;
+  private final Path projectRoot;
   private final Progress progress;
 
   /**
-   * @param clone the repository root, which contains the sources of the cluster's executables
+   * @param projectRoot the repository root, which contains the sources of the cluster's executables
    * @param progress receives progress messages
    */
-  public LocalClusters(Path clone, Progress progress) {
-    this.clone = clone;
+  public LocalClusters(Path projectRoot, Progress progress) {
+    this.projectRoot = projectRoot;
     this.progress = progress;
   }
 
@@ -36,10 +36,11 @@ public final class LocalClusters {
    */
   public LocalCluster up(ClusterSpec spec) {
     ClusterLayout layout = layout(spec.name(), spec.parent());
-    find(spec.name(), spec.parent()).ifPresent(LocalClusters::refuse);
-    List<String> nodes = ClusterLayout.nodeNames(possibleNodes(spec));
+    find(spec.name(), spec.parent()).ifPresent(LocalClusters::rejectExisting);
+    List<String> nodes = ClusterLayout.nodeNames(effectiveNodeCount(spec));
     ClusterBinaries binaries = binaries();
-    ClusterDescription description = new ClusterStart(layout, binaries, progress).run(spec, nodes);
+    ClusterDescription description =
+        new ClusterBootstrap(layout, binaries, progress).run(spec, nodes);
     return new LocalCluster(layout, description, binaries, progress);
   }
 
@@ -72,24 +73,24 @@ public final class LocalClusters {
     }
   }
 
-  private int possibleNodes(ClusterSpec spec) {
-    if (spec.nodes() == 0 || Preconditions.missingForNodes().isEmpty()) {
+  private int effectiveNodeCount(ClusterSpec spec) {
+    if (spec.nodes() == 0 || HostPrerequisites.missingForNodes().isEmpty()) {
       return spec.nodes();
     }
-    List<String> missing = Preconditions.missingForNodes();
-    if (Preconditions.isRoot()) {
+    List<String> missing = HostPrerequisites.missingForNodes();
+    if (HostPrerequisites.isRoot()) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "this host cannot run nodes; missing prerequisites:\n  - "
               + String.join("\n  - ", missing),
           "Install the missing prerequisites, or start only a control plane with " + "--nodes 0.");
     }
-    progress.say("NO NODES, NO PODS: starting only the control plane. Nodes require:");
-    missing.forEach(what -> progress.say("  - " + what));
+    progress.report("NO NODES, NO PODS: starting only the control plane. Nodes require:");
+    missing.forEach(prerequisite -> progress.report("  - " + prerequisite));
     return 0;
   }
 
-  private static void refuse(LocalCluster cluster) {
+  private static void rejectExisting(LocalCluster cluster) {
     String down = "./weir cluster down --name " + cluster.name();
     if (cluster.isRunning()) {
       throw new WeirException(
@@ -107,7 +108,7 @@ public final class LocalClusters {
   }
 
   private ClusterBinaries binaries() {
-    Path sources = clone.resolve("e2e/cluster/go");
+    Path sources = projectRoot.resolve("e2e/cluster/go");
     return new ClusterBinaries(BuildCache.ofUser(), sources, progress);
   }
 

@@ -2,8 +2,8 @@ package dev.weir.e2e.cluster.local;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.e2e.cluster.process.Command;
-import dev.weir.e2e.cluster.process.ProcessRecord;
+import dev.weir.e2e.cluster.process.ClusterProcess;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ record LocalNode(ClusterLayout layout, String name) {
       Files.writeString(folder.resolve("kube-proxy.yaml"), NodeFiles.proxy(layout, name));
       // Pods that inherit the node's DNS configuration get no name server.
       Files.writeString(folder.resolve("resolv.conf"), "");
-      Scripts.unpack("node.sh", folder);
+      BundledScripts.unpack("node.sh", folder);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -46,47 +46,47 @@ record LocalNode(ClusterLayout layout, String name) {
 
   /** Starts the node. */
   void start(NodeTools tools, Path kubernetes) {
-    Command isolated =
-        Network.inside(layout.namespaceOf(name))
+    HostCommand isolated =
+        ClusterNetwork.inside(layout.namespaceOf(name))
             .and("unshare", "--mount", "--propagation", "private", "--pid", "--fork")
             .and("--kill-child=KILL", "--mount-proc", "bash")
             .and(folder().resolve("node.sh").toString(), folder().toString())
             .and(layout.pki().resolve(name + ".kubeconfig").toString(), name)
             .and(ClusterLayout.addressOf(name));
-    layout.processes().start(name, tools.offerTo(isolated, List.of(kubernetes)));
+    layout.processes().start(name, tools.addToEnvironment(isolated, List.of(kubernetes)));
   }
 
   boolean isRunning() {
-    return layout.processes().find(name).filter(ProcessRecord::isRunning).isPresent();
+    return layout.processes().find(name).filter(ClusterProcess::isRunning).isPresent();
   }
 
   /** Kills the node's init process, which immediately terminates all its other processes. */
   void powerCut() {
-    ProcessHandle first = firstProcess().orElseThrow(this::isOff);
+    ProcessHandle first = initProcess().orElseThrow(this::notRunningError);
     first.destroyForcibly();
     // The parent process that waits for init exits with it.
     layout.processes().find(name).ifPresent(layout.processes()::stop);
   }
 
   /** Returns a command that runs one of the node tools in the node's namespaces. */
-  Command inside(NodeTools tools, String... words) {
-    long first = firstProcess().orElseThrow(this::isOff).pid();
-    return tools.offerTo(
-        Command.of("nsenter", "--target", Long.toString(first), "--mount", "--pid", "--net")
-            .and(words),
+  HostCommand inside(NodeTools tools, String... command) {
+    long first = initProcess().orElseThrow(this::notRunningError).pid();
+    return tools.addToEnvironment(
+        HostCommand.of("nsenter", "--target", Long.toString(first), "--mount", "--pid", "--net")
+            .and(command),
         List.of());
   }
 
-  private Optional<ProcessHandle> firstProcess() {
+  private Optional<ProcessHandle> initProcess() {
     return layout
         .processes()
         .find(name)
-        .filter(ProcessRecord::isRunning)
+        .filter(ClusterProcess::isRunning)
         .flatMap(parent -> ProcessHandle.of(parent.pid()))
         .flatMap(parent -> parent.children().findFirst());
   }
 
-  private WeirException isOff() {
+  private WeirException notRunningError() {
     return new WeirException(
         ErrorCode.UNAVAILABLE,
         name + " of cluster " + layout.name() + " is not running",

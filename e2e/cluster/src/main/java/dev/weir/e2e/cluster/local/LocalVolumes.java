@@ -21,16 +21,16 @@ import java.util.Map;
  */
 record LocalVolumes(ClusterLayout layout, KubernetesClient client) {
   private static final String STORAGE_CLASS = "local-disks";
-  private static final int DISKS_OF_NODE = 24;
+  private static final int DISKS_PER_NODE = 24;
   private static final String SIZE = "1Ti";
   private static final Path FOLDER = Path.of("/var/lib/local-disks");
 
   void create(List<String> nodes) {
     client.resource(storageClass()).serverSideApply();
     for (String node : nodes) {
-      for (int i = 0; i < DISKS_OF_NODE; i++) {
+      for (int i = 0; i < DISKS_PER_NODE; i++) {
         String disk = "disk-" + i;
-        makeFolder(node, disk);
+        createDirectory(node, disk);
         client.resource(volume(node, disk)).serverSideApply();
       }
     }
@@ -51,7 +51,7 @@ record LocalVolumes(ClusterLayout layout, KubernetesClient client) {
    * Creates a world-writable volume directory: a volume is used by one pod at a time, and each pod
    * has its own user.
    */
-  private void makeFolder(String node, String disk) {
+  private void createDirectory(String node, String disk) {
     // The host directory that the node mounts as /var/lib.
     Path folder =
         layout

@@ -1,6 +1,6 @@
 package dev.weir.e2e.cluster.local;
 
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ record NodeTools(Path root) {
   /**
    * Sets the environment of a command so that it and its children prefer these tools to the host's.
    */
-  Command offerTo(Command command, List<Path> moreFolders) {
+  HostCommand addToEnvironment(HostCommand command, List<Path> moreFolders) {
     String folders =
         Stream.concat(
                 Stream.of("usr/sbin", "usr/bin", "sbin", "bin").map(root::resolve),

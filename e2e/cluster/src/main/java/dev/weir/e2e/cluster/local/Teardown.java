@@ -1,8 +1,8 @@
 package dev.weir.e2e.cluster.local;
 
-import dev.weir.e2e.cluster.process.Command;
-import dev.weir.e2e.cluster.process.ProcessLedger;
-import dev.weir.e2e.cluster.process.ProcessRecord;
+import dev.weir.e2e.cluster.process.ClusterProcess;
+import dev.weir.e2e.cluster.process.HostCommand;
+import dev.weir.e2e.cluster.process.ProcessRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,18 +21,18 @@ record Teardown(ClusterLayout layout, List<String> nodes) {
   private static final int MOUNT_POINT = 4;
 
   void run() {
-    ProcessLedger processes = layout.processes();
-    List<ProcessRecord> running = processes.list();
+    ProcessRegistry processes = layout.processes();
+    List<ClusterProcess> running = processes.list();
     // Kill all processes before waiting for any, so that none logs errors about the others.
-    running.forEach(ProcessRecord::kill);
+    running.forEach(ClusterProcess::kill);
     running.forEach(processes::stop);
     if (!nodes.isEmpty()) {
-      new Network(layout).delete(nodes);
+      new ClusterNetwork(layout).delete(nodes);
       nodes.forEach(node -> Cgroups.delete(layout.cgroupOf(node)));
       mountsBelow(layout.folder())
-          .forEach(mount -> Command.of("umount", "--lazy", mount).run("unmount " + mount));
+          .forEach(mount -> HostCommand.of("umount", "--lazy", mount).run("unmount " + mount));
     }
-    Command.of("rm", "-rf", "--one-file-system", layout.folder().toString())
+    HostCommand.of("rm", "-rf", "--one-file-system", layout.folder().toString())
         .run("delete " + layout.folder());
   }
 

@@ -11,13 +11,13 @@ import java.util.List;
 public final class ClusterPki {
   private final Path folder;
   private final String cluster;
-  private final CertificateAuthority authority;
+  private final ClusterCa ca;
 
   /** Creates a new CA without writing any files. */
   public ClusterPki(Path folder, String cluster) {
     this.folder = folder;
     this.cluster = cluster;
-    this.authority = new CertificateAuthority("weir-" + cluster);
+    this.ca = new ClusterCa("weir-" + cluster);
   }
 
   /**
@@ -27,9 +27,8 @@ public final class ClusterPki {
    * @param addresses the IP addresses in the API server's certificate
    */
   public void writeControlPlane(String server, List<String> addresses) {
-    authority.self().write(folder, "ca");
-    authority
-        .server(
+    ca.self().write(folder, "ca");
+    ca.server(
             "CN=kube-apiserver",
             List.of(
                 "localhost",
@@ -39,9 +38,9 @@ public final class ClusterPki {
                 "kubernetes.default.svc.cluster.local"),
             addresses)
         .write(folder, "apiserver");
-    authority.client("O=system:masters,CN=kube-apiserver-kubelet").write(folder, "kubelet-client");
-    authority.client("CN=front-proxy").write(folder, "front-proxy");
-    KeyPair serviceAccounts = CertificateAuthority.newKeyPair();
+    ca.client("O=system:masters,CN=kube-apiserver-kubelet").write(folder, "kubelet-client");
+    ca.client("CN=front-proxy").write(folder, "front-proxy");
+    KeyPair serviceAccounts = ClusterCa.newKeyPair();
     SecretFile.write(folder.resolve("sa.key"), Credential.pem(serviceAccounts.getPrivate()));
     SecretFile.write(folder.resolve("sa.pub"), Credential.pem(serviceAccounts.getPublic()));
     writeKubeconfig("controller-manager", server, "CN=system:kube-controller-manager");
@@ -51,7 +50,7 @@ public final class ClusterPki {
 
   /** Writes a node's {@code NODE.kubeconfig}, {@code NODE.crt} and {@code NODE.key}. */
   public void writeNode(String node, String address, String server) {
-    authority.server("CN=" + node, List.of(node), List.of(address)).write(folder, node);
+    ca.server("CN=" + node, List.of(node), List.of(address)).write(folder, node);
     writeKubeconfig(node, server, "O=system:nodes,CN=system:node:" + node);
   }
 
@@ -65,7 +64,6 @@ public final class ClusterPki {
   }
 
   private Kubeconfig kubeconfig(String server, String subject) {
-    return new Kubeconfig(
-        cluster, server, authority.self().certificate(), authority.client(subject));
+    return new Kubeconfig(cluster, server, ca.self().certificate(), ca.client(subject));
   }
 }

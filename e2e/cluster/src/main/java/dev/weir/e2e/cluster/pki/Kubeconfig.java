@@ -9,11 +9,11 @@ import java.util.Base64;
  *
  * @param cluster the name of the cluster and the context
  * @param server the API server URL, {@code https://HOST:PORT}
- * @param authority the CA certificate that verifies the server
+ * @param caCertificate the CA certificate that verifies the server
  * @param user the client's certificate and key
  */
 public record Kubeconfig(
-    String cluster, String server, X509Certificate authority, Credential user) {
+    String cluster, String server, X509Certificate caCertificate, Credential user) {
 
   /** Returns the file content, which includes a private key. */
   public byte[] yaml() {
@@ -40,7 +40,7 @@ public record Kubeconfig(
         .formatted(
             cluster,
             server,
-            base64(Credential.pem(authority)),
+            base64(Credential.pem(caCertificate)),
             base64(user.certificatePem()),
             base64(user.keyPem()))
         .getBytes(StandardCharsets.UTF_8);

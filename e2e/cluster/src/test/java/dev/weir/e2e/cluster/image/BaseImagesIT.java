@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.weir.e2e.cluster.build.BuildCache;
 import dev.weir.e2e.cluster.build.ClusterBinaries;
 import dev.weir.e2e.cluster.build.Progress;
-import dev.weir.e2e.cluster.process.Command;
+import dev.weir.e2e.cluster.process.HostCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +20,7 @@ class BaseImagesIT {
   @BeforeEach
   void needDebian() {
     assumeTrue(
-        Command.exists("apt-get") && Command.exists("dpkg-deb"),
+        HostCommand.exists("apt-get") && HostCommand.exists("dpkg-deb"),
         "NOT TESTED: images are built from Debian packages, but this host has no apt-get");
   }
 
@@ -28,10 +28,10 @@ class BaseImagesIT {
   void shouldRunJavaAndAShellFromOnlyTheJavaImage() throws Exception {
     ClusterBinaries binaries =
         new ClusterBinaries(BuildCache.ofUser(), Path.of("cluster"), new Progress(System.out));
-    Image java = new BaseImages(binaries).java();
+    ContainerImage java = new BaseImages(binaries).java();
     Path root = Files.createDirectory(folder.resolve("root"));
     for (Layer layer : java.layers()) {
-      Command.of("tar", "--extract", "--no-same-owner", "--file", layer.tar().toString())
+      HostCommand.of("tar", "--extract", "--no-same-owner", "--file", layer.tar().toString())
           .and("--directory", root.toString())
           .run("unpack a layer");
     }
@@ -46,12 +46,12 @@ class BaseImagesIT {
     String libraries = root.resolve("usr/lib/x86_64-linux-gnu").toString();
     String busybox = root.resolve("usr/bin/busybox").toString();
     assertThat(
-            Command.of(loader.toString(), "--library-path", libraries, busybox)
+            HostCommand.of(loader.toString(), "--library-path", libraries, busybox)
                 .and("echo", "hello")
                 .run("run the shell"))
         .isEqualTo("hello\n");
     assertThat(
-            Command.of(root.resolve("opt/java/bin/java").toString(), "--list-modules")
+            HostCommand.of(root.resolve("opt/java/bin/java").toString(), "--list-modules")
                 .run("run Java"))
         .contains("java.sql", "jdk.incubator.vector");
   }

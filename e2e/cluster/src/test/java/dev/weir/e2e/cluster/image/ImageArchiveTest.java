@@ -61,13 +61,13 @@ class ImageArchiveTest {
 
   @Test
   void shouldWriteSharedLayersOnce() throws IOException {
-    Image image = image();
+    ContainerImage image = image();
     Path tar = folder.resolve("more.tar");
     Layer more = new Layer(tar, Layer.write(tar, writer -> writer.file("more", 0644, new byte[1])));
     Path archive = folder.resolve("images.tar");
 
     ImageArchive.write(
-        List.of(image, image.named("weir.dev/test:2"), image.over("weir.dev/more:1", more)),
+        List.of(image, image.named("weir.dev/test:2"), image.withLayer("weir.dev/more:1", more)),
         archive);
 
     Map<String, String> texts = texts(archive);
@@ -97,7 +97,10 @@ class ImageArchiveTest {
     Layer base = new Layer(folder.resolve("base.tar"), "base");
     Layer app = new Layer(folder.resolve("app.tar"), "app");
 
-    Image image = Image.of("weir.dev/base:1", base).with("A", "1").over("weir.dev/app:1", app);
+    ContainerImage image =
+        ContainerImage.of("weir.dev/base:1", base)
+            .withEnv("A", "1")
+            .withLayer("weir.dev/app:1", app);
 
     assertThat(image.layers()).containsExactly(base, app);
     assertThat(image.reference()).isEqualTo("weir.dev/app:1");
@@ -125,13 +128,13 @@ class ImageArchiveTest {
     assertThat(texts(tar)).containsEntry("opt/tree/out", "secret sauce");
   }
 
-  private Image image() throws IOException {
+  private ContainerImage image() throws IOException {
     Path tar = folder.resolve("layer.tar");
     Layer layer = new Layer(tar, Layer.write(tar, ImageArchiveTest::content));
-    return Image.of("weir.dev/test:1", layer)
-        .startedBy("/app/run", "--fast")
-        .with("B", "2")
-        .with("A", "1");
+    return ContainerImage.of("weir.dev/test:1", layer)
+        .withEntrypoint("/app/run", "--fast")
+        .withEnv("B", "2")
+        .withEnv("A", "1");
   }
 
   private static void content(LayerWriter writer) throws IOException {

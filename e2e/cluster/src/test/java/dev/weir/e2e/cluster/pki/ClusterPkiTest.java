@@ -47,11 +47,11 @@ class ClusterPkiTest {
 
   @Test
   void shouldCreateACaThatCanSign() throws Exception {
-    X509Certificate authority = read("ca.crt");
+    X509Certificate ca = read("ca.crt");
 
-    authority.verify(authority.getPublicKey());
-    assertThat(authority.getBasicConstraints()).isNotNegative();
-    assertThat(authority.getKeyUsage()[5]).as("keyCertSign").isTrue();
+    ca.verify(ca.getPublicKey());
+    assertThat(ca.getBasicConstraints()).isNotNegative();
+    assertThat(ca.getKeyUsage()[5]).as("keyCertSign").isTrue();
     assertThat(read("node1.crt").getBasicConstraints()).isNegative();
   }
 
@@ -79,7 +79,7 @@ class ClusterPkiTest {
 
   @Test
   void shouldNotPrintKeys() {
-    Credential credential = new CertificateAuthority("test").client("CN=ada");
+    Credential credential = new ClusterCa("test").client("CN=ada");
 
     assertThat(credential.toString()).isEqualTo("Credential[CN=ada]");
   }

@@ -1,0 +1,101 @@
+package dev.weir.bench.peer;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.apache.arrow.vector.FieldVector;
+import org.apache.arrow.vector.VectorSchemaRoot;
+import org.jspecify.annotations.Nullable;
+
+/** A query result read from Arrow batches into comparable Java values. Not thread-safe. */
+public final class MaterializedResult {
+  /** Tolerance for sums of doubles, which vary with the order in which threads add them. */
+  private static final double RELATIVE_ERROR_MAX = 1e-9;
+
+  private final List<List<@Nullable Object>> rows = new ArrayList<>();
+
+  /** Appends the rows of a batch. */
+  public void add(VectorSchemaRoot batch) {
+    for (int row = 0; row < batch.getRowCount(); row++) {
+      List<@Nullable Object> values = new ArrayList<>();
+      for (FieldVector vector : batch.getFieldVectors()) {
+        values.add(valueOf(vector.getObject(row)));
+      }
+      rows.add(values);
+    }
+  }
+
+  public int rowCount() {
+    return rows.size();
+  }
+
+  /**
+   * Describes the first difference, or returns empty if the results are equal. Rows are sorted
+   * first because ORDER BY does not determine the order of ties.
+   */
+  public Optional<String> differenceTo(MaterializedResult other) {
+    if (rows.size() != other.rows.size()) {
+      return Optional.of(rows.size() + " rows, expected " + other.rows.size());
+    }
+    List<List<@Nullable Object>> actual = sorted(rows);
+    List<List<@Nullable Object>> expected = sorted(other.rows);
+    for (int row = 0; row < actual.size(); row++) {
+      if (!areEqual(actual.get(row), expected.get(row))) {
+        return Optional.of(actual.get(row) + ", expected " + expected.get(row));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static @Nullable Object valueOf(@Nullable Object value) {
+    return switch (value) {
+      case null -> null;
+      case BigDecimal decimal -> decimal.stripTrailingZeros();
+      case Byte number -> number.longValue();
+      case Short number -> number.longValue();
+      case Integer number -> number.longValue();
+      case Long number -> number;
+      case Float number -> number.doubleValue();
+      case Double number -> number;
+      default -> value.toString();
+    };
+  }
+
+  private static List<List<@Nullable Object>> sorted(List<List<@Nullable Object>> rows) {
+    return rows.stream().sorted(Comparator.comparing(MaterializedResult::sortKey)).toList();
+  }
+
+  /**
+   * Builds a sort key that uses only the leading digits of doubles, so that rounding errors do not
+   * change the order.
+   */
+  private static String sortKey(List<@Nullable Object> row) {
+    StringBuilder key = new StringBuilder();
+    for (Object value : row) {
+      key.append(value instanceof Double number ? "%.6e".formatted(number) : String.valueOf(value));
+      key.append('\u0001');
+    }
+    return key.toString();
+  }
+
+  private static boolean areEqual(List<@Nullable Object> actual, List<@Nullable Object> expected) {
+    boolean equal = actual.size() == expected.size();
+    for (int i = 0; equal && i < actual.size(); i++) {
+      equal = areEqual(actual.get(i), expected.get(i));
+    }
+    return equal;
+  }
+
+  private static boolean areEqual(@Nullable Object actual, @Nullable Object expected) {
+    if (actual instanceof Double a && expected instanceof Double b) {
+      double scale = Math.max(Math.abs(a), Math.abs(b));
+      return a.equals(b) || Math.abs(a - b) <= RELATIVE_ERROR_MAX * scale;
+    }
+    if (actual instanceof BigDecimal a && expected instanceof BigDecimal b) {
+      return a.compareTo(b) == 0;
+    }
+    return actual == null ? expected == null : actual.equals(expected);
+  }
+}

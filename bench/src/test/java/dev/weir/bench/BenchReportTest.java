@@ -1,0 +1,25 @@
+package dev.weir.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+class BenchReportTest {
+  @Test
+  void shouldPrintAnAlignedTable() {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    BenchReport report = new BenchReport(new PrintStream(printed, true, StandardCharsets.UTF_8));
+
+    report.add(
+        new BenchResult("sum", "9 ms", "DuckDB 10 ms", "0.90", "≤ 1.10", BenchResult.Verdict.MET));
+    report.add(BenchResult.notMeasured("page", "no Chromium"));
+
+    assertThat(printed.toString(StandardCharsets.UTF_8))
+        .contains("sum: 9 ms; DuckDB 10 ms; ratio 0.90; target ≤ 1.10 met");
+    assertThat(report.table().lines().map(String::length).distinct()).hasSize(1);
+    assertThat(report.table()).contains("NOT MEASURED: no Chromium");
+  }
+}

@@ -1,0 +1,34 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.regex.Pattern;
+
+/** Formats CSV fields as specified by RFC 4180. */
+final class CsvFields {
+  /**
+   * Matches strings that a CSV reader could mistake for a comment or a separator line, or strip of
+   * quotes and whitespace.
+   */
+  private static final Pattern AMBIGUOUS = Pattern.compile("(?s)['#\\s].*|.*['\\s]|[-=_+|*:]+");
+
+  private CsvFields() {}
+
+  /**
+   * Formats a value as a field. Null is empty; strings are quoted when necessary, and the empty
+   * string always is.
+   */
+  static String field(JsonNode value) {
+    if (value.isNull()) {
+      return "";
+    }
+    String text = value.isContainerNode() ? value.toString() : value.asText();
+    boolean quote =
+        text.isEmpty()
+            || value.isTextual() && AMBIGUOUS.matcher(text).matches()
+            || text.indexOf(',') >= 0
+            || text.indexOf('"') >= 0
+            || text.indexOf('\n') >= 0
+            || text.indexOf('\r') >= 0;
+    return quote ? '"' + text.replace("\"", "\"\"") + '"' : text;
+  }
+}

@@ -1,0 +1,30 @@
+package dev.weir.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/**
+ * Waits for a query, shows its progress after a second, and cancels it when the command is
+ * interrupted.
+ */
+final class QueryWaiter {
+  private QueryWaiter() {}
+
+  /** Waits for the query to finish and returns its final {@code QueryStatus}. */
+  static JsonNode await(ApiClient client, String id) {
+    Thread canceller = new Thread(() -> client.delete("/api/v1/queries/" + id));
+    Runtime.getRuntime().addShutdownHook(canceller);
+    String path = "/api/v1/queries/" + id + "?wait=1";
+    JsonNode status = client.get(path);
+    while (!isFinal(status.path("state").asText())) {
+      Terminal.progress(ProgressFormatter.describe(status));
+      status = client.get(path);
+    }
+    Terminal.endProgress();
+    Runtime.getRuntime().removeShutdownHook(canceller);
+    return status;
+  }
+
+  private static boolean isFinal(String state) {
+    return state.equals("SUCCEEDED") || state.equals("FAILED") || state.equals("CANCELLED");
+  }
+}

@@ -1,0 +1,142 @@
+package dev.weir.cli;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Builds the JVM command lines of the standalone server. */
+final class ServerCommandLine {
+  /**
+   * Small limits, because standalone mode shares a workstation. The heap holds plans and pages;
+   * direct memory holds in-flight Arrow batches. The SQL engine allocates its own memory, which the
+   * engine configuration limits.
+   */
+  private static final List<String> MEMORY =
+      List.of(
+          "-Xms96m",
+          "-Xmx512m",
+          "-XX:+UseSerialGC",
+          "-XX:MaxDirectMemorySize=512m",
+          "-XX:MetaspaceSize=160m",
+          "-XX:MaxMetaspaceSize=256m",
+          "-XX:ReservedCodeCacheSize=96m",
+          "-XX:+ExitOnOutOfMemoryError");
+
+  /**
+   * Restricts C2 compilation to methods that are hot in this process, rather than those that were
+   * hot in the training run, which took half of the CPU time at startup. Measured startup CPU time:
+   * 12 s with the defaults, 6.7 s with these flags, and 5.8 s without C2, which plans over many
+   * files need.
+   */
+  private static final List<String> COMPILER =
+      List.of(
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTReplayTraining",
+          "-XX:Tier4InvocationThreshold=200000",
+          "-XX:Tier4MinInvocationThreshold=25000",
+          "-XX:Tier4CompileThreshold=600000",
+          "-XX:Tier4BackEdgeThreshold=1600000");
+
+  /** The age after which an unfinished training run is assumed to have been killed. */
+  private static final Duration TRAINING_TIMEOUT = Duration.ofHours(1);
+
+  private ServerCommandLine() {}
+
+  /** Returns the command line of a server on the data directory {@code data}. */
+  static List<String> line(Path data, int httpPort, int flightPort, List<Path> apply) {
+    List<String> line = java();
+    if (Files.exists(aotCache())) {
+      line.add("-XX:AOTCache=" + aotCache());
+    }
+    line.add("-Dweir.data=" + data);
+    line.add("-Dquarkus.http.port=" + httpPort);
+    line.add("-Dweir.flight.port=" + flightPort);
+    if (!apply.isEmpty()) {
+      line.add(
+          "-Dweir.apply="
+              + apply.stream()
+                  .map(path -> path.toAbsolutePath().normalize().toString())
+                  .collect(Collectors.joining(java.io.File.pathSeparator)));
+    }
+    line.add("-jar");
+    line.add(app().resolve("quarkus-run.jar").toString());
+    return line;
+  }
+
+  /**
+   * Returns the command line of a training run, which exercises a server on a temporary directory
+   * and writes the AOT cache atomically. Also creates a marker file that keeps other starts from
+   * training concurrently.
+   */
+  static List<String> trainingLine() throws IOException {
+    Path cache = aotCache();
+    Path unfinished = unfinishedCache();
+    Files.write(unfinished, new byte[0]);
+    List<String> line = new ArrayList<>(List.of("nice", "-n", "19", "sh", "-c"));
+    line.add(
+        "out=$1; final=$2; shift 2; export WEIR_DATA=$(mktemp -d); "
+            + "\"$@\" && mv \"$out\" \"$final\"; rm -rf \"$WEIR_DATA\" \"$out\" \"$out.config\"");
+    line.addAll(List.of("train", unfinished.toString(), cache.toString()));
+    line.addAll(java());
+    line.add("-XX:AOTCacheOutput=" + unfinished);
+    line.add("-Dweir.training=true");
+    line.add("-Dquarkus.http.port=" + LoopbackPorts.findFree());
+    line.add("-Dweir.flight.port=0");
+    line.add("-jar");
+    line.add(app().resolve("quarkus-run.jar").toString());
+    return line;
+  }
+
+  /**
+   * Returns whether to start a training run. False if the cache exists, the installation is
+   * read-only, or another start is already training.
+   */
+  static boolean canMakeAotCache() throws IOException {
+    if (Files.exists(aotCache()) || !Files.isWritable(app())) {
+      return false;
+    }
+    Path unfinished = unfinishedCache();
+    return !Files.exists(unfinished)
+        || Files.getLastModifiedTime(unfinished)
+            .toInstant()
+            .isBefore(Instant.now().minus(TRAINING_TIMEOUT));
+  }
+
+  private static List<String> java() {
+    List<String> line = new ArrayList<>();
+    line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    line.addAll(MEMORY);
+    line.addAll(COMPILER);
+    System.getProperty("weir.launch.flags", "").lines().forEach(line::add);
+    return line;
+  }
+
+  /**
+   * Returns the path of the AOT cache. Its name is specific to this build, because a cache of
+   * different classes makes startup fail.
+   */
+  private static Path aotCache() {
+    try {
+      long built = Files.getLastModifiedTime(app().resolve("quarkus-run.jar")).toMillis();
+      return app().resolve("weir-" + Long.toString(built, Character.MAX_RADIX) + ".aot");
+    } catch (IOException e) {
+      throw new UncheckedIOException("the application is not built", e);
+    }
+  }
+
+  /** Returns the marker file that exists during a training run and after a killed one. */
+  private static Path unfinishedCache() {
+    Path cache = aotCache();
+    return cache.resolveSibling(cache.getFileName() + ".unfinished");
+  }
+
+  private static Path app() {
+    return Path.of(System.getProperty("weir.app"));
+  }
+}

@@ -1,0 +1,23 @@
+package dev.weir.e2e.acceptance;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Samples the command lines of this machine's processes, which all local users can read. */
+final class ProcessCommandLines {
+  private ProcessCommandLines() {}
+
+  /** Returns all command lines observed while {@code action} runs. */
+  static <T> Set<String> seenDuring(Supplier<T> action) {
+    Set<String> seen = ConcurrentHashMap.newKeySet();
+    CompletableFuture<T> running = CompletableFuture.supplyAsync(action);
+    while (!running.isDone()) {
+      ProcessHandle.allProcesses()
+          .forEach(process -> process.info().commandLine().ifPresent(seen::add));
+    }
+    running.join();
+    return seen;
+  }
+}

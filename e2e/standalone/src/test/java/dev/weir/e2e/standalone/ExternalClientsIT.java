@@ -1,0 +1,170 @@
+package dev.weir.e2e.standalone;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests unmodified third-party clients: PyIceberg, ADBC and the Flight SQL JDBC driver. */
+@OnFlights
+class ExternalClientsIT {
+  private static final Pattern BLOCK =
+      Pattern.compile("```(python|java)\n(.*?)```", Pattern.DOTALL);
+
+  @TempDir static Path temp;
+  private static RunningWeir weir;
+  private static Path python;
+
+  @BeforeAll
+  static void prepare(RunningWeir running) throws Exception {
+    weir = running;
+    python = PythonEnvironment.python(resource("requirements.txt"));
+  }
+
+  @Test
+  void shouldRunDocumentedSnippets() throws Exception {
+    List<String> outputs = new ArrayList<>();
+    Matcher blocks = BLOCK.matcher(Files.readString(readme()));
+    while (blocks.find()) {
+      String lines =
+          blocks
+              .group(2)
+              .replace("http://127.0.0.1:7400", weir.url())
+              .replace("127.0.0.1:7410", "127.0.0.1:" + weir.flightPort());
+      assertThat(lines.lines()).hasSize(3);
+      outputs.add(blocks.group(1).equals("java") ? runJava(lines) : runPython(lines));
+    }
+
+    assertThat(outputs).hasSize(3);
+    assertThat(outputs.get(0)).contains("ORD");
+    assertThat(outputs.get(1)).contains("ORD", "ATL");
+    assertThat(outputs.get(2)).contains("ORD 166341\n").hasLineCount(5);
+  }
+
+  @Test
+  void shouldServePyIcebergAndReadItsWrites() throws Exception {
+    assertThat(runPython(resource("pyiceberg_session.py"))).endsWith("all steps passed\n");
+
+    assertThat(weir.api().rows("SELECT id, title FROM outside.fruit ORDER BY id").toString())
+        .isEqualTo("[[1,\"apple\"],[3,\"quince\"],[4,\"plum\"]]");
+    weir.api().succeed("DROP TABLE outside.fruit");
+    weir.api().succeed("DROP SCHEMA outside");
+  }
+
+  @Test
+  void shouldServeAdbc() throws Exception {
+    assertThat(runPython(withFlight("adbc_session.py"))).endsWith("all steps passed\n");
+  }
+
+  @Test
+  void shouldShareTablesWithDuckDbAndPyIceberg() throws Exception {
+    assertThat(runPython(withFlight("shared_session.py"))).endsWith("all steps passed\n");
+  }
+
+  @Test
+  @Tag("long") // downloads and starts Trino
+  void shouldShareTablesWithTrino() throws Exception {
+    try (TestingTrino trino = TestingTrino.start(weir, Files.createTempDirectory(temp, "trino"))) {
+      String address = "import os\nos.environ[\"WEIR_TRINO\"] = \"" + trino.url() + "\"\n";
+      assertThat(runPython(address + withFlight("shared_session.py")))
+          .endsWith("all steps passed\n");
+    }
+  }
+
+  private static String withFlight(String script) throws IOException {
+    return resource(script)
+        .replace("os.environ[\"WEIR_FLIGHT\"]", "\"grpc://127.0.0.1:" + weir.flightPort() + "\"");
+  }
+
+  /**
+   * Checks the README's workaround for the JDBC driver shifting timestamps by the JVM's time zone.
+   */
+  @Test
+  void shouldPreserveJdbcTimestampsInNonUtcZone() throws Exception {
+    String lines =
+        """
+        String url = "jdbc:arrow-flight-sql://127.0.0.1:%d?useEncryption=false&token=";
+        try (Connection weir = DriverManager.getConnection(url + System.getenv("WEIR_TOKEN"));
+            Statement plain = weir.createStatement()) {
+          plain.executeUpdate("CREATE TABLE clocks (id BIGINT PRIMARY KEY, wall TIMESTAMP,"
+              + " moment TIMESTAMPTZ, t TIME)");
+          try (PreparedStatement insert =
+              weir.prepareStatement("INSERT INTO clocks VALUES (1, ?, ?, ?)")) {
+            var utc = java.util.Calendar.getInstance(java.util.TimeZone.getTimeZone("UTC"));
+            insert.setTimestamp(1, Timestamp.valueOf("2025-07-01 10:00:00"));
+            insert.setTimestamp(2, new Timestamp(1_751_378_400_000L), utc);
+            insert.setTime(3, Time.valueOf("10:00:00"));
+            insert.executeUpdate();
+          }
+          try (ResultSet row =
+              plain.executeQuery("SELECT wall, moment, CAST(t AS VARCHAR) FROM clocks")) {
+            row.next();
+            System.out.println(row.getObject(1, java.time.LocalDateTime.class) + " "
+                + row.getObject(2, java.time.Instant.class) + " " + row.getString(3));
+          }
+        }
+        """
+            .formatted(weir.flightPort());
+    assertThat(runJava(lines, "-Duser.timezone=America/New_York"))
+        .isEqualTo("2025-07-01T10:00 2025-07-01T14:00:00Z 10:00:00\n");
+  }
+
+  private static String runPython(String code) throws IOException {
+    return succeed(List.of(python.toString(), write("client.py", code).toString()));
+  }
+
+  /** Runs the lines as a class in a separate JVM that has only the driver on its class path. */
+  private static String runJava(String lines, String... options) throws Exception {
+    Path source =
+        write(
+            "Client.java",
+            "import java.sql.*;\nclass Client {\n"
+                + "  public static void main(String[] args) throws Exception {\n"
+                + lines
+                + "  }\n}\n");
+    Class<?> driver = Class.forName("org.apache.arrow.driver.jdbc.ArrowFlightJdbcDriver");
+    Path jar = Path.of(driver.getProtectionDomain().getCodeSource().getLocation().toURI());
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of(options));
+    command.addAll(
+        List.of(
+            "--add-opens=java.base/java.nio=ALL-UNNAMED",
+            "-cp",
+            jar.toString(),
+            source.toString()));
+    return succeed(command);
+  }
+
+  private static String succeed(List<String> command) {
+    RunningWeir.Outcome outcome = weir.execute(command);
+    assertThat(outcome.exitCode()).as("%s%n%s", outcome.out(), outcome.err()).isZero();
+    return outcome.out();
+  }
+
+  private static Path write(String name, String text) throws IOException {
+    Path folder = Files.createTempDirectory(temp, "client");
+    return Files.writeString(folder.resolve(name), text);
+  }
+
+  private static Path readme() {
+    return RunningWeir.repositoryRoot().resolve("README.md");
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream in = ExternalClientsIT.class.getResourceAsStream("/clients/" + name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}

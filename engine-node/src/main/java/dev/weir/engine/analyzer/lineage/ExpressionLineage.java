@@ -1,0 +1,120 @@
+package dev.weir.engine.analyzer.lineage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.query.SourceColumn;
+import dev.weir.engine.analyzer.parse.SyntaxTree;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the source columns of an expression. Iterative, because expression trees can be very deep.
+ */
+final class ExpressionLineage {
+  private final BiFunction<JsonNode, Scope, List<ScopeColumn>> queries;
+
+  /**
+   * Creates the analyzer.
+   *
+   * @param queries computes the columns of a subquery within an expression
+   */
+  ExpressionLineage(BiFunction<JsonNode, Scope, List<ScopeColumn>> queries) {
+    this.queries = queries;
+  }
+
+  /**
+   * A node to visit, with the lambda parameters that are in scope.
+   *
+   * @param parameters lowercase parameter names
+   */
+  private record Visit(JsonNode node, Set<String> parameters) {}
+
+  /**
+   * Returns the lineage of an expression.
+   *
+   * @throws UnknownLineageException if the source columns cannot be determined
+   */
+  ValueLineage read(JsonNode expression, Scope scope) {
+    if (SyntaxTree.text(expression, "type").equals("COLUMN_REF")) {
+      return scope.find(SyntaxTree.texts(expression, "column_names"));
+    }
+    Set<SourceColumn> columns = new LinkedHashSet<>();
+    Deque<Visit> pending = new ArrayDeque<>();
+    pending.push(new Visit(expression, Set.of()));
+    while (!pending.isEmpty()) {
+      Visit visit = pending.pop();
+      JsonNode node = visit.node();
+      switch (SyntaxTree.text(node, "type")) {
+        case "COLUMN_REF" -> {
+          List<String> path = SyntaxTree.texts(node, "column_names");
+          if (!visit.parameters().contains(path.getFirst().toLowerCase(Locale.ROOT))) {
+            columns.addAll(scope.find(path).columns());
+          }
+        }
+        case "STAR", "POSITIONAL_REFERENCE" -> throw new UnknownLineageException();
+        case "LAMBDA" -> pending.push(body(node, visit.parameters(), scope));
+        case "SUBQUERY" -> {
+          pending.push(new Visit(node.path("child"), visit.parameters()));
+          if (!SyntaxTree.text(node, "subquery_type").endsWith("EXISTS")) {
+            queries
+                .apply(node.path("subquery").path("node"), scope)
+                .forEach(column -> columns.addAll(column.value().columns()));
+          }
+        }
+        default -> {
+          for (JsonNode child : node) {
+            if (child.isContainerNode()) {
+              pending.push(new Visit(child, visit.parameters()));
+            }
+          }
+        }
+      }
+    }
+    return new ValueLineage(columns, fields(expression, scope));
+  }
+
+  /** Returns the body of a lambda function with its parameters added to the scope. */
+  private static Visit body(JsonNode lambda, Set<String> outer, Scope scope) {
+    Set<String> parameters = new HashSet<>();
+    Deque<JsonNode> pending = new ArrayDeque<>(List.of(lambda.path("lhs")));
+    while (!pending.isEmpty()) {
+      JsonNode node = pending.pop();
+      parameters.addAll(lower(SyntaxTree.texts(node, "column_names")));
+      node.forEach(pending::push);
+    }
+    if (SyntaxTree.text(lambda, "syntax_type").equals("SINGLE_ARROW")
+        && scope.columns().stream()
+            .anyMatch(column -> parameters.stream().anyMatch(column::hasName))) {
+      // Ambiguous: x -> … may also be the JSON operator applied to the column x.
+      throw new UnknownLineageException();
+    }
+    parameters.addAll(outer);
+    return new Visit(lambda.path("expr"), parameters);
+  }
+
+  private Map<String, ValueLineage> fields(JsonNode expression, Scope scope) {
+    if (!SyntaxTree.text(expression, "function_name").equals("struct_pack")) {
+      return Map.of();
+    }
+    Map<String, ValueLineage> fields = new HashMap<>();
+    for (JsonNode argument : expression.path("arguments")) {
+      fields.put(
+          SyntaxTree.text(argument, "name").toLowerCase(Locale.ROOT),
+          read(argument.path("expression"), scope));
+    }
+    return fields;
+  }
+
+  static Set<String> lower(Collection<String> names) {
+    return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,230 @@
+package dev.weir.engine.cache.file;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.execution.duckdb.ScratchDirectory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The local directory of the file cache. Each copy of a data file is a sparse file: cached ranges
+ * are at their original offsets, with holes elsewhere. Thread-safe.
+ */
+final class CacheDirectory {
+  private static final Logger LOG = LoggerFactory.getLogger(CacheDirectory.class);
+  private static final String EXTENSION = ".parquet";
+
+  /**
+   * Includes the version of the index format. An index of another version is deleted like any
+   * unknown file.
+   */
+  private static final String INDEX = "index-2-";
+
+  private final Path directory;
+  private final @Nullable HolePunch holes;
+
+  /**
+   * The saved index. Its name includes the caching granularity, so an index saved with another
+   * granularity is ignored.
+   */
+  private final Path index;
+
+  private CacheDirectory(Path directory, @Nullable HolePunch holes) {
+    this.directory = directory;
+    this.holes = holes;
+    this.index = directory.resolve(INDEX + (holes == null ? "files" : FileLayoutCache.WHOLE_BYTES));
+  }
+
+  /**
+   * Opens the directory, creating it if necessary.
+   *
+   * @throws WeirException DATA_FOLDER_UNUSABLE
+   */
+  static CacheDirectory open(Path directory) {
+    try {
+      return new CacheDirectory(directory, HolePunch.find(Files.createDirectories(directory)));
+    } catch (IOException e) {
+      throw ScratchDirectory.unusable(directory, e);
+    }
+  }
+
+  /** Returns whether the file system can free a byte range without deleting the whole file. */
+  boolean supportsHolePunching() {
+    return holes != null;
+  }
+
+  /** Returns the path of a copy, which may not exist. */
+  Path file(LocalCopy copy) {
+    return copy.rowGroup() == LocalCopy.ALL
+        ? directory.resolve(hash(copy.location()) + EXTENSION)
+        : directory.resolve(hash(copy.location()) + "-" + copy.rowGroup() + EXTENSION);
+  }
+
+  /** Returns the path prefix shared by all copies of a data file. */
+  String pathPrefix(String location) {
+    return directory.resolve(hash(location)).toString();
+  }
+
+  /**
+   * Writes bytes to a copy, creating the file if necessary.
+   *
+   * @param evict evicts about the given number of bytes of other copies; returns false if nothing
+   *     can be evicted
+   * @throws WeirException DISK_FULL, recognized by {@link #isUnwritable}
+   */
+  void write(LocalCopy copy, long offset, ByteBuffer bytes, LongPredicate evict) {
+    try (FileChannel channel =
+        FileChannel.open(file(copy), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      long at = offset;
+      while (bytes.hasRemaining()) {
+        try {
+          at += channel.write(bytes, at);
+        } catch (ClosedChannelException stopping) {
+          throw stopping;
+        } catch (IOException full) {
+          if (!evict.test(bytes.remaining())) {
+            throw full;
+          }
+        }
+      }
+    } catch (IOException failure) {
+      throw new WeirException(
+          ErrorCode.DISK_FULL,
+          "cannot write to the node's data file cache: " + failure.getMessage(),
+          "Add space to the cache disk, or lower the cache size limit.",
+          failure);
+    }
+  }
+
+  /** Returns whether the failure is a disk write error, as opposed to a cache that is too small. */
+  static boolean isUnwritable(WeirException failure) {
+    Throwable cause = failure;
+    while (cause instanceof WeirException) {
+      cause = cause.getCause();
+    }
+    return failure.code() == ErrorCode.DISK_FULL && cause instanceof IOException;
+  }
+
+  /** Reads a range of a copy. Returns null if the file is missing, too short or unreadable. */
+  byte @Nullable [] read(LocalCopy copy, ByteRange range) {
+    ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(range.length()));
+    try (FileChannel channel = FileChannel.open(file(copy), StandardOpenOption.READ)) {
+      while (bytes.hasRemaining()) {
+        if (channel.read(bytes, range.offset() + bytes.position()) < 0) {
+          return null;
+        }
+      }
+      return bytes.array();
+    } catch (NoSuchFileException none) {
+      return null;
+    } catch (IOException failure) {
+      LOG.warn("file-cache.read path=" + file(copy), failure);
+      return null;
+    }
+  }
+
+  /** Frees the given ranges of a copy by punching holes. */
+  void delete(LocalCopy copy, List<ByteRange> ranges) {
+    if (holes != null && !holes.punch(file(copy), ranges)) {
+      LOG.warn("file-cache.punch path=" + file(copy));
+    }
+  }
+
+  void delete(LocalCopy copy) {
+    try {
+      Files.deleteIfExists(file(copy));
+    } catch (IOException e) {
+      // The cache exceeds its limit by this file until the next start; queries are not affected.
+      LOG.warn("file-cache.delete path=" + file(copy), e);
+    }
+  }
+
+  /** Saves the index entries for {@link #restore}. */
+  void save(Collection<CacheIndex.Entry> entries) {
+    try {
+      SavedIndex.write(index, entries);
+    } catch (IOException e) {
+      LOG.warn("file-cache.save failed; the cache may be empty after a restart", e);
+    }
+  }
+
+  /**
+   * Restores the parts listed in the saved index and deletes all other cached data.
+   *
+   * @param accept receives each part with its checksums and returns whether to retain it
+   */
+  void restore(BiPredicate<FilePart, int[]> accept) {
+    Map<Path, List<ByteRange>> retained = new HashMap<>();
+    if (Files.exists(index)) {
+      try {
+        SavedIndex.read(
+            index,
+            (part, sums) -> {
+              Path file = file(part.copy());
+              if (Files.exists(file) && accept.test(part, sums)) {
+                retained.computeIfAbsent(file, unseen -> new ArrayList<>()).addAll(part.ranges());
+              }
+            });
+      } catch (IOException | RuntimeException e) {
+        LOG.warn("file-cache.restore the index is corrupt", e);
+      }
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (retained.containsKey(file)) {
+          deleteBetween(file, retained.get(file));
+        } else if (!file.equals(index)) {
+          Files.delete(file);
+        }
+      }
+    } catch (IOException e) {
+      LOG.warn("file-cache.restore path=" + directory, e);
+    }
+  }
+
+  private void deleteBetween(Path file, List<ByteRange> retained) throws IOException {
+    List<ByteRange> others = new ArrayList<>();
+    long from = 0;
+    for (ByteRange range :
+        retained.stream().sorted(Comparator.comparingLong(ByteRange::offset)).toList()) {
+      others.add(new ByteRange(from, Math.max(0, range.offset() - from)));
+      from = Math.max(from, range.end());
+    }
+    others.add(new ByteRange(from, Math.max(0, Files.size(file) - from)));
+    if (holes != null) {
+      boolean ignored = holes.punch(file, others);
+    }
+  }
+
+  private static String hash(String location) {
+    try {
+      byte[] digest =
+          MessageDigest.getInstance("SHA-256").digest(location.getBytes(StandardCharsets.UTF_8));
+      return HexFormat.of().formatHex(digest, 0, 16);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available", e);
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package dev.weir.engine.cache.file;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.engine.v1.FileRange;
+import dev.weir.contracts.engine.v1.Neighbour;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.execution.duckdb.DataFileLocator;
+import dev.weir.engine.execution.duckdb.ScratchDirectory;
+import dev.weir.engine.planner.FileRead;
+import dev.weir.storage.ObjectStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A disk cache for the data files of a remote store, with a small in-memory fallback. After a disk
+ * write fails, cache misses go to the fallback for a minute. Thread-safe.
+ */
+public final class FileCacheWithFallback implements DataFileLocator, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FileCacheWithFallback.class);
+  private static final Duration DISK_RETRY_DELAY = Duration.ofMinutes(1);
+
+  /** The fallback may use 1/8 of the query memory limit, in addition to that limit. */
+  private static final int MEMORY_DIVISOR = 8;
+
+  private final FileCache disk;
+  private final Path fallbackDirectory;
+  private final Supplier<FileCache> opener;
+  private volatile @Nullable FileCache fallback;
+  private volatile Instant diskRetryAt = Instant.MIN;
+
+  private FileCacheWithFallback(
+      FileCache disk, Path fallbackDirectory, Supplier<FileCache> opener) {
+    this.disk = disk;
+    this.fallbackDirectory = fallbackDirectory;
+    this.opener = opener;
+  }
+
+  /**
+   * Opens the cache, reusing data that an earlier process left on disk.
+   *
+   * @param neighbours reads from the caches of other nodes
+   * @throws WeirException DATA_FOLDER_UNUSABLE
+   */
+  public static FileCacheWithFallback open(
+      ObjectStore store, EngineConfig config, PeerCaches neighbours, FileCacheMetrics metrics) {
+    FileCache disk =
+        FileCache.open(store, config.cacheFolder(), config.caches(), neighbours, metrics);
+    metrics.watch(disk::bytes);
+    EngineConfig.Caches small =
+        config.caches().withFileBytesMax(config.sqlEngine().memoryBytesMax() / MEMORY_DIVISOR);
+    Path folder = config.fallbackFolder();
+    return new FileCacheWithFallback(
+        disk, folder, () -> FileCache.open(store, folder, small, neighbours, metrics));
+  }
+
+  @Override
+  public Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour neighbour) {
+    FileCache open = fallback;
+    if (open != null && Instant.now().isBefore(diskRetryAt)) {
+      Lease cached = disk.leaseIfCached(reads, deadline);
+      return cached == null ? open.lease(reads, deadline, neighbour) : cached;
+    }
+    Lease lease;
+    try {
+      lease = disk.lease(reads, deadline, neighbour);
+    } catch (WeirException e) {
+      if (!CacheDirectory.isUnwritable(e)) {
+        throw e;
+      }
+      return openFallback(e).lease(reads, deadline, neighbour);
+    }
+    if (open != null) {
+      boolean ignored = open.evict(Long.MAX_VALUE);
+    }
+    return lease;
+  }
+
+  private synchronized FileCache openFallback(WeirException reason) {
+    FileCache open = fallback;
+    if (open == null) {
+      try {
+        ScratchDirectory.open(fallbackDirectory);
+        open = opener.get();
+      } catch (WeirException none) {
+        throw reason;
+      }
+      fallback = open;
+    }
+    diskRetryAt = Instant.now().plus(DISK_RETRY_DELAY);
+    LOG.error("file-cache.unwritable falling back to memory temporarily", reason);
+    return open;
+  }
+
+  @Override
+  public boolean load(Collection<FileRead> reads, Instant deadline) {
+    return disk.load(reads, deadline);
+  }
+
+  /**
+   * Reads a range of a data file for another node. Returns null unless the range is fully cached
+   * and its checksums match.
+   */
+  public byte @Nullable [] read(FileRange wanted) {
+    return disk.read(wanted);
+  }
+
+  @Override
+  public String pathOf(String location) {
+    FileCache open = fallback;
+    return open != null && open.hasAnyOf(location) ? open.pathOf(location) : disk.pathOf(location);
+  }
+
+  @Override
+  public boolean startsWithFile(String paths, String location) {
+    FileCache open = fallback;
+    return disk.startsWithFile(paths, location)
+        || (open != null && open.startsWithFile(paths, location));
+  }
+
+  @Override
+  public synchronized void close() {
+    disk.close();
+    if (fallback != null) {
+      fallback.close();
+      ScratchDirectory.open(fallbackDirectory);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.weir.engine.cache.file;
+
+import dev.weir.contracts.engine.v1.ColumnRange;
+import dev.weir.contracts.engine.v1.FileRange;
+import dev.weir.contracts.engine.v1.Neighbour;
+import dev.weir.engine.cache.file.RangeRequest.Slice;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads from another node's cache instead of the object store, as long as that is faster on
+ * average. Thread-safe.
+ */
+final class PeerCacheReader {
+  /** While other nodes are slower than the store, one in this many requests still probes them. */
+  private static final int PROBE_INTERVAL = 50;
+
+  /** Weight of the latest sample in the moving average. */
+  private static final double SMOOTHING = 0.1;
+
+  private final PeerCaches neighbours;
+  private final HedgedRequests store;
+  private final FileCacheMetrics metrics;
+
+  // Guarded by this.
+  private double averageNanos;
+  private long skipped;
+
+  PeerCacheReader(PeerCaches neighbours, HedgedRequests store, FileCacheMetrics metrics) {
+    this.neighbours = neighbours;
+    this.store = store;
+    this.metrics = metrics;
+  }
+
+  /**
+   * Reads a request's bytes from another node.
+   *
+   * @param parts the parts that the request's slices refer to
+   * @return null if the bytes must be read from the store
+   */
+  byte @Nullable [] read(
+      Neighbour neighbour, LocalCopy copy, RangeRequest request, List<FilePart> parts) {
+    if (!shouldTryPeer()) {
+      return null;
+    }
+    long started = System.nanoTime();
+    byte[] bytes = neighbours.read(neighbour, message(copy, request, parts));
+    recordLatency(System.nanoTime() - started);
+    if (bytes == null || bytes.length != request.range().length()) {
+      return null;
+    }
+    metrics.fetchedFromPeer(bytes.length);
+    return bytes;
+  }
+
+  private static FileRange message(LocalCopy copy, RangeRequest request, List<FilePart> parts) {
+    FileRange.Builder message =
+        FileRange.newBuilder()
+            .setLocation(copy.location())
+            .setRowGroup(copy.rowGroup())
+            .setOffset(request.range().offset())
+            .setLength(Math.toIntExact(request.range().length()));
+    for (Slice slice : request.slices()) {
+      message.addColumns(
+          ColumnRange.newBuilder()
+              .setColumn(parts.get(slice.part()).id())
+              .setOffset(slice.range().offset())
+              .setLength(Math.toIntExact(slice.range().length())));
+    }
+    return message.build();
+  }
+
+  private synchronized boolean shouldTryPeer() {
+    return averageNanos <= store.averageNanos() || ++skipped % PROBE_INTERVAL == 0;
+  }
+
+  /** Records a latency sample. Cache misses count too, because they also cost time. */
+  private synchronized void recordLatency(long nanos) {
+    averageNanos += (averageNanos == 0 ? 1 : SMOOTHING) * (nanos - averageNanos);
+  }
+}

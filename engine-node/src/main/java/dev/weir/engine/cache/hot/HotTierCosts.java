@@ -1,0 +1,96 @@
+package dev.weir.engine.cache.hot;
+
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.planner.PlannedTable;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.TypeUtil;
+import org.apache.iceberg.types.Types;
+import org.apache.iceberg.types.Types.NestedField;
+
+/**
+ * The hot tier's cost model, in CPU nanoseconds. Measured column by column on TPC-H lineitem and
+ * the flights data set. Long strings are expensive to write, and high-precision numbers gain the
+ * most for their cost; a column's compressed bytes per value capture both.
+ */
+final class HotTierCosts {
+  /** Time saved by opening a native DuckDB table instead of a Parquet file. */
+  static final double TABLE_SAVED = 150_000;
+
+  /** Cost of creating, opening and closing an empty database file. */
+  static final double TABLE_FILL = 8_000_000;
+
+  /** Cost of copying one byte of a file. */
+  static final double BYTE_COPIED = 1;
+
+  /** Cost of checking one row against the deletes of its data file. */
+  static final double ROW_CHECKED = 25;
+
+  private static final double VALUE_SAVED = 1;
+  private static final double BYTE_SAVED = 1.5;
+  private static final double VALUE_FILL = 25;
+  private static final double BYTE_FILL = 3;
+  private static final double TEXT_FILL = 80;
+  private static final double TEXT_BYTE_FILL = 25;
+
+  /** Number of data files sampled to estimate column widths. */
+  private static final int SAMPLE_FILES = 32;
+
+  /** Bytes per value assumed when the manifests have no column sizes. */
+  private static final double DEFAULT_WIDTH = 8;
+
+  private HotTierCosts() {}
+
+  /**
+   * The cost profile of a column.
+   *
+   * @param width compressed bytes per value
+   * @param text whether the values are strings, binary or nested
+   */
+  record Column(double width, boolean text) {
+    /** Returns the time saved per value read from DuckDB's native format. */
+    double saved() {
+      return VALUE_SAVED + BYTE_SAVED * width;
+    }
+
+    /** Returns the time to write one value in DuckDB's native format. */
+    double fill() {
+      return text ? TEXT_FILL + TEXT_BYTE_FILL * width : VALUE_FILL + BYTE_FILL * width;
+    }
+  }
+
+  /**
+   * Returns the table's column profiles by field ID, estimated from the manifests of {@code
+   * planned}.
+   */
+  static Map<Integer, Column> of(ResolvedTable table, PlannedTable planned) {
+    Map<Integer, Long> bytes = new HashMap<>();
+    long rows = 0;
+    for (DataFile file :
+        planned.files().subList(0, Math.min(SAMPLE_FILES, planned.files().size()))) {
+      if (file.columnSizes() != null) {
+        rows += file.recordCount();
+        file.columnSizes().forEach((id, size) -> bytes.merge(id, size, Long::sum));
+      }
+    }
+    Map<Integer, Column> columns = new HashMap<>();
+    for (NestedField field : table.schema().columns()) {
+      long sum = 0;
+      for (int leaf : TypeUtil.indexById(Types.StructType.of(field)).keySet()) {
+        sum += bytes.getOrDefault(leaf, 0L);
+      }
+      double width = rows == 0 ? DEFAULT_WIDTH : sum / (double) rows;
+      columns.put(field.fieldId(), new Column(width, isText(field.type())));
+    }
+    return columns;
+  }
+
+  private static boolean isText(Type type) {
+    return switch (type.typeId()) {
+      case STRING, BINARY, FIXED, UUID -> true;
+      default -> type.isNestedType();
+    };
+  }
+}

@@ -1,0 +1,131 @@
+package dev.weir.engine.cache.hot;
+
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.HotDatabase;
+import dev.weir.engine.planner.HotScan;
+import dev.weir.engine.planner.PlannedTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types.NestedField;
+
+/**
+ * The columns of one table snapshot that are in the hot tier. Only the final fields are
+ * thread-safe.
+ */
+final class HotTierEntry {
+
+  /** A table at a snapshot. */
+  record Key(String table, long snapshot) {
+    static Key of(ResolvedTable table) {
+      return new Key(table.metadata().uuid(), table.snapshot().snapshotId());
+    }
+  }
+
+  private record Column(String name, Type type) {}
+
+  private final Key key;
+  private final HotDatabase database;
+  private final Map<Integer, Column> columns = new HashMap<>();
+  private final Set<String> files;
+  private final long rows;
+  private final long bytes;
+  private int users;
+  private boolean retired;
+  private long lastUsedNanos;
+
+  HotTierEntry(
+      Key key,
+      HotDatabase database,
+      List<NestedField> fields,
+      PlannedTable all,
+      long bytes,
+      long nowNanos) {
+    this.key = key;
+    this.database = database;
+    fields.forEach(field -> columns.put(field.fieldId(), new Column(field.name(), field.type())));
+    this.files = all.files().stream().map(all::liveRowsKey).collect(Collectors.toUnmodifiableSet());
+    this.rows = all.files().stream().mapToLong(DataFile::recordCount).sum();
+    this.bytes = bytes;
+    this.lastUsedNanos = nowNanos;
+  }
+
+  Key key() {
+    return key;
+  }
+
+  HotDatabase database() {
+    return database;
+  }
+
+  HotScan scan() {
+    return new HotScan(database.relation(), columns.keySet());
+  }
+
+  /** Returns the field IDs of the entry's columns. */
+  Set<Integer> columns() {
+    return columns.keySet();
+  }
+
+  /**
+   * Returns the data files that the entry was built from, as identified by {@link
+   * PlannedTable#liveRowsKey}.
+   */
+  Set<String> files() {
+    return files;
+  }
+
+  long rows() {
+    return rows;
+  }
+
+  /** Returns the size of the entry's database file. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** Returns whether the entry has these columns with the table's current names and types. */
+  boolean has(ResolvedTable table, Set<Integer> ids) {
+    return ids.stream()
+        .allMatch(
+            id -> {
+              NestedField field = table.schema().findField(id);
+              Column column = columns.get(id);
+              return column != null
+                  && column.name().equals(field.name())
+                  && column.type().equals(field.type());
+            });
+  }
+
+  void acquire(long nowNanos) {
+    users++;
+    lastUsedNanos = nowNanos;
+  }
+
+  void release() {
+    users--;
+  }
+
+  boolean isUsed() {
+    return users > 0;
+  }
+
+  /** Returns when the entry was last acquired. */
+  long lastUsedNanos() {
+    return lastUsedNanos;
+  }
+
+  /** Marks the entry as removed, to be closed once it has no readers. */
+  void retire() {
+    retired = true;
+  }
+
+  /** Returns whether the entry is retired and has no readers. */
+  boolean isClosable() {
+    return retired && users == 0;
+  }
+}

@@ -1,0 +1,111 @@
+package dev.weir.engine.cache.hot;
+
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.HotDatabase;
+import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
+import dev.weir.engine.planner.FilePlanner;
+import dev.weir.engine.planner.PlannedTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
+
+/** Writes columns of a snapshot to a hot tier file. Not thread-safe, except for {@link #cancel}. */
+final class HotTierWriter {
+  private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
+
+  /**
+   * Assumed size of a hot tier file relative to the Parquet data; measured values range from 0.6 to
+   * 2.
+   */
+  private static final double GROWTH = 2;
+
+  private final Path folder;
+  private final HotDatabaseBuilder filler;
+  private final FilePlanner planner;
+  private long serial;
+
+  HotTierWriter(Path folder, HotDatabaseBuilder filler, FilePlanner planner) {
+    this.folder = folder;
+    this.filler = filler;
+    this.planner = planner;
+  }
+
+  /** Returns whether the table's snapshot contains all data files of the entry. */
+  boolean isAppendOnlySince(ResolvedTable table, HotTierEntry previous) {
+    PlannedTable now = planner.plan(table, Expressions.alwaysTrue());
+    return now.files().stream()
+        .map(now::liveRowsKey)
+        .collect(Collectors.toSet())
+        .containsAll(previous.files());
+  }
+
+  /**
+   * Writes a file. Returns null if there is not enough space.
+   *
+   * @param previous an entry whose file is copied and extended with the remaining data files; null
+   *     to write everything
+   * @param hasSpace receives the estimated size in bytes and returns whether that much space is
+   *     available
+   */
+  @Nullable HotTierEntry write(
+      ResolvedTable table,
+      Set<Integer> columns,
+      @Nullable HotTierEntry previous,
+      LongPredicate hasSpace)
+      throws IOException {
+    PlannedTable all = planner.plan(table, Expressions.alwaysTrue());
+    List<DataFile> files =
+        all.files().stream()
+            .filter(file -> previous == null || !previous.files().contains(all.liveRowsKey(file)))
+            .toList();
+    List<NestedField> fields =
+        table.schema().columns().stream()
+            .filter(field -> columns.contains(field.fieldId()))
+            .toList();
+    if (!hasSpace.test(
+        estimate(table, all, files, fields) + (previous == null ? 0 : previous.bytes()))) {
+      return null;
+    }
+    HotDatabase database =
+        filler.fill(
+            new HotDatabaseBuilder.Source(
+                table, fields, previous == null ? null : previous.database().file(), all, files),
+            folder,
+            ++serial,
+            Instant.now().plus(FETCH_TIMEOUT));
+    return new HotTierEntry(
+        HotTierEntry.Key.of(table),
+        database,
+        fields,
+        all,
+        Files.size(database.file()),
+        System.nanoTime());
+  }
+
+  private static long estimate(
+      ResolvedTable table, PlannedTable all, List<DataFile> files, List<NestedField> fields) {
+    Map<Integer, HotTierCosts.Column> costs = HotTierCosts.of(table, all);
+    double width = 0;
+    for (NestedField field : fields) {
+      width += costs.get(field.fieldId()).width();
+    }
+    long rows = files.stream().mapToLong(DataFile::recordCount).sum();
+    return (long) (GROWTH * width * rows);
+  }
+
+  /** Cancels the write in progress. May be called from any thread. */
+  void cancel() {
+    filler.cancel();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.command.AccessCommand;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.command.ConnectionCommand;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.SetCommand;
+import dev.weir.engine.analyzer.command.ShowCommand;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.federation.ConnectionSettings;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalDatabases;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.MetaServiceCalls;
+import dev.weir.engine.write.ParameterRows;
+import dev.weir.engine.write.QueryColumns;
+import dev.weir.engine.write.ResubmittedWrites;
+import dev.weir.engine.write.StatementParameters;
+import dev.weir.engine.write.TableAccess;
+import dev.weir.engine.write.WriteResult;
+import dev.weir.storage.StorageFailures;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.apache.iceberg.catalog.TableIdentifier;
+
+/** Parses statements that are not queries and dispatches each to the handler for its kind. */
+public final class CommandDispatcher implements CommandRunner {
+  private static final Set<ErrorCode> CAUSED_BY_OTHER_COMMIT =
+      Set.of(ErrorCode.COMMIT_CONFLICT, ErrorCode.PRIMARY_KEY_DUPLICATE, ErrorCode.ALREADY_EXISTS);
+
+  private final DataStatementExecutor data;
+  private final ResubmittedWrites resubmitted;
+  private final CatalogStatements catalog;
+  private final ShowStatements show;
+  private final AccessStatements accessStatements;
+  private final ConnectionStatements connectionStatements;
+  private final ColumnRefresher columnRefresher;
+  private final StatementParameters parameters;
+
+  /**
+   * Creates a dispatcher.
+   *
+   * @param meta provides names, privileges, users and roles
+   * @param clusters provides the rows of SHOW CLUSTERS
+   * @param usage provides the rows of SHOW USAGE
+   * @param connections stored settings of connections to external databases
+   * @param databases opens sessions on external databases
+   */
+  public CommandDispatcher(
+      DataStatementExecutor data,
+      CatalogProvider catalogs,
+      MetaServiceCalls meta,
+      SessionOpener sessions,
+      ClusterDirectory clusters,
+      UsageSource usage,
+      ConnectionStore connections,
+      ExternalDatabases databases) {
+    TableAccess access = new TableAccess(meta);
+    QueryColumns queries = new QueryColumns(sessions);
+    ViewStatements views = new ViewStatements(catalogs, access, queries);
+    this.data = data;
+    this.resubmitted = new ResubmittedWrites(catalogs, access);
+    this.catalog = new CatalogStatements(catalogs, access, data, views);
+    this.show =
+        new ShowStatements(
+            access,
+            queries,
+            new TableDescriptions(catalogs, access),
+            new TenantLists(meta, access, clusters, usage));
+    this.accessStatements = new AccessStatements(meta, access);
+    this.connectionStatements = new ConnectionStatements(catalogs, connections, databases);
+    this.columnRefresher = new ColumnRefresher(catalogs, connections, databases);
+    this.parameters = new StatementParameters(catalogs, access, sessions);
+  }
+
+  @Override
+  public Optional<Command> parse(String sql) {
+    return CommandParser.parse(sql);
+  }
+
+  @Override
+  public List<String> parameterTypes(Command command, QueryContext context) {
+    if (command instanceof ConnectionCommand.CreateConnection create) {
+      // A background statement is described before it is queued. Validate the settings now so that
+      // no password reaches the queue.
+      TableAccess.requireAdmin(context.caller(), create.kind());
+      var unused = ConnectionSettings.parse(create.name(), create.settings());
+    }
+    return parameters.types(command, context);
+  }
+
+  @Override
+  public boolean refreshColumns(Resolution resolution, QueryContext context) {
+    return columnRefresher.refresh(resolution, context);
+  }
+
+  @Override
+  public boolean supportsBatch(Command command) {
+    return ParameterRows.supports(command);
+  }
+
+  @Override
+  public CommandResult run(Command command, QueryContext context, Progress progress)
+      throws InterruptedException {
+    try {
+      return switch (command) {
+        case DataCommand change -> runOnce(change, change.table(), context, progress);
+        case TableCommand.CreateTableAs create ->
+            runOnce(create, create.table(), context, progress);
+        default -> dispatch(command, context, progress);
+      };
+    } catch (RuntimeException failure) {
+      // Iceberg reads manifests lazily, so a storage failure can surface in any statement.
+      throw StorageFailures.isUnavailable(failure)
+          ? StorageFailures.toWeirException(command.kind(), failure)
+          : failure;
+    }
+  }
+
+  /** Runs a write unless an execution with the same write ID has already committed. */
+  private CommandResult runOnce(
+      Command write, TableIdentifier table, QueryContext context, Progress progress)
+      throws InterruptedException {
+    OptionalLong before = resubmitted.findRows(table, context);
+    if (before.isPresent()) {
+      return CommandResults.count(before.getAsLong());
+    }
+    try {
+      return dispatch(write, context, progress);
+    } catch (WeirException failure) {
+      // An earlier execution of the same write may have committed in the meantime and caused this
+      // failure.
+      if (!CAUSED_BY_OTHER_COMMIT.contains(failure.code())) {
+        throw failure;
+      }
+      return CommandResults.count(resubmitted.findRows(table, context).orElseThrow(() -> failure));
+    }
+  }
+
+  private CommandResult dispatch(Command command, QueryContext context, Progress progress)
+      throws InterruptedException {
+    return switch (command) {
+      case DataCommand change -> toCommandResult(data.run(change, context, progress));
+      case TableCommand change -> catalog.run(change, context, progress);
+      case ShowCommand showCommand -> show.run(showCommand, context);
+      case AccessCommand change -> accessStatements.run(change, context);
+      case ConnectionCommand change -> connectionStatements.run(change, context, progress);
+      case SetCommand set -> CommandResults.status("max_threads = " + set.maxThreads());
+      default -> throw new IllegalArgumentException("unknown command kind: " + command.kind());
+    };
+  }
+
+  private static CommandResult toCommandResult(WriteResult result) {
+    if (result.rejectReport() == null && result.notes().isEmpty()) {
+      return CommandResults.count(result.rows());
+    }
+    return CommandResults.table(
+            "count", "BIGINT", "rejected", "BIGINT", "reject_report", "VARCHAR", "notes", "VARCHAR")
+        .add(
+            result.rows(),
+            result.rejectedRows(),
+            result.rejectReport(),
+            String.join("\n", result.notes()))
+        .result(result.rows());
+  }
+}

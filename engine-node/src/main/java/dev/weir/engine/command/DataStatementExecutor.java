@@ -1,0 +1,336 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview;
+import dev.weir.contracts.query.FileUpload;
+import dev.weir.contracts.query.Origin;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.load.BucketObjects;
+import dev.weir.engine.load.CopyFiles;
+import dev.weir.engine.load.FilePreviewer;
+import dev.weir.engine.load.LoadOptions;
+import dev.weir.engine.load.ParquetReader;
+import dev.weir.engine.load.TableLoader;
+import dev.weir.engine.load.upload.Upload;
+import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.write.CancellableSqlRunner;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.ComposedSql;
+import dev.weir.engine.write.InsertColumns;
+import dev.weir.engine.write.InsertRows;
+import dev.weir.engine.write.LoadRecord;
+import dev.weir.engine.write.MappedSource;
+import dev.weir.engine.write.ParameterRows;
+import dev.weir.engine.write.QuerySource;
+import dev.weir.engine.write.QuerySource.OpenQuery;
+import dev.weir.engine.write.RowChangeExecutor;
+import dev.weir.engine.write.RowPolicyCheck;
+import dev.weir.engine.write.RowReplacement;
+import dev.weir.engine.write.SingleRow;
+import dev.weir.engine.write.SqlFailures;
+import dev.weir.engine.write.StagedWork;
+import dev.weir.engine.write.StagingArea;
+import dev.weir.engine.write.TableAccess;
+import dev.weir.engine.write.TableCreator;
+import dev.weir.engine.write.TableDefinition;
+import dev.weir.engine.write.TableLayout;
+import dev.weir.engine.write.TableWriter;
+import dev.weir.engine.write.UpsertExecutor;
+import dev.weir.engine.write.VerifiedCommits;
+import dev.weir.engine.write.WriteEnginePool;
+import dev.weir.engine.write.WriteResult;
+import dev.weir.engine.write.maintenance.Compaction;
+import dev.weir.engine.write.maintenance.OrphanSweep;
+import dev.weir.engine.write.maintenance.Vacuum;
+import dev.weir.storage.ObjectStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes data modification statements: INSERT, COPY, UPDATE, DELETE, TRUNCATE and CREATE TABLE
+ * AS. Thread-safe.
+ */
+public final class DataStatementExecutor implements AutoCloseable {
+  private final WriteConfig config;
+  private final ObjectStore store;
+  private final StagingArea staging;
+  private final TableWriter writer;
+  private final RowReplacement replacement;
+  private final RowChangeExecutor changes;
+  private final UpsertExecutor upserts;
+  private final TableLoader loader;
+  private final Compaction compaction;
+  private final TableCreator creation;
+  private final TableAccess access;
+  private final CatalogProvider catalogs;
+  private final SessionOpener sessions;
+  private final UploadDirectory uploads;
+  private final BucketObjects bucket;
+  private final FilePreviewer previews;
+
+  private DataStatementExecutor(
+      WriteConfig config,
+      StagingArea staging,
+      ObjectStore store,
+      CatalogProvider catalogs,
+      TableAccess access,
+      SessionOpener sessions,
+      UploadDirectory uploads) {
+    this.config = config;
+    this.store = store;
+    this.staging = staging;
+    this.catalogs = catalogs;
+    this.access = access;
+    this.sessions = sessions;
+    this.uploads = uploads;
+    this.bucket = new BucketObjects(store, uploads);
+    this.writer = new TableWriter(new WriteEnginePool(config), staging, store, sessions);
+    this.replacement = new RowReplacement(writer);
+    this.changes = new RowChangeExecutor(writer, replacement, catalogs, access, sessions);
+    this.upserts = new UpsertExecutor(replacement, catalogs, sessions, config.commitAttemptsMax());
+    this.compaction = new Compaction(writer, catalogs, access);
+    this.creation = new TableCreator(catalogs, access);
+    this.previews = new FilePreviewer(writer, catalogs, access);
+    this.loader = new TableLoader(writer, replacement, catalogs, access, creation, sessions, store);
+  }
+
+  /**
+   * Opens this process's staging directory.
+   *
+   * @throws IOException if the directory cannot be created
+   */
+  public static DataStatementExecutor open(
+      WriteConfig config,
+      ObjectStore store,
+      CatalogProvider catalogs,
+      TableAccess access,
+      SessionOpener sessions,
+      UploadDirectory uploads)
+      throws IOException {
+    StagingArea staging = StagingArea.open(config.stagingFolder());
+    return new DataStatementExecutor(config, staging, store, catalogs, access, sessions, uploads);
+  }
+
+  /**
+   * Removes uncommitted files left by crashed processes. Called once after startup.
+   *
+   * @param service a caller who can see every table of the tenant
+   * @return the number of data files removed
+   */
+  public int sweepOrphans(Caller service) throws IOException {
+    return new OrphanSweep(store, catalogs.tables(service), catalogs.namespaces(service))
+        .sweep(config.stagingFolder(), config.orphanAgeMillis());
+  }
+
+  /**
+   * Returns the executor of VACUUM, which deletes orphan files that are not in any journal of this
+   * node.
+   */
+  public Vacuum vacuum() {
+    return new Vacuum(store, catalogs, access);
+  }
+
+  public TableCreator creation() {
+    return creation;
+  }
+
+  public TableLoader loader() {
+    return loader;
+  }
+
+  /**
+   * Executes a statement atomically.
+   *
+   * @throws WeirException if it fails; nothing was written
+   * @throws InterruptedException if it was cancelled; nothing was written
+   */
+  public WriteResult run(DataCommand command, QueryContext context, Progress progress)
+      throws InterruptedException {
+    String rows = context.request().parameterRows();
+    return rows == null
+        ? run(command, null, context, progress)
+        : runForRows(command, rows, context, progress);
+  }
+
+  private WriteResult runForRows(
+      DataCommand command, String reference, QueryContext context, Progress progress)
+      throws InterruptedException {
+    Upload upload =
+        uploads
+            .find(reference, context.caller())
+            .orElseThrow(
+                () ->
+                    new WeirException(
+                        ErrorCode.BAD_REQUEST,
+                        "the parameter rows of the batch are no longer available",
+                        "Send the batch again."));
+    try (StagedWork work = writer.begin(context)) {
+      // Sessions cannot read files outside the staging directory.
+      Path file = Files.copy(upload.file(), work.newPath("parameters"));
+      CancellableSqlRunner run = new CancellableSqlRunner(context, progress);
+      List<Map.Entry<String, String>> columns;
+      try (WriteEnginePool.Lease lease = writer.engine().lease()) {
+        columns = new ParquetReader(run, lease.connection(), file).columns();
+      }
+      List<String> types = columns.stream().map(Map.Entry::getValue).toList();
+      return run(command, new ParameterRows(file, types), context, progress);
+    } catch (IOException failure) {
+      throw SqlFailures.of(failure);
+    } catch (SQLException failure) {
+      throw SqlFailures.of(failure, config.stagingFolder());
+    }
+  }
+
+  private WriteResult run(
+      DataCommand command, @Nullable ParameterRows rows, QueryContext context, Progress progress)
+      throws InterruptedException {
+    return switch (command) {
+      case DataCommand.Insert insert -> insert(insert, rows, context, progress);
+      case DataCommand.Copy copy -> copy(copy, context, progress);
+      case DataCommand.Delete delete -> changes.delete(delete, rows, context, progress);
+      case DataCommand.Update update -> changes.update(update, rows, context, progress);
+      case DataCommand.Truncate truncate -> changes.truncate(truncate, context);
+    };
+  }
+
+  /**
+   * Compacts a table's small data files and files with deletes, without changing any rows.
+   *
+   * @throws WeirException if it fails; earlier commits are not rolled back
+   * @throws InterruptedException if it was cancelled; earlier commits are not rolled back
+   */
+  public Compaction.Outcome compact(TableIdentifier table, QueryContext context, Progress progress)
+      throws InterruptedException {
+    return compaction.run(table, context, progress);
+  }
+
+  private WriteResult insert(
+      DataCommand.Insert insert,
+      @Nullable ParameterRows rows,
+      QueryContext context,
+      Progress progress)
+      throws InterruptedException {
+    Relation relation =
+        access.require(insert.table(), RelationKind.TABLE, Privilege.INSERT, context);
+    if (insert.conflict() != null) {
+      return upserts.run(insert, relation, context, progress);
+    }
+    if (insert.orReplace()) {
+      TableAccess.requirePrivilege(relation, Privilege.UPDATE, context.caller());
+      RowPolicyCheck.requireUnrestricted(relation);
+    }
+    RowPolicyCheck check = RowPolicyCheck.of(relation, sessions);
+    TableIdentifier name = TableAccess.identifier(relation);
+    Table table = VerifiedCommits.load(catalogs, name, context);
+    List<String> columns = InsertColumns.of(insert, TableLayout.of(table));
+    InsertRows values = new InsertRows(insert, TableLayout.of(table));
+    ComposedSql text = query(insert, values, rows);
+    QueryContext bound = text.bind(context);
+    try {
+      OpenQuery query =
+          QuerySource.open(sessions, bound, text, new CancellableSqlRunner(bound, progress));
+      InsertColumns.requireMatching(columns, query);
+      try (MappedSource source = query.mapTo(columns)) {
+        query.reportLineage(progress, name, false, columns);
+        return insert.orReplace()
+            ? replacement.replace(table, source, LoadRecord.NONE, bound, progress)
+            : writer.append(table, source, check, LoadRecord.NONE, bound, progress);
+      }
+    } catch (WeirException failure) {
+      throw values.explain(failure, sessions, context);
+    }
+  }
+
+  private static ComposedSql query(
+      DataCommand.Insert insert, InsertRows values, @Nullable ParameterRows rows) {
+    SqlSlice row = rows == null ? null : SingleRow.of(insert.query());
+    return rows == null || row == null
+        ? values.addTo(new ComposedSql())
+        : new ComposedSql(rows)
+            .add("SELECT ")
+            .add(row)
+            .add("\n, " + ParameterRows.NUMBER + " FROM " + rows.placeholder());
+  }
+
+  /**
+   * Atomically creates a table with the columns and rows of a query.
+   *
+   * @param replace whether the table exists and the caller may replace it
+   */
+  public WriteResult createAs(
+      TableCommand.CreateTableAs command, boolean replace, QueryContext context, Progress progress)
+      throws InterruptedException {
+    TableIdentifier name = TableAccess.qualified(command.table(), context);
+    ComposedSql text = new ComposedSql().add(command.query());
+    QueryContext bound = text.bind(context);
+    OpenQuery query =
+        QuerySource.open(sessions, bound, text, new CancellableSqlRunner(bound, progress));
+    List<String> columns = query.columns().stream().map(Map.Entry::getKey).toList();
+    try (MappedSource source = query.mapTo(columns)) {
+      query.reportLineage(progress, name, true, columns);
+      TableDefinition definition = TableDefinition.derived(query.columns(), command.clauses());
+      Transaction transaction =
+          replace
+              ? creation.beginReplace(name, definition, context)
+              : creation.begin(name, definition, context);
+      return creation.finish(
+          transaction, () -> writer.create(transaction, source, LoadRecord.NONE, bound, progress));
+    }
+  }
+
+  private WriteResult copy(DataCommand.Copy copy, QueryContext context, Progress progress)
+      throws InterruptedException {
+    LoadOptions options = LoadOptions.of(copy.options(), copy.columns(), toolOf(copy, context));
+    try (CopyFiles files = new CopyFiles(uploads, bucket, config.importFolders())) {
+      return loader.load(
+          context, copy.table(), files.open(copy.files(), context), options, progress);
+    }
+  }
+
+  /**
+   * Returns the client whose option syntax messages should use. For an upload, the user did not
+   * write the COPY statement.
+   */
+  private static FileOption.Tool toolOf(DataCommand.Copy copy, QueryContext context) {
+    if (!copy.files().getFirst().startsWith(UploadDirectory.REFERENCE_PREFIX)) {
+      return FileOption.Tool.SQL;
+    }
+    return context.origin().kind() == Origin.Kind.CLI
+        ? FileOption.Tool.COMMAND
+        : FileOption.Tool.REST;
+  }
+
+  /** Previews how a file would be loaded. */
+  public FilePreview preview(FileUpload request, Upload file) throws InterruptedException {
+    return previews.of(request, file);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      staging.close();
+    } finally {
+      writer.engine().close();
+    }
+  }
+}

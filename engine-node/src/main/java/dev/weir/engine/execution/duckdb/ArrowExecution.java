@@ -1,0 +1,138 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.result.ArrowDrain;
+import dev.weir.engine.result.BatchSink;
+import java.io.IOException;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.ipc.ArrowReader;
+import org.apache.arrow.vector.types.pojo.Schema;
+import org.duckdb.DuckDBPreparedStatement;
+import org.duckdb.DuckDBResultSet;
+import org.duckdb.ProfilerPrintFormat;
+import org.jspecify.annotations.Nullable;
+
+/** Executes a session's statement and streams its Arrow batches to a sink as they are produced. */
+public final class ArrowExecution {
+  /**
+   * Rows per batch: large enough to reach 7 million rows per second, small enough for streaming.
+   */
+  private static final long BATCH_ROWS = 65_536;
+
+  /** The generic message that the JDBC driver reports in place of the real error. */
+  private static final String MASKED_ERROR_MESSAGE = "Invalid result set";
+
+  private ArrowExecution() {}
+
+  /**
+   * Executes the statement and returns its profile.
+   *
+   * @param parameters parameter values, in order
+   * @param allocator allocates the batches
+   * @throws WeirException if the statement fails
+   * @throws IOException if the sink fails
+   */
+  public static RunProfile run(
+      DuckSession session,
+      List<@Nullable Object> parameters,
+      BufferAllocator allocator,
+      BatchSink sink)
+      throws IOException {
+    FailureTrackingSink tracked = new FailureTrackingSink(sink);
+    try {
+      PreparedStatement statement = session.prepared();
+      ParameterBinding.bind(statement, parameters);
+      session.markRunning(statement);
+      try (ResultSet result = statement.executeQuery();
+          ArrowReader reader =
+              (ArrowReader)
+                  result.unwrap(DuckDBResultSet.class).arrowExportStream(allocator, BATCH_ROWS)) {
+        ArrowDrain.drain(reader, typeNames(result.getMetaData()), allocator, tracked);
+        tracked.end();
+      } finally {
+        session.markStopped();
+      }
+      return profile(session);
+    } catch (SQLException e) {
+      throw session.failure(recoverError(session, parameters, e));
+    } catch (IOException e) {
+      // DuckDB errors in the middle of a result surface as IOExceptions of the Arrow reader.
+      if (tracked.failed) {
+        throw e;
+      }
+      throw session.failure(new SQLException(e.getMessage(), e));
+    }
+  }
+
+  /**
+   * Recovers the real error of a statement. With streamed results, the JDBC driver loses an error
+   * that occurs before the first row. Running the statement again through {@code query()} exposes
+   * the error, and fails just as early.
+   */
+  private static SQLException recoverError(
+      DuckSession session, List<@Nullable Object> parameters, SQLException masked) {
+    if (!String.valueOf(masked.getMessage()).contains(MASKED_ERROR_MESSAGE)) {
+      return masked;
+    }
+    try (DuckDBPreparedStatement again = session.connection().prepare(session.sql())) {
+      ParameterBinding.bind(again, parameters);
+      session.markRunning(again);
+      again.query().close();
+      return masked;
+    } catch (SQLException failure) {
+      return failure;
+    } finally {
+      session.markStopped();
+    }
+  }
+
+  private static List<String> typeNames(ResultSetMetaData meta) throws SQLException {
+    List<String> names = new ArrayList<>();
+    for (int i = 1; i <= meta.getColumnCount(); i++) {
+      names.add(meta.getColumnTypeName(i));
+    }
+    return names;
+  }
+
+  private static RunProfile profile(DuckSession session) throws SQLException {
+    return RunProfile.parse(session.connection().getProfilingInformation(ProfilerPrintFormat.JSON));
+  }
+
+  /** Records whether an exception came from the sink, to distinguish it from the reader's. */
+  private static final class FailureTrackingSink implements BatchSink {
+    private final BatchSink sink;
+    private boolean failed;
+
+    FailureTrackingSink(BatchSink sink) {
+      this.sink = sink;
+    }
+
+    @Override
+    public void start(Schema schema) throws IOException {
+      failed = true;
+      sink.start(schema);
+      failed = false;
+    }
+
+    @Override
+    public void batch(VectorSchemaRoot batch) throws IOException {
+      failed = true;
+      sink.batch(batch);
+      failed = false;
+    }
+
+    @Override
+    public void end() throws IOException {
+      failed = true;
+      sink.end();
+      failed = false;
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.engine.v1.Neighbour;
+import dev.weir.engine.planner.FileRead;
+import dev.weir.storage.ObjectStore;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Makes data files available at local paths that DuckDB can read. Thread-safe. */
+public interface DataFileLocator {
+
+  /** Pins local files in place until closed. Must be closed exactly once. */
+  interface Lease extends AutoCloseable {
+    /**
+     * Returns the local files that hold the requested rows of a data file, in row order. They may
+     * hold other rows of the data file too.
+     */
+    List<String> pathsOf(String location);
+
+    /**
+     * Returns the bytes downloaded for this lease. Downloads started by other leases are not
+     * counted.
+     */
+    long bytesFetched();
+
+    /**
+     * Marks the cached copies for verification before their next use, after DuckDB failed to read
+     * them.
+     *
+     * @return whether the lease holds any cached copies, in which case a retry may succeed
+     */
+    boolean markSuspect();
+
+    @Override
+    void close();
+  }
+
+  /**
+   * Downloads the required parts of the files unless they are cached, and pins them.
+   *
+   * @param deadline when to stop waiting for downloads
+   * @param peer a peer node that may have the missing data; null for none
+   * @throws dev.weir.contracts.error.WeirException CORRUPT_DATA_FILE if a file is missing or does
+   *     not match its manifest entry, DISK_FULL if the files do not all fit, DEADLINE_EXCEEDED,
+   *     CANCELLED if the thread is interrupted, UNAVAILABLE
+   */
+  Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour peer);
+
+  /** Leases the files without consulting a peer node. */
+  default Lease lease(Collection<FileRead> reads, Instant deadline) {
+    return lease(reads, deadline, null);
+  }
+
+  /**
+   * Prefetches the required parts of the files into free cache space, without pinning them.
+   *
+   * @return false if there is no room without evicting other files
+   * @throws dev.weir.contracts.error.WeirException as for {@link #lease}
+   */
+  boolean load(Collection<FileRead> reads, Instant deadline);
+
+  /**
+   * Returns the local file that holds a data file's footer; valid while a lease holds the data
+   * file. It also holds the column data, unless {@link Lease#pathsOf} returns other paths.
+   */
+  String pathOf(String location);
+
+  /**
+   * Returns whether a list of paths, as printed by DuckDB, starts with the local file for {@code
+   * location}.
+   */
+  boolean startsWithFile(String paths, String location);
+
+  /** Returns an implementation that reads files in place, for a store that is a local directory. */
+  static DataFileLocator inPlace(ObjectStore store) {
+    return new InPlaceFileLocator(store);
+  }
+}

@@ -1,0 +1,290 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
+import dev.weir.engine.federation.ConnectionSettings;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalCatalog;
+import dev.weir.engine.federation.ExternalCatalog.TableName;
+import dev.weir.engine.federation.ExternalColumn;
+import dev.weir.engine.federation.ExternalDatabases;
+import dev.weir.engine.federation.ExternalQuery;
+import dev.weir.engine.federation.ExternalRows;
+import dev.weir.engine.federation.ExternalSession;
+import dev.weir.engine.federation.ExternalTableColumns;
+import dev.weir.engine.planner.HotScan;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.types.Types.NestedField;
+import org.duckdb.DuckDBAppender;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches rows of external tables into DuckDB before the statement that needs them runs. DuckDB's
+ * shared threads therefore never wait for an external database, and a statement that references a
+ * table twice sees the same rows. The rows are stored like intermediate results: in memory,
+ * spilling to disk beyond the memory limit. Thread-safe.
+ */
+public final class ExternalTableFetcher {
+  /** Prefix of the names of the DuckDB databases that hold fetched rows. */
+  static final String PREFIX = "weir_outside_";
+
+  private static final String TABLE = ".main.t";
+  private static final String VIEW = ".main.v";
+
+  private final DuckEngine engine;
+  private final ConnectionStore connections;
+  private final ExternalDatabases databases;
+  private final AtomicLong number = new AtomicLong();
+
+  public ExternalTableFetcher(
+      DuckEngine engine, ConnectionStore connections, ExternalDatabases databases) {
+    this.engine = engine;
+    this.connections = connections;
+    this.databases = databases;
+  }
+
+  /**
+   * The rows and columns to fetch from a table.
+   *
+   * @param columns field IDs of the columns that the statement may read
+   * @param condition predicate that every useful row satisfies
+   * @param rowLimit number of rows that suffices for the statement; 0 for all rows
+   * @param schemaOnly whether only the schema is needed, in which case the database is not queried
+   */
+  record FetchRequest(
+      Set<Integer> columns, Expression condition, long rowLimit, boolean schemaOnly) {}
+
+  /** The fetched rows of one table, which are dropped on close. */
+  private final class Fetched implements HotTables.Lease {
+    private final String name;
+    private final HotScan scan;
+
+    Fetched(String name, HotScan scan) {
+      this.name = name;
+      this.scan = scan;
+    }
+
+    @Override
+    public HotScan scan() {
+      return scan;
+    }
+
+    @Override
+    public void invalidate() {}
+
+    @Override
+    public void close() {
+      try {
+        run("DETACH " + name);
+      } catch (SQLException e) {
+        throw DuckErrors.plain(e);
+      }
+    }
+  }
+
+  /**
+   * Fetches the requested rows of a table into DuckDB.
+   *
+   * @throws WeirException as for {@link ExternalDatabases#call}; RESULT_TOO_LARGE
+   */
+  HotTables.Lease fetch(ResolvedExternalTable table, FetchRequest request, Instant deadline) {
+    ConnectionSettings settings = connections.require(table.connection());
+    List<NestedField> all = table.schema().columns();
+    List<NestedField> needed =
+        all.stream().filter(column -> request.columns().contains(column.fieldId())).toList();
+    // If the statement needs no column, as with count(*), fetch the first column to count the rows.
+    List<NestedField> columns = needed.isEmpty() ? all.subList(0, 1) : needed;
+    ExternalQuery query =
+        ExternalQuery.of(settings, table, columns, request.condition(), request.rowLimit());
+    String name = PREFIX + number.incrementAndGet();
+    HotScan scan =
+        new HotScan(
+            name + VIEW,
+            columns.stream().map(NestedField::fieldId).collect(Collectors.toSet()),
+            query.sql(),
+            List.of());
+    Map<Integer, ExternalColumn> sources = ExternalColumn.of(table);
+    List<FetchedColumn> copies = new ArrayList<>();
+    for (NestedField column : columns) {
+      ExternalColumn source = sources.get(column.fieldId());
+      copies.add(
+          new FetchedColumn(
+              table.name().toString(), column.name(), source, settings.type().conversion(source)));
+    }
+    if (request.schemaOnly()) {
+      boolean ignored = callDuckDb(() -> createDatabase(name, copies));
+      return new Fetched(name, scan);
+    }
+    return databases.call(
+        settings,
+        deadline,
+        session -> fill(new Fetched(name, scan), table, settings, copies, session, query),
+        HotTables.Lease::close);
+  }
+
+  private HotTables.Lease fill(
+      Fetched table,
+      ResolvedExternalTable source,
+      ConnectionSettings settings,
+      List<FetchedColumn> columns,
+      ExternalSession session,
+      ExternalQuery query)
+      throws SQLException {
+    ExternalRows rows = settings.type().rows(session, query);
+    boolean created = false;
+    boolean done = false;
+    try {
+      created = callDuckDb(() -> createDatabase(table.name, columns));
+      append(table.name, settings, columns, rows);
+      requireUnchanged(source, settings, session);
+      boolean ignored = callDuckDb(() -> defineView(table.name, columns));
+      done = true;
+      return new Fetched(
+          table.name,
+          table.scan.withWarnings(
+              columns.stream().flatMap(column -> column.warning().stream()).toList()));
+    } finally {
+      if (created && !done) {
+        table.close();
+      }
+    }
+  }
+
+  /**
+   * Verifies that the table's columns still match the catalog, because converting rows to stale
+   * types may have rounded values. Runs after the read so that a concurrent change cannot go
+   * unnoticed.
+   */
+  private static void requireUnchanged(
+      ResolvedExternalTable table, ConnectionSettings settings, ExternalSession session)
+      throws SQLException {
+    Optional<ExternalTableColumns> current =
+        ExternalCatalog.findColumns(settings, session, TableName.of(table));
+    if (current.isPresent() && !current.get().matches(table)) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "the columns of " + table.name() + " have changed in the database",
+          "Run the statement again. If the error persists, apply the Connection again.");
+    }
+  }
+
+  private boolean createDatabase(String name, List<FetchedColumn> columns) throws SQLException {
+    String table =
+        columns.stream()
+            .map(FetchedColumn::definition)
+            .collect(Collectors.joining(", ", "CREATE TABLE " + name + TABLE + " (", ")"));
+    run("ATTACH ':memory:' AS " + name);
+    boolean done = false;
+    try {
+      run(table);
+      done = defineView(name, columns);
+      return done;
+    } finally {
+      if (!done) {
+        run("DETACH " + name);
+      }
+    }
+  }
+
+  /** Defines the view that casts the JSON-encoded list columns to their list types. */
+  private boolean defineView(String name, List<FetchedColumn> columns) throws SQLException {
+    run(
+        columns.stream()
+            .map(FetchedColumn::selectItem)
+            .collect(
+                Collectors.joining(
+                    ", ",
+                    "CREATE OR REPLACE VIEW " + name + VIEW + " AS SELECT ",
+                    " FROM " + name + TABLE)));
+    return true;
+  }
+
+  private void append(
+      String name, ConnectionSettings settings, List<FetchedColumn> columns, ExternalRows rows)
+      throws SQLException {
+    DuckDBConnection connection = callDuckDb(engine::borrow);
+    boolean done = false;
+    try {
+      DuckDBAppender appender = callDuckDb(() -> connection.createAppender(name, "main", "t"));
+      @Nullable Object[] row = new Object[columns.size()];
+      for (long count = 1; rows.next(); count++) {
+        if (count > settings.rowsMax()) {
+          throw tooManyRows(settings);
+        }
+        for (int i = 0; i < row.length; i++) {
+          row[i] = columns.get(i).read(rows, i + 1);
+        }
+        callDuckDb(() -> append(appender, columns, row));
+      }
+      callDuckDb(
+          () -> {
+            appender.close();
+            return appender;
+          });
+      done = true;
+    } finally {
+      // After a failure the connection is closed, which discards the appender's unflushed rows.
+      engine.release(connection, done);
+    }
+  }
+
+  private static WeirException tooManyRows(ConnectionSettings settings) {
+    return new WeirException(
+        ErrorCode.RESULT_TOO_LARGE,
+        "the statement needs more than "
+            + settings.rowsMax()
+            + " rows from a table of the connection "
+            + settings.name(),
+        "Add filters that compare columns with constants, so that the external database"
+            + " applies them, or increase the connection's rowsMax.");
+  }
+
+  private static DuckDBAppender append(
+      DuckDBAppender appender, List<FetchedColumn> columns, @Nullable Object[] row)
+      throws SQLException {
+    var unused = appender.beginRow();
+    for (int i = 0; i < row.length; i++) {
+      unused = columns.get(i).append(appender, row[i]);
+    }
+    return appender.endRow();
+  }
+
+  private void run(String sql) throws SQLException {
+    DuckDBConnection connection = engine.borrow();
+    boolean usable = false;
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+      usable = true;
+    } finally {
+      engine.release(connection, usable);
+    }
+  }
+
+  private interface Call<T> {
+    T run() throws SQLException;
+  }
+
+  /**
+   * Runs a DuckDB call and translates its errors, so that they are not attributed to the external
+   * database.
+   */
+  private static <T> T callDuckDb(Call<T> call) {
+    try {
+      return call.run();
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    }
+  }
+}

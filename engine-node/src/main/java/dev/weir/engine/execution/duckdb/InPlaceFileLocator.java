@@ -1,0 +1,82 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.contracts.engine.v1.Neighbour;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.planner.FileRead;
+import dev.weir.storage.ObjectStore;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads data files in place from a store that is a local directory. The files are immutable, so
+ * they need no pinning.
+ */
+final class InPlaceFileLocator implements DataFileLocator {
+  private final ObjectStore store;
+  private final Lease noOpLease = new NoOpLease();
+
+  InPlaceFileLocator(ObjectStore store) {
+    this.store = store;
+  }
+
+  @Override
+  public Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour neighbour) {
+    return noOpLease;
+  }
+
+  @Override
+  public boolean load(Collection<FileRead> reads, Instant deadline) {
+    return true;
+  }
+
+  @Override
+  public String pathOf(String location) {
+    try {
+      return store
+          .localPath(store.keyOf(location))
+          .map(Path::toString)
+          .orElseThrow(() -> corrupt("a data file of the table is missing", null));
+    } catch (IllegalArgumentException e) {
+      throw corrupt("a data file of the table is outside the warehouse's object store", e);
+    }
+  }
+
+  @Override
+  public boolean startsWithFile(String paths, String location) {
+    int scheme = location.indexOf("://");
+    return paths.startsWith(scheme < 0 ? location : location.substring(scheme + 3));
+  }
+
+  private static WeirException corrupt(String message, @Nullable Throwable cause) {
+    return new WeirException(
+        ErrorCode.CORRUPT_DATA_FILE,
+        message,
+        "Read an older snapshot with AT, or restore the file.",
+        cause);
+  }
+
+  /** A lease that pins nothing. */
+  private final class NoOpLease implements Lease {
+    @Override
+    public List<String> pathsOf(String location) {
+      return List.of(pathOf(location));
+    }
+
+    @Override
+    public long bytesFetched() {
+      return 0;
+    }
+
+    @Override
+    public boolean markSuspect() {
+      return false;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

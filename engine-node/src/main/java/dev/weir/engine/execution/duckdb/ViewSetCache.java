@@ -1,0 +1,219 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.sql.SqlText;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.duckdb.DuckDBConnection;
+
+/**
+ * An LRU cache of in-memory DuckDB databases, each holding only the views of one statement, with
+ * connections whose search path points to it. Statements that need identical views share a
+ * database. Unused databases are detached when the cache is full. Thread-safe.
+ */
+final class ViewSetCache {
+  /** Prefix of the names of view databases. */
+  static final String PREFIX = "weir_views_";
+
+  private static final String DEFAULT_SEARCH_PATH = "memory.main";
+
+  /** Idle connections retained per database, ready for the next statement. */
+  private static final int IDLE_CONNECTIONS_MAX = 4;
+
+  private static final class Entry {
+    private int users;
+    private boolean created;
+    private boolean singleUse;
+    private final Deque<DuckDBConnection> idle = new ArrayDeque<>();
+  }
+
+  /**
+   * A connection that resolves the views without a database qualifier.
+   *
+   * @param database the database that holds the views
+   */
+  record Lease(String database, DuckDBConnection connection) {}
+
+  private final DuckEngine engine;
+  private final int idleMax;
+  private final Map<String, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+
+  /**
+   * Creates the cache.
+   *
+   * @param idleMax number of databases above which unused databases are detached
+   */
+  ViewSetCache(DuckEngine engine, int idleMax) {
+    this.engine = engine;
+    this.idleMax = idleMax;
+  }
+
+  /**
+   * Leases a connection to the database with the views of {@code template}, creating the database
+   * if necessary. The caller must release the lease.
+   *
+   * @param template SQL with {@link ViewSetSql#DATABASE} as a placeholder for the database
+   * @param namespace the namespace for unqualified names
+   * @param singleUse whether the views are specific to this statement, so that the database is
+   *     detached on release
+   */
+  Lease acquire(String template, String namespace, boolean singleUse) throws SQLException {
+    String name = PREFIX + hash(template + '\n' + namespace);
+    Entry entry;
+    DuckDBConnection ready;
+    synchronized (this) {
+      entry = entries.computeIfAbsent(name, key -> new Entry());
+      entry.users++;
+      entry.singleUse = singleUse;
+      ready = entry.idle.pollFirst();
+    }
+    if (ready != null) {
+      engine.unpark(ready);
+      return new Lease(name, ready);
+    }
+    DuckDBConnection connection = null;
+    boolean done = false;
+    try {
+      connection = engine.borrow();
+      synchronized (entry) {
+        if (!entry.created) {
+          createDatabase(connection, name, template);
+          entry.created = true;
+        }
+      }
+      setSearchPath(connection, name + "." + SqlText.name(namespace) + "," + DEFAULT_SEARCH_PATH);
+      done = true;
+      return new Lease(name, connection);
+    } finally {
+      if (!done) {
+        if (connection != null) {
+          engine.release(connection, false);
+        }
+        releaseDatabase(name);
+      }
+    }
+  }
+
+  /**
+   * Releases a lease and detaches surplus databases.
+   *
+   * @param usable false to close the connection
+   */
+  void release(Lease lease, boolean usable) throws SQLException {
+    boolean retained = false;
+    if (usable) {
+      synchronized (this) {
+        Entry entry = entries.get(lease.database());
+        retained = !entry.singleUse && entry.idle.size() < IDLE_CONNECTIONS_MAX;
+        if (retained) {
+          engine.park(lease.connection());
+          entry.idle.addFirst(lease.connection());
+        }
+      }
+    }
+    if (!retained) {
+      releaseConnection(lease.connection(), usable);
+    }
+    releaseDatabase(lease.database());
+  }
+
+  private void releaseConnection(DuckDBConnection connection, boolean usable) throws SQLException {
+    boolean reset = false;
+    try {
+      if (usable) {
+        setSearchPath(connection, DEFAULT_SEARCH_PATH);
+        reset = true;
+      }
+    } finally {
+      engine.release(connection, reset);
+    }
+  }
+
+  private void releaseDatabase(String name) throws SQLException {
+    List<String> surplus = new ArrayList<>();
+    synchronized (this) {
+      Entry entry = entries.get(name);
+      entry.users--;
+      if (entry.users == 0 && (entry.singleUse || !entry.created)) {
+        entries.remove(name);
+        if (entry.created) {
+          surplus.add(name);
+        }
+      }
+      List<DuckDBConnection> freed = new ArrayList<>();
+      Iterator<Map.Entry<String, Entry>> oldest = entries.entrySet().iterator();
+      int excess = entries.size() - idleMax;
+      while (excess > 0 && oldest.hasNext()) {
+        Map.Entry<String, Entry> candidate = oldest.next();
+        if (candidate.getValue().users == 0) {
+          surplus.add(candidate.getKey());
+          freed.addAll(candidate.getValue().idle);
+          oldest.remove();
+          excess--;
+        }
+      }
+      for (DuckDBConnection connection : freed) {
+        engine.unpark(connection);
+        releaseConnection(connection, true);
+      }
+      // Detach under the lock, so that no thread recreates a database while it is being detached.
+      if (!surplus.isEmpty()) {
+        detach(surplus);
+      }
+    }
+  }
+
+  private void detach(List<String> databases) throws SQLException {
+    DuckDBConnection connection = engine.borrow();
+    boolean usable = false;
+    try (Statement statement = connection.createStatement()) {
+      for (String database : databases) {
+        statement.execute("DETACH " + database);
+      }
+      usable = true;
+    } finally {
+      engine.release(connection, usable);
+    }
+  }
+
+  private static void setSearchPath(DuckDBConnection connection, String path) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET search_path = " + SqlText.string(path));
+    }
+  }
+
+  private static void createDatabase(DuckDBConnection connection, String name, String template)
+      throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("ATTACH ':memory:' AS " + name);
+      try {
+        statement.execute(template.replace(ViewSetSql.DATABASE, name));
+      } catch (SQLException e) {
+        try (Statement cleanup = connection.createStatement()) {
+          cleanup.execute("DETACH " + name);
+        }
+        throw e;
+      }
+    }
+  }
+
+  private static String hash(String template) {
+    try {
+      byte[] digest =
+          MessageDigest.getInstance("SHA-256").digest(template.getBytes(StandardCharsets.UTF_8));
+      return HexFormat.of().formatHex(digest, 0, 12);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
+    }
+  }
+}

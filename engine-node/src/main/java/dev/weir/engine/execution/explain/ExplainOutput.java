@@ -1,0 +1,112 @@
+package dev.weir.engine.execution.explain;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.engine.execution.duckdb.RunProfile;
+import dev.weir.engine.planner.StatementPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Formats EXPLAIN output, with operators from DuckDB's plan and files and bytes from Weir's plan.
+ * Stateless.
+ */
+public final class ExplainOutput {
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
+  private static final double MICROS_PER_MILLI = 1e3;
+
+  private ExplainOutput() {}
+
+  /**
+   * Returns the lines of EXPLAIN.
+   *
+   * @param planJson the output of DuckDB's EXPLAIN (FORMAT JSON)
+   * @param bytesRead provides the statement's tables
+   * @param columns the statement's result columns
+   */
+  public static List<String> plan(
+      String planJson,
+      StatementPlan plan,
+      BytesReadEstimator bytesRead,
+      List<ResultColumn> columns,
+      boolean usesNumbers) {
+    List<TableRead> tables = bytesRead.tables(plan);
+    List<String> lines =
+        new PlanFormatter(tables, null, columns, usesNumbers, plan.resolution().hasRowFilter())
+            .write(shape(planJson));
+    addTables(lines, tables, plan);
+    return lines;
+  }
+
+  /** Returns the lines of EXPLAIN ANALYZE. */
+  public static List<String> analysis(
+      RunProfile profile,
+      StatementPlan plan,
+      BytesReadEstimator bytesRead,
+      List<ResultColumn> columns,
+      boolean usesNumbers) {
+    List<TableRead> tables = bytesRead.tables(plan);
+    List<String> lines =
+        new PlanFormatter(tables, bytesRead, columns, usesNumbers, plan.resolution().hasRowFilter())
+            .write(PlanSimplifier.of(PlanNode.of(profile.plan())));
+    addTables(lines, tables, plan);
+    if (plan.resolution().hasRowFilter()) {
+      return lines;
+    }
+    JsonNode query = profile.root().path("query");
+    lines.add(
+        String.format(
+            Locale.ROOT,
+            "Run: rows scanned=%d, row groups=%d/%d, bytes read=%d, cpu=%.2f ms",
+            profile.rowsScanned(),
+            query.path("total_row_groups_scanned").asLong(),
+            query.path("total_row_groups_to_scan").asLong(),
+            bytesRead.of(profile, plan),
+            profile.cpuMicros() / MICROS_PER_MILLI));
+    return lines;
+  }
+
+  /** Returns the lines of EXPLAIN PIPELINE. */
+  public static List<String> pipeline(String planJson, int threads) {
+    return new PipelineFormatter(threads).write(shape(planJson));
+  }
+
+  private static PlanNode shape(String planJson) {
+    try {
+      JsonNode tree = JSON.readTree(planJson);
+      return PlanSimplifier.of(PlanNode.of(tree.isArray() ? tree.path(0) : tree));
+    } catch (JsonProcessingException e) {
+      throw new WeirException(
+          ErrorCode.INTERNAL, "cannot parse the SQL engine's query plan", null, e);
+    }
+  }
+
+  private static void addTables(List<String> lines, List<TableRead> tables, StatementPlan plan) {
+    List<String> read =
+        new ArrayList<>(
+            tables.stream().map(table -> table.line(plan.resolution().hasRowFilter())).toList());
+    plan.hot()
+        .forEach(
+            (key, scan) -> {
+              if (scan.externalSql() != null) {
+                read.add(
+                    plan.resolution().relations().get(key).name()
+                        + ": remote query "
+                        + scan.externalSql());
+              }
+            });
+    if (!read.isEmpty()) {
+      lines.add("Tables:");
+      read.forEach(line -> lines.add("  " + line));
+    }
+    if (plan.resolution().hasRowFilter()) {
+      lines.add("Row counts are hidden, because a row filter applies.");
+    }
+  }
+}

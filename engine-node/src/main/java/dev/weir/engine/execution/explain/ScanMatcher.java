@@ -1,0 +1,123 @@
+package dev.weir.engine.execution.explain;
+
+import dev.weir.engine.execution.duckdb.DeletedRows;
+import dev.weir.engine.execution.duckdb.HotDatabase;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.iceberg.types.TypeUtil;
+import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Matches the scan operators of a plan to the tables and columns that they read. Each instance
+ * handles one plan.
+ */
+final class ScanMatcher {
+
+  private final List<TableRead> tables;
+  private final List<TableRead> unmatched;
+
+  ScanMatcher(Collection<TableRead> tables) {
+    this.tables = List.copyOf(tables);
+    this.unmatched = new ArrayList<>(tables);
+  }
+
+  /** Returns whether a plan leaf reads a table, from Parquet files or from the hot tier. */
+  static boolean isTable(PlanNode node) {
+    return (node.name().equals("READ_PARQUET") && !isDeletes(node)) || isHot(node);
+  }
+
+  /** Returns whether a plan leaf reads a table's deleted row numbers. */
+  static boolean isDeletes(PlanNode node) {
+    return node.strings("Projections").contains(DeletedRows.ROW);
+  }
+
+  /** Returns whether a plan leaf reads a hot tier table. */
+  static boolean isHot(PlanNode node) {
+    return node.strings("Table").stream().anyMatch(HotDatabase::isRelation);
+  }
+
+  /**
+   * Returns the table that a scan reads, or null if none matches. Must be called only once per
+   * scan.
+   */
+  @Nullable TableRead claim(PlanNode scan) {
+    if (isHot(scan)) {
+      String relation = scan.strings("Table").getFirst();
+      return tables.stream()
+          .filter(read -> read.hot() != null && read.hot().relation().equals(relation))
+          .findFirst()
+          .orElse(null);
+    }
+    // An executed plan lists its file names.
+    String files = String.join(", ", scan.strings("Filename(s)"));
+    if (!files.isEmpty()) {
+      return tables.stream().filter(read -> read.hasFile(files)).findFirst().orElse(null);
+    }
+    List<String> projected = scan.strings("Projections");
+    for (TableRead read : unmatched) {
+      if (projected.stream().allMatch(column -> read.find(column) != null)) {
+        if (unmatched.size() > 1) {
+          unmatched.remove(read);
+        }
+        return read;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns the columns that a scan projects or filters on, omitting fields nested in another
+   * returned column.
+   */
+  static List<NestedField> columns(PlanNode scan, TableRead read) {
+    Set<NestedField> used = new LinkedHashSet<>();
+    for (String column : scan.strings("Projections")) {
+      NestedField field = read.find(column);
+      if (field != null) {
+        used.add(field);
+      }
+    }
+    for (String filter : scan.strings("Filters")) {
+      String text = withoutStrings(filter);
+      String folded = text.toLowerCase(Locale.ROOT);
+      TypeUtil.indexByName(read.table().schema().asStruct())
+          .forEach(
+              (name, id) -> {
+                if (folded.contains(name.toLowerCase(Locale.ROOT)) && isNamed(text, name)) {
+                  used.add(read.table().schema().findField(id));
+                }
+              });
+    }
+    return used.stream().filter(field -> used.stream().noneMatch(read.encloses(field))).toList();
+  }
+
+  /**
+   * Returns whether a filter references a column. {@code s.x} references the field x of s, not s
+   * itself.
+   */
+  private static boolean isNamed(String filter, String column) {
+    return Pattern.compile(
+            "(?<![\\p{L}\\p{N}_.])" + Pattern.quote(column) + "(?![\\p{L}\\p{N}_]|\\.[\\p{L}_])",
+            Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
+        .matcher(filter)
+        .find();
+  }
+
+  private static String withoutStrings(String filter) {
+    StringBuilder text = new StringBuilder(filter);
+    for (Token token : SqlLexer.tokenize(filter).reversed()) {
+      if (token.kind() == Token.Kind.STRING) {
+        text.replace(token.start(), token.end(), "''");
+      }
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,96 @@
+package dev.weir.engine.federation;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.PutCondition;
+import dev.weir.storage.StorageFailures;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stores connection settings in the object store, where all nodes can read them. They are not in
+ * the catalog, because users with the CREATE privilege can write to it. Thread-safe.
+ */
+public final class ConnectionStore {
+  private static final String KEY_PREFIX = "connections/";
+  private static final String KEY_SUFFIX = ".json";
+
+  /** Maximum number of connections that are listed. */
+  private static final int CONNECTIONS_MAX = 1_000;
+
+  private final ObjectStore store;
+
+  public ConnectionStore(ObjectStore store) {
+    this.store = store;
+  }
+
+  /** Returns the connection with the given name, if it exists. */
+  public Optional<ConnectionSettings> find(String name) {
+    try (InputStream in = store.open(KEY_PREFIX + name + KEY_SUFFIX, 0)) {
+      String json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return Optional.of(ConnectionSettings.parse(name, json));
+    } catch (NoSuchFileException none) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("reading the connection " + name, e);
+    }
+  }
+
+  /** Like {@link #find}, but throws RESOURCE_NOT_FOUND if the connection does not exist. */
+  public ConnectionSettings require(String name) {
+    return find(name).orElseThrow(() -> notFound(name));
+  }
+
+  /** Returns the error for a connection that does not exist. */
+  public static WeirException notFound(String name) {
+    return new WeirException(
+        ErrorCode.RESOURCE_NOT_FOUND,
+        "there is no connection " + name,
+        "Run SHOW CONNECTIONS to list the connections.");
+  }
+
+  /** Returns all connections, ordered by name. */
+  public List<ConnectionSettings> list() {
+    List<ConnectionSettings> all = new ArrayList<>();
+    try {
+      for (ObjectInfo object : store.list(KEY_PREFIX, "", CONNECTIONS_MAX)) {
+        String key = object.key();
+        if (key.endsWith(KEY_SUFFIX)) {
+          find(key.substring(KEY_PREFIX.length(), key.length() - KEY_SUFFIX.length()))
+              .ifPresent(all::add);
+        }
+      }
+      return all;
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("listing the connections", e);
+    }
+  }
+
+  /** Creates or replaces a connection. */
+  public void put(ConnectionSettings settings) {
+    try {
+      var unused =
+          store.put(
+              KEY_PREFIX + settings.name() + KEY_SUFFIX,
+              settings.toJson().getBytes(StandardCharsets.UTF_8),
+              PutCondition.NONE);
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("writing the connection " + settings.name(), e);
+    }
+  }
+
+  public void delete(String name) {
+    try {
+      store.delete(List.of(KEY_PREFIX + name + KEY_SUFFIX));
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("deleting the connection " + name, e);
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package dev.weir.engine.federation;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables of an external database.
+ *
+ * @param server the product name and version that the server reports
+ * @param tables the tables by their names in that database
+ */
+public record ExternalCatalog(String server, Map<TableName, ExternalTableColumns> tables) {
+  /**
+   * More tables would make the catalog hard to use. A connection can be restricted to some schemas
+   * instead.
+   */
+  static final int TABLES_MAX = 2_000;
+
+  /** The name of a table in the external database. */
+  public record TableName(String schema, String table) {
+    /** Returns the external name of a table in Weir's catalog. */
+    public static TableName of(ResolvedExternalTable table) {
+      return new TableName(table.externalSchema(), table.name().name());
+    }
+  }
+
+  /**
+   * Checks that the number of tables is within the limit.
+   *
+   * @throws WeirException INVALID_RESOURCE
+   */
+  public void checkTableLimit(ConnectionSettings settings) {
+    if (tables.size() > TABLES_MAX) {
+      throw new WeirException(
+          ErrorCode.INVALID_RESOURCE,
+          "the database of the connection "
+              + settings.name()
+              + " has more than "
+              + TABLES_MAX
+              + " tables that its user may read",
+          "List only the schemas you need in the connection, or grant the database user"
+              + " fewer privileges.");
+    }
+  }
+
+  /**
+   * Reads the tables that the connection's user can access, stopping at one more than the limit.
+   */
+  public static ExternalCatalog read(ConnectionSettings settings, ExternalSession session)
+      throws SQLException {
+    return new ExternalCatalog(session.version(), readTables(settings, session, null));
+  }
+
+  /** Returns the current columns of a table; empty if it no longer exists or is not readable. */
+  public static Optional<ExternalTableColumns> findColumns(
+      ConnectionSettings settings, ExternalSession session, TableName table) throws SQLException {
+    return Optional.ofNullable(readTables(settings, session, table).get(table));
+  }
+
+  private static Map<TableName, ExternalTableColumns> readTables(
+      ConnectionSettings settings, ExternalSession session, @Nullable TableName only)
+      throws SQLException {
+    DatabaseDialect dialect = settings.type().dialect();
+    Map<TableName, List<NestedField>> columns = new LinkedHashMap<>();
+    Map<TableName, List<String>> types = new HashMap<>();
+    ResultSet rows = session.query(dialect.columnsQuery(settings, only));
+    while (rows.next() && columns.size() <= TABLES_MAX) {
+      TableName name = new TableName(rows.getString(1), rows.getString(2));
+      if (!settings.schemas().isEmpty() && !settings.schemas().contains(name.schema())) {
+        continue;
+      }
+      List<NestedField> fields = columns.computeIfAbsent(name, unseen -> new ArrayList<>());
+      // Each column gets two field IDs, because a list needs one for its element.
+      int id = 2 * fields.size() + 1;
+      String type = rows.getString(4).replaceAll("\\R", " ");
+      types.computeIfAbsent(name, unseen -> new ArrayList<>()).add(type);
+      int scale = dialect.scale(session, type, rows.getInt(6));
+      fields.add(
+          NestedField.builder()
+              .withId(id)
+              .withName(rows.getString(3))
+              // Always nullable: the source may drop NOT NULL later, and IS NULL filters must stay
+              // correct.
+              .isOptional(true)
+              .ofType(dialect.mapType(type, rows.getInt(5), scale, id + 1))
+              .withDoc(rows.getString(7))
+              .build());
+    }
+    Map<TableName, ExternalTableColumns> tables = new LinkedHashMap<>();
+    columns.forEach(
+        (name, fields) -> tables.put(name, ExternalTableColumns.of(fields, types.get(name))));
+    return tables;
+  }
+}

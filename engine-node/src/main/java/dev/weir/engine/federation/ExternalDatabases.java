@@ -1,0 +1,207 @@
+package dev.weir.engine.federation;
+
+import dev.weir.contracts.config.SecretFolder;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * Runs calls against external databases. Each call has its own thread and JDBC connection, so that
+ * the caller can stop waiting for an unresponsive database. Concurrent calls are limited per
+ * connection. Thread-safe.
+ */
+public final class ExternalDatabases {
+  /** Timeout for the TCP connection and the handshake. */
+  static final int CONNECT_SECONDS = 10;
+
+  private final SecretFolder secrets;
+  private final Map<String, ConnectionSlots> slotsByConnection = new ConcurrentHashMap<>();
+  private final Executor threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("outside-", 0).factory());
+
+  /** Limits the number of concurrently open JDBC connections. */
+  private record ConnectionSlots(int max, Semaphore free) {}
+
+  /** An operation on an open session. */
+  @FunctionalInterface
+  public interface Work<T> {
+    /** Called on a dedicated thread. */
+    T run(ExternalSession session) throws SQLException;
+  }
+
+  /**
+   * @param secrets the directory of the secrets that connections refer to
+   */
+  public ExternalDatabases(Path secrets) {
+    this.secrets = new SecretFolder(secrets);
+  }
+
+  /**
+   * Runs {@code work} on a new JDBC connection.
+   *
+   * @param deadline when to stop waiting; the connection's own timeout may expire earlier
+   * @param onLateResult disposes of a result that arrives after the caller has stopped waiting
+   * @throws WeirException UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED if the thread is interrupted,
+   *     TABLE_NOT_FOUND, COLUMN_NOT_FOUND, PERMISSION_DENIED, or any error that {@code work} throws
+   */
+  public <T> T call(
+      ConnectionSettings settings, Instant deadline, Work<T> work, Consumer<T> onLateResult) {
+    long millis =
+        Math.min(
+            Duration.between(Instant.now(), deadline).toMillis(),
+            Duration.ofSeconds(settings.timeoutSeconds()).toMillis());
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    ConnectionSlots slots =
+        slotsByConnection.compute(
+            settings.name(),
+            (name, known) ->
+                known != null && known.max() == settings.connectionsMax()
+                    ? known
+                    : new ConnectionSlots(
+                        settings.connectionsMax(), new Semaphore(settings.connectionsMax(), true)));
+    ExternalSession session = new ExternalSession();
+    CompletableFuture<T> outcome = new CompletableFuture<>();
+    try {
+      if (!slots.free().tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        throw ExternalFailures.busy(settings);
+      }
+      threads.execute(() -> run(settings, session, work, outcome, slots.free()));
+      return outcome.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof WeirException coded
+          ? coded
+          : new WeirException(
+              ErrorCode.INTERNAL,
+              "internal error while reading from the connection " + settings.name(),
+              null,
+              e);
+    } catch (TimeoutException e) {
+      abandon(session, outcome, onLateResult);
+      throw ExternalFailures.timeout(settings, millis);
+    } catch (InterruptedException e) {
+      abandon(session, outcome, onLateResult);
+      throw new WeirException(
+          ErrorCode.CANCELLED, "reading from the external database was interrupted", null, e);
+    }
+  }
+
+  private <T> void abandon(
+      ExternalSession session, CompletableFuture<T> outcome, Consumer<T> onLateResult) {
+    session.stop(threads);
+    var unused =
+        outcome.whenComplete(
+            (result, failure) -> {
+              if (failure == null) {
+                onLateResult.accept(result);
+              }
+            });
+  }
+
+  private <T> void run(
+      ConnectionSettings settings,
+      ExternalSession session,
+      Work<T> work,
+      CompletableFuture<T> outcome,
+      Semaphore slot) {
+    Properties properties = new Properties();
+    try (session) {
+      open(settings, session, properties);
+      outcome.complete(work.run(session));
+    } catch (SQLException e) {
+      outcome.completeExceptionally(ExternalFailures.of(settings, e, properties));
+    } catch (Throwable e) {
+      outcome.completeExceptionally(e);
+    } finally {
+      slot.release();
+    }
+  }
+
+  private void open(ConnectionSettings settings, ExternalSession session, Properties properties)
+      throws SQLException {
+    properties.putAll(settings.properties());
+    Path caFile = null;
+    String secret = settings.secret();
+    if (secret != null) {
+      properties.setProperty("user", secret(settings, secret, "username"));
+      properties.setProperty("password", secret(settings, secret, "password"));
+      caFile = secrets.path(secret, "ca.crt").orElse(null);
+      requireSecretHost(settings, secrets.list(secret, "host"));
+    }
+    requireAllowedHost(settings.host());
+    String host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
+    Integer port = settings.port();
+    DatabaseDialect dialect = settings.type().dialect();
+    String address =
+        host + ":" + (port == null ? dialect.defaultPort(settings.requireTls()) : port);
+    session.attach(dialect.open(settings, address, properties, caFile));
+  }
+
+  private String secret(ConnectionSettings settings, String secret, String key) {
+    return secrets
+        .find(secret, key)
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.UNAVAILABLE,
+                    "the secret "
+                        + secret
+                        + " of the connection "
+                        + settings.name()
+                        + " has no "
+                        + key
+                        + " on this node",
+                    "In standalone mode, write it to the file secrets/"
+                        + secret
+                        + "/"
+                        + key
+                        + " in the data directory. In a cluster, it is read from the Secret "
+                        + "within two minutes."));
+  }
+
+  /**
+   * A secret that lists its hosts is never sent to any other host, even if the settings are
+   * changed.
+   */
+  private static void requireSecretHost(ConnectionSettings settings, List<String> hosts) {
+    if (!hosts.isEmpty() && hosts.stream().noneMatch(settings.host()::equalsIgnoreCase)) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "the secret of the connection " + settings.name() + " is for another host",
+          "Update the secret's host key to match the connection's host.");
+    }
+  }
+
+  /**
+   * Checks every address of the host. The driver's own lookup returns the same addresses from the
+   * JVM's DNS cache.
+   */
+  private static void requireAllowedHost(String host) {
+    try {
+      for (InetAddress address : InetAddress.getAllByName(host)) {
+        ConnectionGuard.check(host, address);
+      }
+    } catch (UnknownHostException e) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "cannot resolve the host " + host,
+          "Check the host name and the DNS configuration of this node.");
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package dev.weir.engine.federation;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates failures of external databases to Weir errors. The user name and password are
+ * redacted, and no cause is attached, because logs would print it.
+ */
+final class ExternalFailures {
+  private ExternalFailures() {}
+
+  /**
+   * Translates a failure by its SQLSTATE.
+   *
+   * @param properties contains the user name and password to redact
+   */
+  static WeirException of(ConnectionSettings settings, SQLException e, Properties properties) {
+    String state = settings.type().dialect().sqlState(e);
+    String text = redactedMessage(e, properties);
+    String database = "the database of the connection " + settings.name();
+    if (state.startsWith("28")) {
+      return failure(
+          ErrorCode.UNAVAILABLE,
+          database + " rejected the user name or password: " + text,
+          "Correct the secret " + settings.secret() + "; it is reread for every query.");
+    }
+    if (state.startsWith("22")) {
+      return failure(
+          ErrorCode.VALUE_ERROR,
+          "a value in " + database + " cannot be read: " + text,
+          "Exclude the row with a filter, or convert the column in a view in the database.");
+    }
+    return switch (state) {
+      case "42P01", "42S02", "3F000" ->
+          failure(
+              ErrorCode.TABLE_NOT_FOUND,
+              "the table no longer exists in " + database + ": " + text,
+              "Apply the Connection again to refresh the catalog.");
+      case "42703", "42S22" ->
+          failure(
+              ErrorCode.COLUMN_NOT_FOUND,
+              "a column no longer exists in " + database + ": " + text,
+              "Apply the Connection again to refresh the catalog.");
+      case "42501" ->
+          failure(
+              ErrorCode.PERMISSION_DENIED,
+              database + " denied read access: " + text,
+              "In that database, grant SELECT to the user named in the secret.");
+      case "57014" ->
+          failure(
+              ErrorCode.DEADLINE_EXCEEDED,
+              database + " cancelled the query: " + text,
+              "Filter on columns of the table, or raise the statement timeout in that "
+                  + "database.");
+      default ->
+          failure(
+              ErrorCode.UNAVAILABLE,
+              database + " cannot be read: " + text,
+              state.startsWith("08")
+                  ? "Check host, port and requireTls, and that this node can reach the "
+                      + "database."
+                  : null);
+    };
+  }
+
+  /** Returns the error for a query that timed out. */
+  static WeirException timeout(ConnectionSettings settings, long millis) {
+    return failure(
+        ErrorCode.DEADLINE_EXCEEDED,
+        "the database of the connection "
+            + settings.name()
+            + " did not respond within "
+            + Math.max(1, millis / 1_000)
+            + " s",
+        "Filter on columns of the table, increase the connection's timeoutSeconds, or "
+            + "check that the database is responsive.");
+  }
+
+  /** Returns the error for a connection with no free slot. */
+  static WeirException busy(ConnectionSettings settings) {
+    return failure(
+        ErrorCode.QUEUE_FULL,
+        "the connection " + settings.name() + " has reached its limit of concurrent queries",
+        "Try again in a moment, or increase the connection's connectionsMax.");
+  }
+
+  private static WeirException failure(ErrorCode code, String message, @Nullable String hint) {
+    return new WeirException(code, message, hint);
+  }
+
+  private static String redactedMessage(SQLException e, Properties properties) {
+    String text = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+    for (String key : List.of("user", "password")) {
+      String credential = properties.getProperty(key, "");
+      if (!credential.isEmpty()) {
+        text =
+            text.replaceAll(
+                "(?<![\\p{L}\\p{N}_])" + Pattern.quote(credential) + "(?![\\p{L}\\p{N}_])", "…");
+      }
+    }
+    return text;
+  }
+}

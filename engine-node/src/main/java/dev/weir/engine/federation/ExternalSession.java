@@ -1,0 +1,111 @@
+package dev.weir.engine.federation;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** An open connection to an external database. One thread uses it; any thread may stop it. */
+public final class ExternalSession implements AutoCloseable {
+  /** JDBC fetch size: large enough for throughput, small enough to use little memory. */
+  private static final int FETCH_SIZE = 5_000;
+
+  private @Nullable Connection connection;
+  private @Nullable Cancel running;
+  private boolean stopped;
+
+  /** Cancels the operation that another thread is running on the connection. */
+  @FunctionalInterface
+  interface Cancel {
+    void run() throws SQLException;
+  }
+
+  ExternalSession() {}
+
+  /** Takes ownership of a newly opened connection. */
+  synchronized void attach(Connection opened) throws SQLException {
+    connection = opened;
+    if (stopped) {
+      throw new SQLException("the session was stopped while connecting");
+    }
+  }
+
+  /** Returns the database's product name and version. */
+  public String version() throws SQLException {
+    var metadata = connection().getMetaData();
+    return metadata.getDatabaseProductName() + " " + metadata.getDatabaseProductVersion();
+  }
+
+  /** Runs a query and streams its rows. The result set is closed with the session. */
+  public ResultSet query(ExternalQuery query) throws SQLException {
+    List<Object> parameters = query.parameters();
+    PreparedStatement statement =
+        connection()
+            .prepareStatement(query.sql(), ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY);
+    setCancelAction(statement::cancel);
+    statement.setFetchSize(FETCH_SIZE);
+    for (int i = 0; i < parameters.size(); i++) {
+      statement.setObject(i + 1, parameters.get(i));
+    }
+    return statement.executeQuery();
+  }
+
+  /** Sets the action that cancels the operation about to start. */
+  synchronized void setCancelAction(Cancel cancel) {
+    running = cancel;
+  }
+
+  synchronized Connection connection() throws SQLException {
+    if (connection == null || stopped) {
+      throw new SQLException("the connection is closed");
+    }
+    return connection;
+  }
+
+  /**
+   * Cancels the running query and closes the connection on one of {@code threads}, so that the
+   * caller does not wait for the database.
+   */
+  void stop(Executor threads) {
+    Connection open;
+    Cancel cancel;
+    synchronized (this) {
+      stopped = true;
+      open = connection;
+      cancel = running;
+    }
+    if (open == null) {
+      return;
+    }
+    threads.execute(
+        () -> {
+          try {
+            if (cancel != null) {
+              cancel.run();
+            }
+          } catch (SQLException ended) {
+            // Aborting the connection below also ends the query, once the database notices.
+          }
+          try {
+            open.abort(Runnable::run);
+          } catch (SQLException ended) {
+            // The connection is already closed.
+          }
+        });
+  }
+
+  @Override
+  public void close() throws SQLException {
+    Connection open;
+    synchronized (this) {
+      open = connection;
+      connection = null;
+    }
+    if (open != null) {
+      open.close();
+    }
+  }
+}

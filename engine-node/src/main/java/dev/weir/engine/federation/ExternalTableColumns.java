@@ -1,0 +1,82 @@
+package dev.weir.engine.federation;
+
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Types.NestedField;
+
+/**
+ * The columns of an external table, as stored by the view that represents it in the catalog.
+ *
+ * @param properties the view's properties: source types, and source names of renamed columns
+ */
+public record ExternalTableColumns(Schema schema, Map<String, String> properties) {
+
+  /**
+   * Builds the columns from their source definitions. Column names are case-insensitive in Weir, so
+   * columns that differ only in case get the suffixes {@code _1}, {@code _2}. All of them are
+   * renamed, because the bare name could silently select the wrong column.
+   *
+   * @param fields the columns, with their source names
+   * @param types the source type name of each field, without line breaks
+   */
+  static ExternalTableColumns of(List<NestedField> fields, List<String> types) {
+    Map<String, Long> counts =
+        fields.stream()
+            .collect(Collectors.groupingBy(field -> fold(field.name()), Collectors.counting()));
+    Set<String> taken = new HashSet<>(counts.keySet());
+    Map<String, Integer> numbers = new HashMap<>();
+    Map<String, String> properties = new HashMap<>();
+    properties.put(ResolvedExternalTable.TYPES, String.join("\n", types));
+    List<NestedField> columns = new ArrayList<>();
+    for (NestedField field : fields) {
+      if (counts.get(fold(field.name())) == 1) {
+        columns.add(field);
+        continue;
+      }
+      String suffix = "_" + numbers.merge(fold(field.name()), 1, Integer::sum);
+      while (!taken.add(fold(field.name() + suffix))) {
+        suffix = "_" + suffix;
+      }
+      properties.put(ResolvedExternalTable.COLUMN + field.name() + suffix, field.name());
+      columns.add(NestedField.from(field).withName(field.name() + suffix).build());
+    }
+    return new ExternalTableColumns(new Schema(columns), Map.copyOf(properties));
+  }
+
+  private static String fold(String name) {
+    return name.toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns whether the catalog has the same names and types in the same order. Comments are
+   * ignored.
+   */
+  public boolean matches(ResolvedExternalTable table) {
+    return hasProperties(table.properties()) && signature(schema).equals(signature(table.schema()));
+  }
+
+  /** Returns whether the stored view properties describe these columns. */
+  public boolean hasProperties(Map<String, String> stored) {
+    return stored.entrySet().containsAll(properties.entrySet())
+        && obsoleteProperties(stored).isEmpty();
+  }
+
+  /** Returns the stored view properties of columns that are no longer renamed. */
+  public List<String> obsoleteProperties(Map<String, String> stored) {
+    return stored.keySet().stream()
+        .filter(key -> key.startsWith(ResolvedExternalTable.COLUMN) && !properties.containsKey(key))
+        .toList();
+  }
+
+  private static List<String> signature(Schema schema) {
+    return schema.columns().stream().map(field -> field.name() + " " + field.type()).toList();
+  }
+}

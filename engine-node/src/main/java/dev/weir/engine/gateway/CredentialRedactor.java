@@ -1,0 +1,78 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.QueryStatus;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps passwords out of query statuses and the history. No statement that Weir accepts contains a
+ * password, but users send them in rejected statements: CREATE CONNECTION, or another database's
+ * syntax.
+ */
+final class CredentialRedactor {
+  private static final String CREATE_CONNECTION = "CREATE CONNECTION";
+  private static final String MARK = "<redacted>";
+
+  private static final Pattern DATA_STATEMENT =
+      Pattern.compile(
+          "[\\s(]*+(SELECT|WITH|FROM|VALUES|INSERT|UPDATE|DELETE|EXPLAIN)\\b",
+          Pattern.CASE_INSENSITIVE);
+  private static final Pattern KEYWORD =
+      Pattern.compile(
+          "\\b(connection|attach|identified)\\b|secret|password|credential|access_key",
+          Pattern.CASE_INSENSITIVE);
+
+  /** Matches the start of a value, quoted or not. The text may not be valid SQL. */
+  private static final Pattern VALUE =
+      Pattern.compile("['$({=]|://|(?<=password|identified)\\b", Pattern.CASE_INSENSITIVE);
+
+  private CredentialRedactor() {}
+
+  /**
+   * Truncates the statement at its first value if it may contain a password; otherwise returns it
+   * unchanged.
+   *
+   * @param kind the statement kind; null if the statement has not been parsed
+   */
+  static String redact(String sql, @Nullable String kind, QueryState state) {
+    boolean suspect =
+        kind == null
+            ? state.isFinal()
+                && !DATA_STATEMENT.matcher(sql).lookingAt()
+                && KEYWORD.matcher(sql).find()
+            : kind.equals(CREATE_CONNECTION) && state != QueryState.SUCCEEDED;
+    if (!suspect) {
+      return sql;
+    }
+    Matcher value = VALUE.matcher(sql);
+    return value.find() ? sql.substring(0, value.start()).stripTrailing() + " " + MARK : sql;
+  }
+
+  /**
+   * Returns the status to store in the history, without an error message that might quote the
+   * redacted part of the statement.
+   */
+  static QueryStatus redactError(QueryStatus status, String sql) {
+    ErrorBody.Detail error = status.error();
+    if (error == null
+        || status.sql().equals(sql)
+        || error.code().equals(ErrorCode.PERMISSION_DENIED.name())) {
+      return status;
+    }
+    return status.withText(
+        status.sql(),
+        new ErrorBody.Detail(
+            error.code(),
+            "The error message is not recorded, because the statement may contain a password.",
+            "Run the statement again to see the error. Store connection passwords in a "
+                + "secret, not in SQL.",
+            null,
+            null,
+            null,
+            error.queryId()));
+  }
+}

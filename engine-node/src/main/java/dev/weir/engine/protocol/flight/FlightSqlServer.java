@@ -1,0 +1,167 @@
+package dev.weir.engine.protocol.flight;
+
+import dev.weir.contracts.config.FlightConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Authenticator;
+import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.engine.load.upload.UploadDirectory;
+import java.io.IOException;
+import java.net.BindException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.arrow.flight.FlightServer;
+import org.apache.arrow.flight.Location;
+import org.apache.arrow.memory.BufferAllocator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's Flight SQL server. Every call must carry a token. Results stream from DuckDB to the
+ * client without being stored. Thread-safe.
+ */
+public final class FlightSqlServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FlightSqlServer.class);
+  private static final long CLOSE_MILLIS = 5_000;
+
+  private final FlightServer server;
+  private final ExecutorService calls;
+  private final ExecutorService streams;
+  private final IngestStager sent;
+  private final BufferAllocator allocator;
+
+  private FlightSqlServer(
+      FlightServer server,
+      ExecutorService calls,
+      ExecutorService streams,
+      IngestStager sent,
+      BufferAllocator allocator) {
+    this.server = server;
+    this.calls = calls;
+    this.streams = streams;
+    this.sent = sent;
+    this.allocator = allocator;
+  }
+
+  /**
+   * Starts the server.
+   *
+   * @param catalog serves the metadata calls
+   * @param uploads stages ingested rows for the gateway's COPY to read
+   * @param authenticator authenticates every call
+   * @param parent the engine's allocator, so that its batches can be forwarded without copying
+   * @param version the Weir version reported to clients
+   * @throws WeirException PORT_IN_USE
+   */
+  public static FlightSqlServer start(
+      FlightConfig config,
+      EngineGateway gateway,
+      RelationCatalog catalog,
+      UploadDirectory uploads,
+      Authenticator authenticator,
+      BufferAllocator parent,
+      String version)
+      throws IOException {
+    BufferAllocator allocator = parent.newChildAllocator("flight", 0, Long.MAX_VALUE);
+    ExecutorService calls = threads("flight-call-");
+    // The pool is unbounded, with one thread per stream; the number of streams is limited when they
+    // start.
+    ExecutorService streams = threads("flight-stream-");
+    IngestStager sent = new IngestStager(uploads, allocator);
+    StatementCalls statements =
+        new StatementCalls(config, gateway, catalog, sent, allocator, streams);
+    SqlProducer producer =
+        new SqlProducer(
+            statements, new FlightMetadataCalls(catalog), ServerInfo.of(version), allocator);
+    FlightServer server =
+        FlightServer.builder()
+            .allocator(allocator)
+            .location(Location.forGrpcInsecure(config.host(), config.port()))
+            .producer(new TranslatingProducer(producer))
+            .middleware(CallerMiddleware.KEY, new CallerMiddleware.Factory(authenticator))
+            .middleware(SessionMiddleware.KEY, new SessionMiddleware.Factory())
+            .maxInboundMessageSize(config.messageBytesMax())
+            .executor(calls)
+            .build();
+    FlightSqlServer flightServer = new FlightSqlServer(server, calls, streams, sent, allocator);
+    try {
+      server.start();
+      return flightServer;
+    } catch (IOException failure) {
+      calls.shutdownNow();
+      streams.shutdownNow();
+      allocator.close();
+      if (isPortTaken(failure)) {
+        throw portInUse(config, failure);
+      }
+      throw failure;
+    }
+  }
+
+  /** Returns the port that the server listens on. */
+  public int port() {
+    return server.getPort();
+  }
+
+  /** Stops accepting calls but lets active streams finish. Clients reconnect to another server. */
+  public void startDraining() {
+    server.shutdown();
+  }
+
+  /** Aborts active streams and stops the server. */
+  @Override
+  public void close() {
+    startDraining();
+    streams.shutdownNow();
+    try {
+      if (!server.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
+        server.close();
+      }
+      // A call that is already complete for the client may still be releasing its buffers.
+      calls.shutdown();
+      boolean ended = calls.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+      ended &= streams.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+      if (!ended) {
+        LOG.warn("flight.close timed out waiting for active calls");
+      }
+      awaitBuffers();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    sent.close();
+    allocator.close();
+  }
+
+  /**
+   * Waits until all buffers are released. gRPC reports termination once its connections are closed,
+   * and only then releases unsent messages, on its own threads.
+   */
+  private void awaitBuffers() throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS);
+    while (allocator.getAllocatedMemory() > 0 && System.nanoTime() - end < 0) {
+      Thread.sleep(1);
+    }
+  }
+
+  private static ExecutorService threads(String name) {
+    return Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name(name, 0).factory());
+  }
+
+  private static boolean isPortTaken(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof BindException) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static WeirException portInUse(FlightConfig config, IOException cause) {
+    return new WeirException(
+        ErrorCode.PORT_IN_USE,
+        "Port " + config.port() + " on " + config.host() + " is already in use.",
+        "Stop the process that uses the port, or choose another port with --port.",
+        cause);
+  }
+}

@@ -1,0 +1,120 @@
+package dev.weir.engine.protocol.grpc;
+
+import dev.weir.contracts.component.ComponentTls;
+import dev.weir.contracts.component.ComponentToken;
+import dev.weir.contracts.component.KeepAlive;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileUploads;
+import dev.weir.contracts.query.QueryGateway;
+import io.grpc.BindableService;
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+
+/** The gateway's gRPC server for components in other processes. Listens until closed. */
+public final class GatewayRpcServer implements AutoCloseable {
+  /** Larger than any statement size limit, so that those limits apply first. */
+  private static final int MESSAGE_BYTES_MAX = 64 << 20;
+
+  private static final long STOP_SECONDS = 5;
+
+  private static final long POLL_MILLIS = 50;
+
+  private final Server server;
+  private final GatewayRpcService queries;
+
+  private GatewayRpcServer(Server server, GatewayRpcService queries) {
+    this.server = server;
+    this.queries = queries;
+  }
+
+  /**
+   * Starts the server.
+   *
+   * @param token the internal token that callers must present
+   * @param others additional internal services to expose
+   * @throws WeirException PORT_IN_USE
+   */
+  public static GatewayRpcServer open(
+      MetaConfig.Listen listen,
+      ComponentToken token,
+      QueryGateway gateway,
+      FileUploads uploads,
+      BindableService... others) {
+    GatewayRpcService queries = new GatewayRpcService(gateway, uploads);
+    NettyServerBuilder server =
+        NettyServerBuilder.forAddress(
+                new InetSocketAddress(listen.host(), listen.port()),
+                ComponentTls.serverCredentials(listen.tls()))
+            .executor(Executors.newVirtualThreadPerTaskExecutor())
+            .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+            .permitKeepAliveTime(KeepAlive.PING_INTERVAL_MIN.toSeconds(), TimeUnit.SECONDS)
+            .intercept(token.serverInterceptor())
+            .addService(queries);
+    for (BindableService other : others) {
+      server.addService(other);
+    }
+    try {
+      return new GatewayRpcServer(server.build().start(), queries);
+    } catch (IOException e) {
+      throw new WeirException(
+          ErrorCode.PORT_IN_USE,
+          "the gateway's internal gRPC server cannot listen on " + listen + ": " + e.getMessage(),
+          "Stop the process that uses the port, or choose another port.",
+          e);
+    }
+  }
+
+  /** Returns the port that the server listens on. */
+  public int port() {
+    return server.getPort();
+  }
+
+  /**
+   * Starts rejecting new queries and uploads, then waits until no query or transfer is active and
+   * clients have stopped polling. Requests about queries that were already accepted are still
+   * served.
+   *
+   * @param running supplies the number of running and queued queries across all APIs
+   * @param quiet a client that makes no request for this long is assumed to have its result
+   * @param max the longest time to wait
+   * @return whether draining completed in time
+   */
+  public boolean drain(IntSupplier running, Duration quiet, Duration max) {
+    queries.startDraining();
+    long deadline = System.nanoTime() + max.toNanos();
+    try {
+      while (running.getAsInt() > 0 || !queries.isQuiet(quiet.toNanos())) {
+        if (System.nanoTime() > deadline) {
+          return false;
+        }
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+      }
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Shuts down the server and its calls. Running queries continue. */
+  @Override
+  public void close() {
+    server.shutdown();
+    try {
+      if (!server.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+        server.shutdownNow();
+      }
+    } catch (InterruptedException e) {
+      server.shutdownNow();
+      Thread.currentThread().interrupt();
+    }
+  }
+}

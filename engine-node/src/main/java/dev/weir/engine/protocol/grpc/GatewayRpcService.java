@@ -1,0 +1,354 @@
+package dev.weir.engine.protocol.grpc;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import dev.weir.contracts.component.GatewayDraining;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.query.FileUpload;
+import dev.weir.contracts.query.FileUploads;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.v1.CallerName;
+import dev.weir.contracts.query.v1.CancelResponse;
+import dev.weir.contracts.query.v1.DescriptionDocument;
+import dev.weir.contracts.query.v1.HistoryDocument;
+import dev.weir.contracts.query.v1.HistoryRequest;
+import dev.weir.contracts.query.v1.LoadAnswer;
+import dev.weir.contracts.query.v1.LoadHead;
+import dev.weir.contracts.query.v1.LoadPart;
+import dev.weir.contracts.query.v1.Piece;
+import dev.weir.contracts.query.v1.PreviewDocument;
+import dev.weir.contracts.query.v1.QueryDocument;
+import dev.weir.contracts.query.v1.QueryDoorGrpc;
+import dev.weir.contracts.query.v1.QueryName;
+import dev.weir.contracts.query.v1.Question;
+import dev.weir.contracts.query.v1.RowsRequest;
+import dev.weir.contracts.query.v1.UsesDocument;
+import dev.weir.contracts.query.v1.UsesRequest;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Implements the gateway's internal gRPC API. Each call runs on its own virtual thread and may
+ * block.
+ */
+final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
+  private static final Logger LOG = LoggerFactory.getLogger(GatewayRpcService.class);
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
+  private static final long CANCEL_CHECK_MILLIS = 1_000;
+
+  private final QueryGateway gateway;
+  private final FileUploads uploads;
+  private final AtomicInteger transfers = new AtomicInteger();
+  private volatile boolean draining;
+  private volatile long lastRequestNanos = System.nanoTime();
+
+  GatewayRpcService(QueryGateway gateway, FileUploads uploads) {
+    this.gateway = gateway;
+    this.uploads = uploads;
+  }
+
+  /** Starts rejecting new queries and uploads. Requests about accepted queries are still served. */
+  void startDraining() {
+    draining = true;
+  }
+
+  /** Returns whether no transfer is active and no query has been requested for {@code nanos}. */
+  boolean isQuiet(long nanos) {
+    return transfers.get() == 0 && System.nanoTime() - lastRequestNanos >= nanos;
+  }
+
+  @Override
+  public void submit(Question request, StreamObserver<QueryDocument> client) {
+    accept(client, () -> document(gateway.submit(QueryRequestDecoder.request(request)).status()));
+  }
+
+  @Override
+  public void run(Question request, StreamObserver<QueryDocument> client) {
+    accept(client, () -> document(gateway.run(QueryRequestDecoder.request(request)).status()));
+  }
+
+  @Override
+  public void describe(Question request, StreamObserver<DescriptionDocument> client) {
+    accept(
+        client,
+        () ->
+            DescriptionDocument.newBuilder()
+                .setJson(json(gateway.describe(QueryRequestDecoder.request(request))))
+                .build());
+  }
+
+  @Override
+  public void read(QueryName name, StreamObserver<QueryDocument> client) {
+    respond(client, () -> document(find(name).status()));
+  }
+
+  @Override
+  public void cancel(QueryName name, StreamObserver<CancelResponse> client) {
+    respond(
+        client,
+        () -> {
+          find(name).cancel();
+          return CancelResponse.getDefaultInstance();
+        });
+  }
+
+  @Override
+  public void history(HistoryRequest request, StreamObserver<HistoryDocument> client) {
+    respond(
+        client,
+        () ->
+            HistoryDocument.newBuilder()
+                .setJson(
+                    json(
+                        gateway.history(
+                            QueryRequestDecoder.caller(request.getCaller()), request.getLimit())))
+                .build());
+  }
+
+  @Override
+  public void uses(UsesRequest request, StreamObserver<UsesDocument> client) {
+    respond(
+        client,
+        () ->
+            UsesDocument.newBuilder()
+                .setJson(json(gateway.listTableUses(request.getKnownMap())))
+                .build());
+  }
+
+  @Override
+  public void follow(QueryName name, StreamObserver<QueryDocument> client) {
+    ServerCallStreamObserver<QueryDocument> call = (ServerCallStreamObserver<QueryDocument>) client;
+    // With a cancel handler set, gRPC does not throw when writing to a disconnected client.
+    call.setOnCancelHandler(() -> {});
+    runAsync(call, () -> streamStatus(find(name), call));
+  }
+
+  /**
+   * Streams status changes to the client. They are queued because the listener must not block on a
+   * slow client; a query has few states, so the queue stays small.
+   */
+  private static void streamStatus(
+      QueryHandle query, ServerCallStreamObserver<QueryDocument> client)
+      throws InterruptedException {
+    BlockingQueue<QueryStatus> updates = new LinkedBlockingQueue<>();
+    try (QueryHandle.Subscription subscription = query.follow(updates::add)) {
+      boolean finished = false;
+      while (!finished && !client.isCancelled()) {
+        QueryStatus status = updates.poll(CANCEL_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        if (status != null) {
+          client.onNext(document(status));
+          finished = status.state().isFinal();
+        }
+      }
+    }
+    client.onCompleted();
+  }
+
+  @Override
+  public void jsonRows(RowsRequest request, StreamObserver<Piece> client) {
+    stream(
+        client,
+        out ->
+            find(request.getCaller(), request.getId())
+                .writeJsonRows(request.getOffset(), request.getRowsMax(), out));
+  }
+
+  @Override
+  public void arrow(QueryName name, StreamObserver<Piece> client) {
+    stream(client, out -> find(name).writeArrow(out));
+  }
+
+  private interface ResponseWriter {
+    void writeTo(ChunkedResponseStream out) throws IOException;
+  }
+
+  private void stream(StreamObserver<Piece> client, ResponseWriter writer) {
+    ServerCallStreamObserver<Piece> call = (ServerCallStreamObserver<Piece>) client;
+    ChunkedResponseStream out = new ChunkedResponseStream(call);
+    runAsync(
+        call,
+        () -> {
+          writer.writeTo(out);
+          out.close();
+        });
+  }
+
+  @Override
+  public StreamObserver<LoadPart> load(StreamObserver<LoadAnswer> client) {
+    ServerCallStreamObserver<LoadAnswer> call = (ServerCallStreamObserver<LoadAnswer>) client;
+    LoadReceiver file = new LoadReceiver(call);
+    if (draining) {
+      client.onError(GatewayDraining.rejection());
+      return file;
+    }
+    runAsync(
+        call,
+        () -> {
+          LoadPart first = file.take();
+          if (first == null || !first.hasHead()) {
+            throw new WeirException(
+                ErrorCode.BAD_REQUEST,
+                "the first message of an upload must be its header",
+                "Upload the file with a Weir client.");
+          }
+          client.onNext(LoadAnswer.getDefaultInstance());
+          client.onNext(accept(first.getHead(), file));
+          client.onCompleted();
+          lastRequestNanos = System.nanoTime();
+        });
+    return file;
+  }
+
+  private LoadAnswer accept(LoadHead head, InputStream file) throws IOException {
+    if (head.getPreview()) {
+      ByteString preview = json(uploads.preview(upload(head), file));
+      return LoadAnswer.newBuilder()
+          .setPreview(PreviewDocument.newBuilder().setJson(preview))
+          .build();
+    }
+    return LoadAnswer.newBuilder().setQuery(document(uploads.load(upload(head), file))).build();
+  }
+
+  private static FileUpload upload(LoadHead head) {
+    Map<String, List<String>> options =
+        head.getOptionsList().stream()
+            .collect(
+                Collectors.toMap(
+                    LoadHead.Option::getName, option -> List.copyOf(option.getValuesList())));
+    return new FileUpload(
+        QueryRequestDecoder.caller(head.getCaller()),
+        head.getTable(),
+        head.hasFormat() ? head.getFormat() : null,
+        head.getFileName(),
+        head.getBytes(),
+        options);
+  }
+
+  private QueryHandle find(QueryName name) {
+    return find(name.getCaller(), name.getId());
+  }
+
+  private QueryHandle find(CallerName caller, String id) {
+    QueryHandle found =
+        gateway
+            .find(id, QueryRequestDecoder.caller(caller))
+            .orElseThrow(
+                () ->
+                    new WeirException(
+                        ErrorCode.QUERY_NOT_FOUND,
+                        "Query '" + id + "' does not exist or has expired.",
+                        "Run the statement again."));
+    lastRequestNanos = System.nanoTime();
+    return found;
+  }
+
+  /**
+   * Handles a call that starts a query, unless the gateway is draining. Counts as activity, because
+   * the client will request the rows next.
+   */
+  private <A> void accept(StreamObserver<A> client, Supplier<A> work) {
+    if (draining) {
+      client.onError(GatewayDraining.rejection());
+      return;
+    }
+    respond(client, work);
+    lastRequestNanos = System.nanoTime();
+  }
+
+  private static <A> void respond(StreamObserver<A> client, Supplier<A> work) {
+    A response;
+    try {
+      response = work.get();
+    } catch (RuntimeException | Error e) {
+      client.onError(MetaErrors.toStatus(failure(e)));
+      return;
+    }
+    client.onNext(response);
+    client.onCompleted();
+  }
+
+  private interface Task {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /**
+   * Runs the task on a new thread, because the call's thread must stay free to deliver readiness
+   * notifications.
+   */
+  private void runAsync(ServerCallStreamObserver<?> client, Task task) {
+    var unused = transfers.incrementAndGet();
+    Thread.ofVirtual()
+        .name("query-door")
+        .start(
+            () -> {
+              try {
+                task.run();
+              } catch (IOException e) {
+                fail(
+                    client,
+                    new WeirException(
+                        ErrorCode.INTERNAL,
+                        "the transfer was interrupted: " + e.getMessage(),
+                        "Retry the request.",
+                        e));
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                fail(
+                    client,
+                    new WeirException(ErrorCode.UNAVAILABLE, "the gateway is shutting down"));
+              } catch (RuntimeException | Error e) {
+                fail(client, failure(e));
+              } finally {
+                transfers.decrementAndGet();
+              }
+            });
+  }
+
+  private static void fail(ServerCallStreamObserver<?> client, WeirException failure) {
+    if (!client.isCancelled()) {
+      client.onError(MetaErrors.toStatus(failure));
+    }
+  }
+
+  private static WeirException failure(Throwable e) {
+    if (e instanceof WeirException known) {
+      return known;
+    }
+    LOG.error("query_door.defect", e);
+    return new WeirException(
+        ErrorCode.INTERNAL,
+        "the gateway failed with an internal error: " + e.getClass().getSimpleName(),
+        "See the gateway's log for details.",
+        e);
+  }
+
+  private static QueryDocument document(QueryStatus status) {
+    return QueryDocument.newBuilder().setJson(json(status)).build();
+  }
+
+  private static ByteString json(Object value) {
+    try {
+      return ByteString.copyFrom(JSON.writeValueAsBytes(value));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package dev.weir.engine.write;
+
+import dev.weir.engine.session.QueryContext;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.catalog.Catalog;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.SupportsNamespaces;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.exceptions.AlreadyExistsException;
+import org.apache.iceberg.exceptions.NoSuchTableException;
+
+/** Creates tables, either empty or atomically together with their first rows. */
+public final class TableCreator {
+  private static final Namespace DEFAULT_NAMESPACE = Namespace.of("default");
+
+  private final CatalogProvider catalogs;
+  private final TableAccess access;
+
+  public TableCreator(CatalogProvider catalogs, TableAccess access) {
+    this.catalogs = catalogs;
+    this.access = access;
+  }
+
+  /** An interruptible step. */
+  @FunctionalInterface
+  public interface Step<T> {
+    T run() throws InterruptedException;
+  }
+
+  /** Creates an empty table. */
+  public void create(TableIdentifier name, TableDefinition definition, QueryContext context) {
+    IcebergCatalogCalls.run(
+        "create the table " + name, () -> builder(name, definition, context).create());
+  }
+
+  /** Replaces the table of this name with an empty one. */
+  public void replace(TableIdentifier name, TableDefinition definition, QueryContext context) {
+    IcebergCatalogCalls.run(
+        "replace the table " + name,
+        () -> beginReplace(name, definition, context).commitTransaction());
+  }
+
+  /** Starts a transaction that creates the table when it is committed. */
+  public Transaction begin(TableIdentifier name, TableDefinition definition, QueryContext context) {
+    return IcebergCatalogCalls.call(
+        "create the table " + name,
+        () ->
+            VerifiedCommits.ofCreate(
+                builder(name, definition, context).createTransaction(), context));
+  }
+
+  /**
+   * Starts a transaction that replaces the table of this name, or creates it if it does not exist.
+   */
+  public Transaction beginReplace(
+      TableIdentifier name, TableDefinition definition, QueryContext context) {
+    return IcebergCatalogCalls.call(
+        "replace the table " + name,
+        () -> {
+          Catalog.TableBuilder builder = builder(name, definition, context);
+          try {
+            return VerifiedCommits.ofReplace(builder.replaceTransaction(), context);
+          } catch (NoSuchTableException absent) {
+            return VerifiedCommits.ofCreate(builder.createTransaction(), context);
+          }
+        });
+  }
+
+  /** Runs the step that commits {@code creation}, translating catalog failures. */
+  public <T> T finish(Transaction creation, Step<T> step) throws InterruptedException {
+    try {
+      return step.run();
+    } catch (RuntimeException failure) {
+      throw CommitFailures.of(failure, "create the table " + creation.table().name());
+    }
+  }
+
+  private Catalog.TableBuilder builder(
+      TableIdentifier name, TableDefinition definition, QueryContext context) {
+    access.requireCreate(name.namespace(), context);
+    if (name.namespace().equals(DEFAULT_NAMESPACE)) {
+      ensureDefaultNamespace(context);
+    }
+    return catalogs
+        .tables(context.caller())
+        .buildTable(name, definition.schema())
+        .withPartitionSpec(definition.partitioning())
+        .withSortOrder(definition.sortOrder())
+        .withProperties(definition.properties());
+  }
+
+  // The default namespace is the only one that is created implicitly.
+  private void ensureDefaultNamespace(QueryContext context) {
+    SupportsNamespaces namespaces = catalogs.namespaces(context.caller());
+    if (!namespaces.namespaceExists(DEFAULT_NAMESPACE)) {
+      try {
+        namespaces.createNamespace(DEFAULT_NAMESPACE);
+      } catch (AlreadyExistsException expected) {
+        // Created concurrently by another statement.
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package dev.weir.client.apply;
+
+import dev.weir.crds.condition.Reason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of an apply step that did not fail.
+ *
+ * @param facts the kind-specific status, without conditions; null if there is no new information
+ * @param ready whether the warehouse matches the spec; null if not yet known
+ * @param reason the reason of the Ready condition
+ * @param message the message of the Ready condition
+ * @param lastRun null for kinds that have no runs
+ */
+record ApplyOutcome<T>(
+    @Nullable T facts,
+    @Nullable Boolean ready,
+    Reason reason,
+    String message,
+    @Nullable LastRun lastRun) {
+  ApplyOutcome(@Nullable T facts, @Nullable Boolean ready, Reason reason, String message) {
+    this(facts, ready, reason, message, null);
+  }
+
+  ApplyOutcome<T> with(LastRun run) {
+    return new ApplyOutcome<>(facts, ready, reason, message, run);
+  }
+
+  static <T> ApplyOutcome<T> asSpecified(@Nullable T facts, String message) {
+    return new ApplyOutcome<>(facts, true, Reason.AS_SPECIFIED, message);
+  }
+}

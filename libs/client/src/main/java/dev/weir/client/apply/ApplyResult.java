@@ -1,0 +1,32 @@
+package dev.weir.client.apply;
+
+import dev.weir.crds.WeirStatus;
+import dev.weir.crds.condition.ConditionType;
+import dev.weir.crds.condition.Conditions;
+import dev.weir.crds.condition.Reason;
+
+/**
+ * The result of one attempt to apply a resource.
+ *
+ * @param status the new status; equal to the stored status if nothing changed
+ * @param retry whether the failure may be transient, so that the attempt should be repeated later
+ */
+public record ApplyResult(WeirStatus status, boolean retry) {
+
+  /**
+   * Returns whether the {@code Ready} condition has this reason, for example {@link
+   * Reason#LOADING}.
+   */
+  public boolean hasReason(Reason reason) {
+    return status.conditions().stream()
+        .anyMatch(
+            condition ->
+                condition.type().equals(ConditionType.READY.text())
+                    && condition.reason().equals(reason.text()));
+  }
+
+  /** Returns whether the {@code Ready} condition is true. */
+  public boolean isReady() {
+    return Conditions.isTrue(status.conditions(), ConditionType.READY);
+  }
+}

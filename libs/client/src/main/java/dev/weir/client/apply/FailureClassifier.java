@@ -1,0 +1,54 @@
+package dev.weir.client.apply;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.crds.condition.Reason;
+
+/**
+ * Maps a failure to a condition reason and decides whether to retry. Uses only the error code,
+ * never the message.
+ */
+final class FailureClassifier {
+
+  private FailureClassifier() {}
+
+  static Reason reason(ErrorCode code) {
+    return switch (code) {
+      case INVALID_RESOURCE -> Reason.INVALID_SPEC;
+      case SYNTAX_ERROR, COLUMN_NOT_FOUND, TYPE_MISMATCH, FUNCTION_NOT_ALLOWED, CYCLIC_VIEW ->
+          Reason.QUERY_INVALID;
+      case STATEMENT_NOT_SUPPORTED -> Reason.NOT_YET_SUPPORTED;
+      case TABLE_NOT_FOUND, NAMESPACE_NOT_FOUND -> Reason.TABLE_NOT_FOUND;
+      case PERMISSION_DENIED, UNAUTHENTICATED -> Reason.PERMISSION_DENIED;
+      case UNAVAILABLE, QUEUE_FULL, DEADLINE_EXCEEDED, CANCELLED, COMMIT_STATE_UNKNOWN ->
+          Reason.UNAVAILABLE;
+      case COMMIT_CONFLICT -> Reason.CONFLICT;
+      default -> Reason.APPLY_FAILED;
+    };
+  }
+
+  /** Returns whether the reason means that the spec is invalid and must be changed. */
+  static boolean rejectsSpec(Reason reason) {
+    return switch (reason) {
+      case INVALID_SPEC, QUERY_INVALID, INCOMPATIBLE_CHANGE -> true;
+      default -> false;
+    };
+  }
+
+  /**
+   * Returns whether a later retry may succeed. For example, a missing table may still be created.
+   */
+  static boolean isRetryable(ErrorCode code) {
+    return switch (reason(code)) {
+      // The web service reports all problems of a dashboard as one INVALID_RESOURCE, which may
+      // include a missing table.
+      case UNAVAILABLE, CONFLICT, TABLE_NOT_FOUND, INVALID_SPEC -> true;
+      default -> false;
+    };
+  }
+
+  static String message(WeirException failure) {
+    String hint = failure.hint();
+    return hint == null ? failure.getMessage() : failure.getMessage() + "; " + hint;
+  }
+}

@@ -1,0 +1,133 @@
+package dev.weir.client.apply;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.WeirApi;
+import dev.weir.client.npm.FetchedFile;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.crds.WeirStatus;
+import dev.weir.crds.condition.ConditionType;
+import dev.weir.crds.condition.Conditions;
+import dev.weir.crds.condition.Reason;
+import dev.weir.crds.table.LoadLocation;
+import dev.weir.crds.table.Table;
+import dev.weir.crds.table.TableLoad;
+import dev.weir.crds.table.TableLoads;
+import dev.weir.crds.table.TableStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the files in a Table's {@code spec.load} into the empty table, and reports progress in its
+ * status. Thread-safe.
+ */
+public final class InitialTableLoader {
+  private final LoadFileFetcher sources;
+  private final TableUpload upload;
+
+  /**
+   * Creates a loader.
+   *
+   * @param sources fetches the files to the local disk
+   * @param api client of the warehouse, with an administrator's token
+   */
+  public InitialTableLoader(LoadFileFetcher sources, WeirApi api) {
+    this.sources = sources;
+    this.upload = new TableUpload(api);
+  }
+
+  /**
+   * Loads the pending files in order.
+   *
+   * @param table the resource; its status is replaced after the last file is loaded
+   * @param applied the result of applying the table
+   * @param resourceFile the file that defines the resource; null if there is none
+   * @param statusListener receives status updates with the progress
+   * @return the status after the last file, or after the first failure ({@link Reason#LOAD_FAILED})
+   */
+  public ApplyResult loadPending(
+      Table table,
+      ApplyResult applied,
+      @Nullable String resourceFile,
+      ContentAppliers appliers,
+      Consumer<WeirStatus> statusListener) {
+    TableStatus status = (TableStatus) applied.status();
+    try {
+      List<TableLoad> pending = TableLoads.pending(table.getSpec(), status);
+      if (pending.isEmpty()) {
+        return applied;
+      }
+      String name = Objects.requireNonNull(status.table());
+      for (TableLoad load : pending) {
+        statusListener.accept(loadingStatus(status, table, "fetching " + load.source()));
+        TableStatus soFar = status;
+        List<String> warnings =
+            load(
+                name,
+                load,
+                resourceFile,
+                query -> statusListener.accept(loadingStatus(soFar, table, describe(load, query))));
+        status = TableLoads.loaded(status, load, warnings);
+      }
+      table.setStatus(status);
+      return appliers.apply(table, Instant.now());
+    } catch (WeirException failure) {
+      Conditions conditions = conditions(status, table);
+      String message = FailureClassifier.message(failure);
+      conditions.setFalse(ConditionType.READY, Reason.LOAD_FAILED, message);
+      return new ApplyResult(
+          with(status, conditions, message), FailureClassifier.isRetryable(failure.code()));
+    }
+  }
+
+  private List<String> load(
+      String table, TableLoad load, @Nullable String resourceFile, Consumer<JsonNode> progress) {
+    return switch (load.location()) {
+      case LoadLocation.BucketObject object -> upload.copy(table, load, object, progress);
+      case LoadLocation.External external -> {
+        try (FetchedFile file = sources.fetch(external, load.source(), resourceFile)) {
+          file.check(load);
+          yield upload.load(table, load, file.path(), progress);
+        }
+      }
+    };
+  }
+
+  private static String describe(TableLoad load, JsonNode query) {
+    JsonNode stats = query.path("stats");
+    return String.format(
+        Locale.ROOT,
+        "loading %s: %,d rows, %.1f s",
+        load.source(),
+        Math.max(stats.path("rowsRead").asLong(), stats.path("rowsReturned").asLong()),
+        stats.path("totalMicros").asLong() / 1e6);
+  }
+
+  private static TableStatus loadingStatus(TableStatus status, Table table, String message) {
+    Conditions conditions = conditions(status, table);
+    conditions.setUnknown(ConditionType.READY, Reason.LOADING, message);
+    return with(status, conditions, null);
+  }
+
+  private static Conditions conditions(TableStatus status, Table table) {
+    return new Conditions(status.conditions(), table.getMetadata().getGeneration(), Instant.now());
+  }
+
+  private static TableStatus with(
+      TableStatus status, Conditions conditions, @Nullable String lastError) {
+    return new TableStatus(
+        conditions.toList(),
+        status.observedGeneration(),
+        status.table(),
+        status.uuid(),
+        status.rows(),
+        status.bytes(),
+        status.files(),
+        status.loaded(),
+        status.warnings(),
+        lastError);
+  }
+}

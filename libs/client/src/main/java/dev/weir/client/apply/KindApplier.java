@@ -1,0 +1,47 @@
+package dev.weir.client.apply;
+
+import dev.weir.client.WeirApi;
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.WeirStatus;
+import dev.weir.crds.condition.Condition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The kind-specific steps of the {@link Applier} pipeline. Implementations are stateless. */
+interface KindApplier<R extends WeirResource<?, T>, T extends WeirStatus> {
+
+  /** Returns the resources that {@code resource} references. Has no side effects. */
+  List<Reference> references(R resource);
+
+  /**
+   * Applies the resource. Writes nothing if the warehouse already matches it.
+   *
+   * @throws dev.weir.contracts.error.WeirException if the resource cannot be applied
+   */
+  ApplyOutcome<T> apply(WeirApi api, R resource);
+
+  /**
+   * Predicts the outcome of {@link #apply} without writing, and throws the failures that it can
+   * foresee. The default implementation checks nothing.
+   */
+  default ApplyOutcome<T> check(WeirApi api, R resource) {
+    return ApplyOutcome.asSpecified(null, "no problems were found");
+  }
+
+  /**
+   * Combines the kind-specific {@code facts} with the common status fields. {@code facts} is null
+   * before the first successful apply. Has no side effects.
+   */
+  T status(
+      R resource,
+      @Nullable T facts,
+      List<Condition> conditions,
+      @Nullable Long generation,
+      @Nullable String lastError);
+
+  /**
+   * Performs the cleanup for a deleted resource and returns a description of the outcome for the
+   * user. Fails like {@link #apply}.
+   */
+  String delete(WeirApi api, R resource);
+}

@@ -1,0 +1,84 @@
+package dev.weir.client.apply;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.client.WeirApi;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.time.Duration;
+
+/** Runs DDL statements through {@code /api/v1/queries}. Thread-safe. */
+final class RestSqlRunner {
+  private static final long FIRST_PAUSE_MILLIS = 5;
+  private static final long LAST_PAUSE_MILLIS = 500;
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private RestSqlRunner() {}
+
+  /**
+   * Runs {@code sql} to completion.
+   *
+   * @throws WeirException the statement's failure, or DEADLINE_EXCEEDED if it times out
+   */
+  static void run(WeirApi api, String sql) {
+    String unused = submitAndWait(api, sql);
+  }
+
+  /** Runs {@code sql} and returns the first row of its result. Fails like {@link #run}. */
+  static JsonNode queryFirstRow(WeirApi api, String sql) {
+    return api.get(
+            "/api/v1/queries/" + WeirApi.encodeSegment(submitAndWait(api, sql)) + "/rows?limit=1")
+        .path("rows")
+        .path(0);
+  }
+
+  /** Submits the statement, polls until it has succeeded, and returns its query ID. */
+  private static String submitAndWait(WeirApi api, String sql) {
+    ObjectNode body = WeirApi.object();
+    body.put("sql", sql).put("cache", false).put("timeoutMillis", TIMEOUT.toMillis());
+    JsonNode status = api.post("/api/v1/queries", body);
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    long pause = FIRST_PAUSE_MILLIS;
+    while (!isFinal(status)) {
+      if (System.nanoTime() > deadline) {
+        throw new WeirException(
+            ErrorCode.DEADLINE_EXCEEDED,
+            "the statement did not finish within " + TIMEOUT + ": " + sql,
+            null);
+      }
+      sleep(pause);
+      pause = Math.min(LAST_PAUSE_MILLIS, pause * 2);
+      status = api.get("/api/v1/queries/" + WeirApi.encodeSegment(status.path("id").asText()));
+    }
+    if (!status.path("state").asText().equals("SUCCEEDED")) {
+      throw failure(status, sql);
+    }
+    return status.path("id").asText();
+  }
+
+  private static boolean isFinal(JsonNode status) {
+    return switch (status.path("state").asText()) {
+      case "SUCCEEDED", "FAILED", "CANCELLED" -> true;
+      default -> false;
+    };
+  }
+
+  private static WeirException failure(JsonNode status, String sql) {
+    JsonNode error = status.path("error");
+    ErrorCode code = ErrorCode.INTERNAL;
+    for (ErrorCode known : ErrorCode.values()) {
+      code = known.name().equals(error.path("code").asText()) ? known : code;
+    }
+    String hint = error.path("hint").isTextual() ? error.path("hint").textValue() : null;
+    return new WeirException(code, error.path("message").asText("failed: " + sql), hint);
+  }
+
+  private static void sleep(long millis) {
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WeirException(ErrorCode.CANCELLED, "interrupted", null, e);
+    }
+  }
+}

@@ -1,0 +1,234 @@
+package dev.weir.content.notebook;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.ContentCache;
+import dev.weir.content.ContentWriter;
+import dev.weir.content.Slug;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.chart.ChartType;
+import dev.weir.crds.chart.Encoding;
+import dev.weir.crds.dashboard.Chart;
+import dev.weir.crds.notebook.Cell;
+import dev.weir.crds.notebook.CellChart;
+import dev.weir.crds.notebook.CellStatement;
+import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.crds.notebook.Parameter;
+import dev.weir.crds.notebook.ParameterType;
+import dev.weir.crds.validation.Suggestion;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.StoredContent;
+import dev.weir.report.rows.ChartSource;
+import dev.weir.report.rows.ReportCharts;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.ZonedDateTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads a notebook's content for a report: text cells, charts, and a table for each query that no
+ * chart uses. Cells that modify data are skipped because running a report must have no side
+ * effects.
+ */
+public final class NotebookChartSource implements ChartSource {
+  // Ignore unknown fields, which a newer version may have stored.
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
+
+  private static final String QUERY = "SELECT";
+
+  private final QueryGateway gateway;
+  private final ContentCache<StoredContent> notebooks;
+
+  public NotebookChartSource(QueryGateway gateway, ContentCache<StoredContent> notebooks) {
+    this.gateway = gateway;
+    this.notebooks = notebooks;
+  }
+
+  @Override
+  public ReportCharts load(
+      Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf) {
+    StoredContent stored =
+        notebooks
+            .find(caller.tenant(), slug)
+            .map(ContentCache.Entry::stored)
+            .orElseThrow(
+                () ->
+                    ContentWriter.notFound(
+                        new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug)));
+    ContentWriter.checkReader(caller, stored.summary());
+    NotebookSpec spec = withValues(spec(stored), values);
+    Predicate<String> tables = CellStatement.tables(gateway::describe, caller, spec.namespace());
+    Map<String, QueryRequest> statements = new LinkedHashMap<>();
+    for (Cell cell : spec.cells()) {
+      if (cell.sql() != null && !cell.sql().isBlank()) {
+        QueryRequest query = query(caller, slug, spec, cell, tables, asOf);
+        if (isQuery(query)) {
+          statements.put(cell.name(), query);
+        }
+      }
+    }
+    ObjectNode charts = JSON.createObjectNode();
+    charts.putArray("layout");
+    Map<String, QueryRequest> queries = addCharts(spec, statements, charts.putArray("charts"));
+    String note =
+        values.entrySet().stream()
+            .map(value -> value.getKey() + ": " + value.getValue())
+            .collect(Collectors.joining(" · "));
+    return new ReportCharts(spec.title(), note, link(slug, spec), charts, true, queries);
+  }
+
+  /**
+   * Builds the notebook link. It includes parameter defaults, which may be edited after the report
+   * is sent.
+   */
+  private static String link(String slug, NotebookSpec spec) {
+    String query =
+        spec.parameters().stream()
+            .filter(each -> each.initial() != null || each.type() != ParameterType.TEXT)
+            .map(each -> "p." + each.name() + "=" + encode(Objects.toString(each.initial(), "")))
+            .collect(Collectors.joining("&"));
+    return "/n/" + encode(slug) + (query.isEmpty() ? "" : "?" + query);
+  }
+
+  private static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  /** Adds a chart for each cell with output, and returns the queries by chart name. */
+  private static Map<String, QueryRequest> addCharts(
+      NotebookSpec spec, Map<String, QueryRequest> statements, ArrayNode charts) {
+    List<String> chartedCells =
+        spec.cells().stream()
+            .map(Cell::chart)
+            .filter(Objects::nonNull)
+            .map(CellChart::query)
+            .toList();
+    Map<String, QueryRequest> queries = new LinkedHashMap<>();
+    for (Cell cell : spec.cells()) {
+      String name = cell.name();
+      if (cell.text() != null) {
+        charts.add(JSON.<ObjectNode>valueToTree(chart(name, ChartType.TEXT, cell.text())));
+      } else if (cell.chart() != null && statements.containsKey(cell.chart().query())) {
+        charts.add(JSON.<ObjectNode>valueToTree(cell.chart().toChart(name)));
+        queries.put(name, statements.get(cell.chart().query()));
+      } else if (statements.containsKey(name) && !chartedCells.contains(name)) {
+        charts.add(JSON.<ObjectNode>valueToTree(chart(name, ChartType.TABLE, null)));
+        queries.put(name, statements.get(name));
+      }
+    }
+    return queries;
+  }
+
+  private static Chart chart(String name, ChartType type, @Nullable String text) {
+    return new Chart(
+        name,
+        null,
+        null,
+        type,
+        null,
+        null,
+        Encoding.EMPTY,
+        List.of(),
+        null,
+        false,
+        false,
+        null,
+        null,
+        null,
+        List.of(),
+        text,
+        null);
+  }
+
+  private static QueryRequest query(
+      Caller caller,
+      String slug,
+      NotebookSpec spec,
+      Cell cell,
+      Predicate<String> tables,
+      ZonedDateTime asOf) {
+    CellStatement statement = CellStatement.of(spec, cell, tables);
+    return new QueryRequest(
+            caller,
+            statement.sql(),
+            statement.parameters(),
+            List.of(),
+            spec.namespace(),
+            new Origin(Origin.Kind.NOTEBOOK, Slug.parse(slug).label(), cell.name()),
+            spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
+            asOf.toInstant(),
+            0,
+            CellStatement.ROWS_MAX,
+            true)
+        .withTimeZone(asOf.getZone());
+  }
+
+  /**
+   * Returns whether the statement is a query. An invalid statement counts as one, so that the
+   * report shows its error.
+   */
+  private boolean isQuery(QueryRequest request) {
+    try {
+      return gateway.describe(request).kind().equals(QUERY);
+    } catch (WeirException e) {
+      if (e.code().httpStatus() >= 500) {
+        throw e;
+      }
+      return true;
+    }
+  }
+
+  private static NotebookSpec withValues(NotebookSpec spec, Map<String, String> values) {
+    List<String> names = spec.parameters().stream().map(Parameter::name).toList();
+    for (String name : values.keySet()) {
+      if (!names.contains(name)) {
+        throw new WeirException(
+            ErrorCode.BAD_REQUEST,
+            "The notebook has no parameter '" + name + "'.",
+            Suggestion.hint(name, names).orElse(null));
+      }
+    }
+    return new NotebookSpec(
+        spec.title(),
+        spec.warehouseRef(),
+        spec.computeClusterRef(),
+        spec.description(),
+        spec.folder(),
+        spec.namespace(),
+        spec.parameters().stream()
+            .map(
+                parameter ->
+                    new Parameter(
+                        parameter.name(),
+                        parameter.type(),
+                        values.getOrDefault(parameter.name(), parameter.initial())))
+            .toList(),
+        spec.schedule(),
+        spec.after(),
+        spec.grants(),
+        spec.cells());
+  }
+
+  private static NotebookSpec spec(StoredContent stored) {
+    try {
+      return JSON.treeToValue(JSON.readTree(stored.resource()).path("spec"), NotebookSpec.class);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("failed to parse a stored notebook", e);
+    }
+  }
+}

@@ -1,0 +1,235 @@
+package dev.weir.datadir;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The directory that holds all state of a standalone installation. Immutable; only the process that
+ * holds the {@link DataDirectoryLock} writes to the directory.
+ *
+ * @param root the absolute path
+ */
+public record DataDirectory(Path root) {
+  /** The format version. Incremented when the previous release can no longer read the directory. */
+  static final int FORMAT = 1;
+
+  private static final int TOKEN_BYTES = 32;
+
+  /**
+   * The entries allowed in an uninitialized directory: the lock of the initializing process, and
+   * the user's secrets.
+   */
+  private static final Set<String> ALLOWED_BEFORE_INIT = Set.of("lock", "secrets");
+
+  /** Returns the data directory at {@code path}, made absolute. Performs no I/O. */
+  public static DataDirectory at(Path path) {
+    return new DataDirectory(path.toAbsolutePath().normalize());
+  }
+
+  /** Returns the directory of the meta group's Raft log and RocksDB state. */
+  public Path meta() {
+    return root.resolve("meta");
+  }
+
+  /** Returns the root of the local object store, which holds tables and results. */
+  public Path objects() {
+    return root.resolve("objects");
+  }
+
+  /**
+   * Returns the file that names the bucket storing the tables. It does not exist if tables are
+   * stored locally.
+   */
+  public Path bucketFile() {
+    return root.resolve("bucket");
+  }
+
+  /** Returns the directory of the metadata DB, which holds dashboards, notebooks and sessions. */
+  public Path database() {
+    return root.resolve("db");
+  }
+
+  /**
+   * Returns the directory for the engine's disposable data: spill files, staging files and results.
+   */
+  public Path scratch() {
+    return root.resolve("scratch");
+  }
+
+  /** Returns the directory of applied resources. */
+  public Path resources() {
+    return root.resolve("resources");
+  }
+
+  /** Returns the log directory. */
+  public Path logs() {
+    return root.resolve("logs");
+  }
+
+  /**
+   * Returns the file in which the running server records its PID and ports. It is removed when the
+   * server stops.
+   */
+  public Path processFile() {
+    return root.resolve("process.json");
+  }
+
+  Path lockFile() {
+    return root.resolve("lock");
+  }
+
+  /**
+   * Returns the file that records the format version and marks the directory as a Weir data
+   * directory.
+   */
+  public Path versionFile() {
+    return root.resolve("VERSION");
+  }
+
+  /** Returns the file with the administrator's token. */
+  public Path tokenFile() {
+    return root.resolve("admin.token");
+  }
+
+  /**
+   * Creates and initializes the directory if it is new, and verifies that it is usable.
+   *
+   * @throws WeirException DATA_FOLDER_UNUSABLE if it is not writable, contains unrelated files, or
+   *     has an unsupported format
+   */
+  public void prepare() {
+    try {
+      Files.createDirectories(root);
+      if (Files.exists(versionFile())) {
+        requireReadableFormat(Files.readString(versionFile()).strip());
+      } else {
+        requireEmpty();
+        writeAtomically(versionFile(), "weir-data " + FORMAT + "\n", "rw-r--r--");
+      }
+      Path probe = Files.createTempFile(root, ".probe", "");
+      Files.delete(probe);
+    } catch (IOException e) {
+      throw new WeirException(
+          ErrorCode.DATA_FOLDER_UNUSABLE,
+          "The data directory " + root + " is not writable: " + describe(e),
+          "Specify another directory with --data, or grant yourself write permission.",
+          e);
+    }
+  }
+
+  private void requireEmpty() throws IOException {
+    try (var entries = Files.list(root)) {
+      if (entries.anyMatch(
+          entry -> !ALLOWED_BEFORE_INIT.contains(entry.getFileName().toString()))) {
+        throw new WeirException(
+            ErrorCode.DATA_FOLDER_UNUSABLE,
+            "The directory "
+                + root
+                + " is not empty and is not a Weir data directory (it has no VERSION file).",
+            "Specify an empty or new directory with --data.");
+      }
+    }
+  }
+
+  private void requireReadableFormat(String mark) {
+    String[] words = mark.split(" ", -1);
+    if (words.length != 2 || !words[0].equals("weir-data") || !words[1].matches("\\d{1,6}")) {
+      throw new WeirException(
+          ErrorCode.DATA_FOLDER_UNUSABLE,
+          "The file " + versionFile() + " does not contain a valid data directory format version.",
+          "Restore the directory from a backup, or specify another one with --data.");
+    }
+    int format = Integer.parseInt(words[1]);
+    if (format != FORMAT) {
+      throw new WeirException(
+          ErrorCode.DATA_FOLDER_UNUSABLE,
+          "The data directory %s has format %d; this Weir version reads format %d."
+              .formatted(root, format, FORMAT),
+          format > FORMAT
+              ? "It was written by a newer Weir version. Use that version, or specify "
+                  + "another directory with --data."
+              : "It was written by an older Weir version. Export its tables with that "
+                  + "version, or specify another directory.");
+    }
+  }
+
+  /**
+   * Returns the administrator's token, creating it on the first call in a file that only its owner
+   * can read.
+   */
+  public String ensureAdminToken() {
+    try {
+      if (!Files.exists(tokenFile())) {
+        byte[] secret = new byte[TOKEN_BYTES];
+        new SecureRandom().nextBytes(secret);
+        replaceAdminToken("weir_" + Base64.getUrlEncoder().withoutPadding().encodeToString(secret));
+      }
+      return Files.readString(tokenFile()).strip();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Replaces the stored administrator's token. */
+  public void replaceAdminToken(String token) {
+    try {
+      writeAtomically(tokenFile(), token + "\n", "rw-------");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Returns the administrator's token, or empty if no server was ever started on this directory.
+   */
+  public Optional<String> adminToken() {
+    try {
+      return Files.exists(tokenFile())
+          ? Optional.of(Files.readString(tokenFile()).strip())
+          : Optional.empty();
+    } catch (IOException e) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "The token file " + tokenFile() + " cannot be read: " + describe(e),
+          "Run the command as the user who started Weir.",
+          e);
+    }
+  }
+
+  /**
+   * Writes a small file atomically, so that readers see either the old or the new content. The
+   * content is durable on return.
+   */
+  public static void writeAtomically(Path file, String content, String permissions)
+      throws IOException {
+    Path folder = file.toAbsolutePath().getParent();
+    Path temporary =
+        Files.createTempFile(
+            folder,
+            ".new",
+            "",
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
+    try {
+      Files.writeString(temporary, content, StandardOpenOption.SYNC);
+      Files.move(
+          temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
+  }
+
+  private static String describe(IOException e) {
+    return e.getClass().getSimpleName() + (e.getMessage() == null ? "" : " " + e.getMessage());
+  }
+}

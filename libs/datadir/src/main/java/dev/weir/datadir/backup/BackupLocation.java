@@ -1,0 +1,265 @@
+package dev.weir.datadir.backup;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.config.StorageConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.PutCondition;
+import dev.weir.storage.config.ObjectStores;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A directory or bucket that stores backups. {@code files/} holds file contents, with unchanged
+ * files shared between backups. {@code backups/} holds one manifest per backup, which is written
+ * last and has a prefix of its own hash in its name. Only one process may modify a location at a
+ * time; see {@link BackupLocationLock}.
+ */
+public final class BackupLocation implements AutoCloseable {
+  static final String FILES = "files/";
+
+  private static final String BACKUPS = "backups/";
+  private static final String UNFINISHED = "unfinished.json";
+  private static final int PAGE = 1_000;
+  private static final int HASH_DIGITS = 16;
+  private static final Pattern MANIFEST_KEY =
+      Pattern.compile("backups/([^/]+)\\.([0-9a-f]{16})\\.json");
+  private static final Pattern BUCKET = Pattern.compile("s3://([^/]+)/?(.*?)/*");
+
+  private final ObjectMapper json = JsonMappers.STRICT;
+  private final ObjectStore store;
+
+  BackupLocation(ObjectStore store) {
+    this.store = store;
+  }
+
+  /**
+   * Opens a backup location.
+   *
+   * @param name a directory, or {@code s3://BUCKET/PREFIX}
+   * @param environment the environment, for the AWS CLI variables that configure a bucket
+   * @param create whether to create a missing directory
+   * @throws WeirException INVALID_CONFIGURATION, RESOURCE_NOT_FOUND, UNAVAILABLE
+   */
+  public static BackupLocation open(String name, Map<String, String> environment, boolean create) {
+    Matcher bucket = BUCKET.matcher(name);
+    if (bucket.matches()) {
+      return new BackupLocation(
+          ObjectStores.open(
+              StorageConfig.s3(bucketOf(bucket.group(1), bucket.group(2), environment))));
+    }
+    Path folder = Path.of(name).toAbsolutePath().normalize();
+    if (!create && !Files.isDirectory(folder)) {
+      throw new WeirException(
+          ErrorCode.RESOURCE_NOT_FOUND,
+          "Backup directory " + folder + " does not exist.",
+          "Specify the location that was passed to ./weir backup.");
+    }
+    return new BackupLocation(ObjectStores.open(StorageConfig.folder(folder.toString())));
+  }
+
+  private static StorageConfig.S3 bucketOf(
+      String bucket, String prefix, Map<String, String> environment) {
+    String region =
+        environment.getOrDefault(
+            "AWS_REGION", environment.getOrDefault("AWS_DEFAULT_REGION", "us-east-1"));
+    String endpoint =
+        environment.getOrDefault(
+            "AWS_ENDPOINT_URL_S3",
+            environment.getOrDefault(
+                "AWS_ENDPOINT_URL", "https://s3." + region + ".amazonaws.com"));
+    return StorageConfig.S3.of(endpoint, region, bucket, prefix, true, "env:AWS");
+  }
+
+  ObjectStore store() {
+    return store;
+  }
+
+  /** Returns the IDs of all complete backups, oldest first. */
+  public List<String> ids() throws IOException {
+    return List.copyOf(manifests().keySet());
+  }
+
+  private TreeMap<String, ObjectInfo> manifests() throws IOException {
+    TreeMap<String, ObjectInfo> manifests = new TreeMap<>();
+    forEachObject(
+        BACKUPS,
+        object -> {
+          Matcher list = MANIFEST_KEY.matcher(object.key());
+          if (list.matches()) {
+            manifests.put(list.group(1), object);
+          }
+        });
+    return manifests;
+  }
+
+  /**
+   * Reads and verifies the manifest of a backup.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, CORRUPT_DATA_FILE
+   */
+  public Backup read(String id) throws IOException {
+    ObjectInfo list = manifests().get(id);
+    if (list == null) {
+      throw new WeirException(
+          ErrorCode.RESOURCE_NOT_FOUND,
+          "There is no complete backup '" + id + "' in " + store + ".",
+          "List the available backups with ./weir backup --list.");
+    }
+    byte[] content = bytes(list.key());
+    if (!list.key().endsWith("." + hash(content) + ".json")) {
+      throw new WeirException(
+          ErrorCode.CORRUPT_DATA_FILE,
+          "The manifest of backup " + id + " is damaged.",
+          "Use another backup. List them with ./weir backup --list.");
+    }
+    Backup backup = json.readValue(content, Backup.class);
+    if (backup.format() > Backup.FORMAT) {
+      throw new WeirException(
+          ErrorCode.DATA_FOLDER_UNUSABLE,
+          "Backup " + id + " was created by a newer version of Weir.",
+          "Use the Weir version that created the backup, or a later one.");
+    }
+    return backup;
+  }
+
+  /** Returns the newest backup, if any. */
+  public Optional<Backup> newest() throws IOException {
+    List<String> ids = ids();
+    return ids.isEmpty() ? Optional.empty() : Optional.of(read(ids.getLast()));
+  }
+
+  /** Writes the manifest, which marks the backup as complete. */
+  void save(Backup backup) throws IOException {
+    byte[] content = json.writeValueAsBytes(backup);
+    store.put(
+        BACKUPS + backup.id() + "." + hash(content) + ".json", content, PutCondition.IF_ABSENT);
+    store.delete(List.of(UNFINISHED));
+  }
+
+  /** Records the files copied so far, so that an interrupted backup can be resumed. */
+  void saveUnfinished(Collection<Backup.File> files) throws IOException {
+    Backup backup = new Backup(Backup.FORMAT, "", List.copyOf(files));
+    store.put(UNFINISHED, json.writeValueAsBytes(backup), PutCondition.NONE);
+  }
+
+  /**
+   * Returns, by key, the files stored by the newest backup and by any interrupted backup after it.
+   */
+  Map<String, Backup.File> storedFiles() throws IOException {
+    Map<String, Backup.File> known = new HashMap<>();
+    newest().ifPresent(backup -> backup.files().forEach(file -> known.put(file.key(), file)));
+    if (store.head(UNFINISHED).isPresent()) {
+      json.readValue(bytes(UNFINISHED), Backup.class)
+          .files()
+          .forEach(file -> known.put(file.key(), file));
+    }
+    // Drop files that were deleted from the location, so that they are copied again.
+    Map<String, Long> sizes = new HashMap<>();
+    forEachObject(FILES, object -> sizes.put(object.key(), object.size()));
+    known.values().removeIf(file -> !Long.valueOf(file.size()).equals(sizes.get(file.key())));
+    return known;
+  }
+
+  /**
+   * Deletes backups and the files that no remaining backup references.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND if an ID is unknown; nothing is deleted
+   */
+  public void delete(Collection<String> ids) throws IOException {
+    Map<String, ObjectInfo> manifests = manifests();
+    for (String id : ids) {
+      if (!manifests.containsKey(id)) {
+        Backup unused = read(id); // throws RESOURCE_NOT_FOUND
+      }
+    }
+    // Read the remaining manifests before deleting anything, so that a damaged manifest does not
+    // cause its files to be deleted.
+    Set<String> referenced = new HashSet<>();
+    for (String id : manifests.keySet()) {
+      if (!ids.contains(id)) {
+        read(id).files().forEach(file -> referenced.add(file.key()));
+      }
+    }
+    store.delete(ids.stream().map(id -> manifests.get(id).key()).toList());
+    List<String> garbage = new ArrayList<>();
+    forEachObject(
+        FILES,
+        object -> {
+          if (!referenced.contains(object.key())) {
+            garbage.add(object.key());
+          }
+        });
+    store.delete(garbage);
+  }
+
+  /**
+   * Reads every file of a backup and returns the paths of those that are missing or damaged.
+   *
+   * @param verified the keys already verified, which are skipped; newly verified keys are added
+   */
+  public List<String> check(Backup backup, Set<String> verified) throws IOException {
+    List<String> damaged = new ArrayList<>();
+    for (Backup.File file : backup.files()) {
+      if (verified.contains(file.key())) {
+        continue;
+      }
+      try (InputStream in = store.open(file.key(), 0)) {
+        CheckedCopy.copy(in, OutputStream.nullOutputStream(), file);
+        verified.add(file.key());
+      } catch (WeirException | NoSuchFileException failure) {
+        damaged.add(file.path());
+      }
+    }
+    return damaged;
+  }
+
+  private void forEachObject(String prefix, Consumer<ObjectInfo> consumer) throws IOException {
+    String last = "";
+    List<ObjectInfo> page;
+    do {
+      page = store.list(prefix, last, PAGE);
+      page.forEach(consumer);
+      last = page.isEmpty() ? last : page.getLast().key();
+    } while (page.size() == PAGE);
+  }
+
+  private byte[] bytes(String key) throws IOException {
+    try (InputStream in = store.open(key, 0)) {
+      return in.readAllBytes();
+    }
+  }
+
+  private static String hash(byte[] content) {
+    return CheckedCopy.sha256(content).substring(0, HASH_DIGITS);
+  }
+
+  @Override
+  public String toString() {
+    return store.toString();
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

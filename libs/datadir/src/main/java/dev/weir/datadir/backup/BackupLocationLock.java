@@ -1,0 +1,110 @@
+package dev.weir.datadir.backup;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.PreconditionFailedException;
+import dev.weir.storage.PutCondition;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * An exclusive lock on a backup location. Without it, one process could delete a file that another
+ * is about to reference. The lock is an object that the holder rewrites every minute; a lock that
+ * is no longer renewed is considered abandoned.
+ */
+public final class BackupLocationLock implements AutoCloseable {
+  private static final String KEY = "lock";
+  private static final Duration RENEW_INTERVAL = Duration.ofMinutes(1);
+
+  /**
+   * The age at which a lock is abandoned. Exceeds the expected clock skew and object store outages.
+   */
+  private static final Duration EXPIRY = Duration.ofMinutes(10);
+
+  private final ObjectStore store;
+  private final byte[] holder;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+  private ObjectInfo held;
+
+  private BackupLocationLock(ObjectStore store, byte[] holder, ObjectInfo held) {
+    this.store = store;
+    this.holder = holder;
+    this.held = held;
+    long millis = RENEW_INTERVAL.toMillis();
+    timer.scheduleWithFixedDelay(this::renew, millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Acquires the lock.
+   *
+   * @throws WeirException ALREADY_EXISTS, naming the holder, if the lock is held
+   */
+  public static BackupLocationLock acquire(BackupLocation location) throws IOException {
+    ObjectStore store = location.store();
+    byte[] holder =
+        "process %d on %s, since %s"
+            .formatted(
+                ProcessHandle.current().pid(),
+                hostName(),
+                Instant.now().truncatedTo(ChronoUnit.SECONDS))
+            .getBytes(StandardCharsets.UTF_8);
+    try {
+      Optional<ObjectInfo> other = store.head(KEY);
+      boolean alive =
+          other.isPresent()
+              && System.currentTimeMillis() - other.get().modifiedEpochMillis() < EXPIRY.toMillis();
+      if (!alive) {
+        PutCondition unchanged =
+            other.map(object -> PutCondition.ifMatch(object.etag())).orElse(PutCondition.IF_ABSENT);
+        return new BackupLocationLock(store, holder, store.put(KEY, holder, unchanged));
+      }
+    } catch (PreconditionFailedException lostRace) {
+      // Another process won the race; reported below.
+    }
+    throw new WeirException(
+        ErrorCode.ALREADY_EXISTS,
+        "Another backup is running in "
+            + location
+            + ": "
+            + new String(store.readRange(KEY, 0, 1_000), StandardCharsets.UTF_8)
+            + ".",
+        "Wait for it to finish. If it was killed, try again in ten minutes.");
+  }
+
+  private static String hostName() {
+    try {
+      return InetAddress.getLocalHost().getHostName();
+    } catch (UnknownHostException withoutName) {
+      return "an unknown host";
+    }
+  }
+
+  private synchronized void renew() {
+    try {
+      held = store.put(KEY, holder, PutCondition.ifMatch(held.etag()));
+    } catch (IOException unavailable) {
+      // Retry at the next renewal. If the store stays unavailable, the backup itself fails.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    timer.shutdownNow();
+    synchronized (this) {
+      store.delete(List.of(KEY));
+    }
+  }
+}

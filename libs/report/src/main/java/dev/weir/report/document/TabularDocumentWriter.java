@@ -1,0 +1,131 @@
+package dev.weir.report.document;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.ExportFormat;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.report.file.ArrowResultSource;
+import dev.weir.report.file.FileOptions;
+import dev.weir.report.file.ResultFile;
+import dev.weir.report.rows.ChartRows;
+import dev.weir.report.rows.ReportRows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/**
+ * Writes a report's query results as a CSV or Excel file, using the same writer as exports.
+ * Thread-safe.
+ */
+final class TabularDocumentWriter {
+  /** Limits the file size because a document is held in memory until it is sent. */
+  private static final long FILE_BYTES_MAX = 128_000_000;
+
+  /** Maximum number of files written concurrently. Each writer has its own DuckDB instance. */
+  private static final int WRITERS_MAX = 2;
+
+  /**
+   * Uses platform threads because native code would pin the carrier of a request's virtual thread.
+   */
+  private final ExecutorService writers =
+      Executors.newFixedThreadPool(
+          WRITERS_MAX, Thread.ofPlatform().daemon().name("row-files").factory());
+
+  /** Writes the report's only chart as CSV. */
+  Document csv(ReportRows report, String name) {
+    ChartRows chart = report.charts().values().iterator().next();
+    return run(
+        () -> {
+          try (ResultFile file = ResultFile.create(FileOptions.report(report.zone()))) {
+            file.writeCsv(result(chart)::writeArrow);
+            return new Document(name, "text/csv; charset=UTF-8", read(file), omissions(report));
+          }
+        });
+  }
+
+  /** Writes a workbook with one sheet per successful chart. */
+  Document excel(ReportRows report, String name) {
+    Map<String, ArrowResultSource> sheets = new LinkedHashMap<>();
+    report
+        .charts()
+        .forEach(
+            (sheet, chart) -> {
+              if (chart.error() == null) {
+                sheets.put(sheet, result(chart)::writeArrow);
+              }
+            });
+    List<String> notices = new ArrayList<>(omissions(report));
+    if (report.charts().isEmpty()) {
+      notices.add("The report has no chart or query that returns rows.");
+    }
+    return run(
+        () -> {
+          try (ResultFile file = ResultFile.create(FileOptions.report(report.zone()))) {
+            notices.addAll(file.writeWorkbook(sheets, List.copyOf(notices)));
+            return new Document(
+                name, ExportFormat.XLSX.mediaType(), read(file), List.copyOf(notices));
+          }
+        });
+  }
+
+  /** Returns notices for failed charts and for results truncated at a requested row limit. */
+  private static List<String> omissions(ReportRows report) {
+    List<String> notices = new ArrayList<>(report.failureNotices());
+    report
+        .charts()
+        .forEach(
+            (name, chart) -> {
+              if (chart.error() == null && result(chart).status().stats().truncated()) {
+                long written = result(chart).status().stats().rowsReturned();
+                notices.add(name + ": " + chart.describeFirst(written) + ".");
+              }
+            });
+    return notices;
+  }
+
+  private static QueryHandle result(ChartRows chart) {
+    return Objects.requireNonNull(
+        chart.result(), "chart has no stored result because it was read for rendering");
+  }
+
+  private static byte[] read(ResultFile file) throws IOException {
+    long bytes = Files.size(file.path());
+    if (bytes > FILE_BYTES_MAX) {
+      throw new WeirException(
+          ErrorCode.RESULT_TOO_LARGE,
+          String.format(
+              Locale.ROOT,
+              "The file has %,d bytes; the limit for reports and chart downloads is %,d.",
+              bytes,
+              FILE_BYTES_MAX),
+          "Filter the rows, or export the query from the console, which has no such limit.");
+    }
+    return Files.readAllBytes(file.path());
+  }
+
+  private Document run(Callable<Document> task) {
+    Future<Document> writing = writers.submit(task);
+    try {
+      return writing.get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof WeirException known) {
+        throw known;
+      }
+      throw new IllegalStateException("failed to write the CSV or Excel file", e.getCause());
+    } catch (InterruptedException e) {
+      writing.cancel(true);
+      Thread.currentThread().interrupt();
+      throw new WeirException(ErrorCode.CANCELLED, "Writing the file was interrupted.", null, e);
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package dev.weir.report.image;
+
+import com.dokar.quickjs.QuickJsException;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.weisj.jsvg.SVGDocument;
+import com.github.weisj.jsvg.parser.DocumentLimits;
+import com.github.weisj.jsvg.parser.LoaderContext;
+import com.github.weisj.jsvg.parser.SVGLoader;
+import com.github.weisj.jsvg.renderer.NullPlatformSupport;
+import com.github.weisj.jsvg.renderer.output.Output;
+import com.github.weisj.jsvg.view.ViewBox;
+import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import java.awt.Color;
+import java.awt.Graphics2D;
+import java.awt.RenderingHints;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import javax.imageio.ImageIO;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.util.Matrix;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders charts as the web UI does, but without a browser. The same input produces identical bytes
+ * on every machine. Thread-safe; the chart script runs one input at a time.
+ */
+public final class ChartRenderer {
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
+  private static final int PIXEL_RATIO = 2;
+
+  /** Twice the size shown in the dashboard list, for high-DPI screens. */
+  private static final int THUMBNAIL_WIDTH = 320;
+
+  private static final int THUMBNAIL_HEIGHT = 200;
+
+  /**
+   * This style is rewritten before rendering because AWT treats the semibold weight as a separate
+   * font family.
+   */
+  private static final String SEMI_BOLD =
+      "font-family:Inter, system-ui, sans-serif;font-weight:600;";
+
+  /**
+   * JSVG's default of 2,000 elements guards against foreign SVG, and is less than one scatter chart
+   * has. The row limits of the charts bound the size of these pages.
+   */
+  private static final DocumentLimits LIMITS =
+      new DocumentLimits(
+          DocumentLimits.DEFAULT_MAX_NESTING_DEPTH,
+          DocumentLimits.DEFAULT_MAX_USE_NESTING_DEPTH,
+          Integer.MAX_VALUE);
+
+  private final ExecutorService scriptExecutor =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("pictures").factory());
+
+  private @Nullable Fonts fonts;
+
+  private @Nullable ChartScript script;
+
+  /**
+   * Renders charts to SVG pages.
+   *
+   * @param input the chart script's JSON input, as declared in the web UI's {@code pages.ts}
+   */
+  public List<Page> renderPages(String input) {
+    try {
+      String pages = scriptExecutor.submit(() -> script().pages(input)).get();
+      return JSON.readValue(pages, new TypeReference<List<Page>>() {}).stream()
+          .map(
+              page ->
+                  new Page(
+                      page.width(),
+                      page.height(),
+                      PrintableCharacters.printable(page.svg()),
+                      page.notices()))
+          .toList();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the chart rendering script failed", e.getCause());
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("the chart rendering script returned invalid pages", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WeirException(ErrorCode.CANCELLED, "Chart rendering was interrupted.", null, e);
+    }
+  }
+
+  private ChartScript script() throws QuickJsException {
+    if (script == null) {
+      script = ChartScript.load(fonts());
+    }
+    return script;
+  }
+
+  private synchronized Fonts fonts() {
+    if (fonts == null) {
+      fonts = Fonts.load();
+    }
+    return fonts;
+  }
+
+  /** Rasterizes the page as a PNG at twice its CSS pixel size. */
+  public byte[] png(Page page) {
+    return png(page, page.width() * PIXEL_RATIO, page.height() * PIXEL_RATIO);
+  }
+
+  /** Rasterizes the top of the page as a small PNG. */
+  public byte[] thumbnail(Page page) {
+    return png(page, THUMBNAIL_WIDTH, THUMBNAIL_HEIGHT);
+  }
+
+  private byte[] png(Page page, int width, int height) {
+    SVGDocument svg = parse(page, false);
+    BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
+    Graphics2D graphics = image.createGraphics();
+    graphics.setColor(Color.WHITE);
+    graphics.fillRect(0, 0, width, height);
+    double scale = (double) width / page.width();
+    graphics.scale(scale, scale);
+    // The output works on a copy of the graphics, which later hints do not reach.
+    graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
+    render(svg, page, graphics, Output.createForGraphics(graphics));
+    graphics.dispose();
+    try (ByteArrayOutputStream out = new ByteArrayOutputStream()) {
+      ImageIO.write(image, "png", out);
+      return out.toByteArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Writes the pages as a PDF with the width of landscape A4.
+   *
+   * @param title the document title
+   */
+  public byte[] pdf(List<Page> pages, String title) {
+    try (PDDocument document = new PDDocument();
+        ByteArrayOutputStream out = new ByteArrayOutputStream()) {
+      document.getDocumentInformation().setTitle(title);
+      // The default ID derives from the current time, which would make the output nondeterministic.
+      document.setDocumentId(0L);
+      InvisibleText text = new InvisibleText(document, fonts());
+      for (Page page : pages) {
+        add(document, text, page);
+      }
+      text.finish();
+      document.save(out);
+      return out.toByteArray();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void add(PDDocument document, InvisibleText text, Page page) throws IOException {
+    float scale = PDRectangle.A4.getHeight() / page.width();
+    PDPage sheet = new PDPage(new PDRectangle(PDRectangle.A4.getHeight(), page.height() * scale));
+    document.addPage(sheet);
+    SVGDocument svg = parse(page, true);
+    PdfBoxGraphics2D graphics = new PdfBoxGraphics2D(document, page.width(), page.height());
+    TextLayer texts = new TextLayer(graphics);
+    render(svg, page, graphics, texts);
+    graphics.dispose();
+    try (PDPageContentStream content = new PDPageContentStream(document, sheet)) {
+      content.transform(Matrix.getScaleInstance(scale, scale));
+      content.drawForm(graphics.getXFormObject());
+      texts.write(content, page.height(), text);
+    }
+  }
+
+  private SVGDocument parse(Page page, boolean searchable) {
+    String text =
+        TextOutlines.replace(page.svg(), fonts(), searchable)
+            .replace(SEMI_BOLD, "font-family:Inter SemiBold;");
+    return Objects.requireNonNull(
+        new SVGLoader()
+            .load(
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+                null,
+                LoaderContext.builder().documentLimits(LIMITS).build()),
+        "the chart rendering script produced invalid SVG");
+  }
+
+  private static void render(SVGDocument svg, Page page, Graphics2D graphics, Output output) {
+    graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
+    graphics.setRenderingHint(RenderingHints.KEY_STROKE_CONTROL, RenderingHints.VALUE_STROKE_PURE);
+    svg.renderWithPlatform(
+        NullPlatformSupport.INSTANCE, output, new ViewBox(page.width(), page.height()));
+  }
+}

@@ -1,0 +1,183 @@
+package dev.weir.meta.access;
+
+import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.sql.SqlText;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Combines the grants that cover a relation into one policy.
+ *
+ * <p>Privileges are additive. A row is visible if any grant shows it. A value is unmasked only in
+ * the rows that some grant shows unmasked. Only SELECT grants contribute row filters and masks. The
+ * same grants in any order produce the same policy and hash.
+ */
+public final class PolicyCombiner {
+  private static final int HASH_BYTES = 16;
+
+  /** The policy of administrators: all privileges, no row filter and no masks. */
+  public static final Policy ADMIN =
+      withHash(
+          Policy.newBuilder()
+              .addAllPrivileges(
+                  EnumSet.complementOf(
+                      EnumSet.of(Privilege.PRIVILEGE_UNSPECIFIED, Privilege.UNRECOGNIZED))));
+
+  private PolicyCombiner() {}
+
+  /** Combines {@code grants}, all of which must cover the relation. */
+  public static Policy of(Collection<ResolvedGrant> grants) {
+    TreeSet<Privilege> privileges = new TreeSet<>();
+    grants.forEach(grant -> privileges.addAll(grant.privileges()));
+    List<ResolvedGrant> selectGrants =
+        grants.stream()
+            .filter(grant -> grant.privileges().contains(Privilege.SELECT))
+            .sorted(
+                Comparator.comparing(ResolvedGrant::role)
+                    .thenComparing(ResolvedGrant::rowFilter)
+                    .thenComparing(grant -> new TreeMap<>(grant.columnMasks()).toString()))
+            .toList();
+    return withHash(
+        Policy.newBuilder()
+            .addAllPrivileges(privileges)
+            .addAllRowFilters(rowFilters(selectGrants))
+            .putAllColumnMasks(columnMasks(selectGrants)));
+  }
+
+  /**
+   * Returns the intersection of two policies: their common privileges, the rows that both show, and
+   * the masks of both. A column that they mask differently becomes NULL.
+   */
+  public static Policy intersect(Policy first, Policy second) {
+    Policy.Builder both = Policy.newBuilder();
+    first.getPrivilegesList().stream()
+        .filter(second.getPrivilegesList()::contains)
+        .forEach(both::addPrivileges);
+    if (first.getRowFiltersCount() == 0
+        || first.getRowFiltersList().equals(second.getRowFiltersList())) {
+      both.addAllRowFilters(second.getRowFiltersList());
+    } else if (second.getRowFiltersCount() == 0) {
+      both.addAllRowFilters(first.getRowFiltersList());
+    } else {
+      both.addRowFilters(anyOf(first) + " AND " + anyOf(second));
+    }
+    Map<String, String> masks = new TreeMap<>(first.getColumnMasksMap());
+    second
+        .getColumnMasksMap()
+        .forEach(
+            (column, mask) ->
+                masks.merge(column, mask, (one, other) -> one.equals(other) ? one : "NULL"));
+    return withHash(both.putAllColumnMasks(masks));
+  }
+
+  /**
+   * Joins a policy's row filters with OR. The line breaks terminate any trailing SQL comment in a
+   * filter.
+   */
+  private static String anyOf(Policy policy) {
+    return policy.getRowFiltersList().stream()
+        .collect(Collectors.joining("\n) OR (", "((", "\n))"));
+  }
+
+  /** Returns a policy with only these privileges, and no row filters or masks. */
+  public static Policy ofPrivileges(Collection<Privilege> privileges) {
+    return withHash(Policy.newBuilder().addAllPrivileges(new TreeSet<>(privileges)));
+  }
+
+  private static Collection<String> rowFilters(List<ResolvedGrant> selectGrants) {
+    if (selectGrants.stream().anyMatch(grant -> grant.rowFilter().isEmpty())) {
+      return List.of();
+    }
+    return selectGrants.stream()
+        .map(ResolvedGrant::rowFilter)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Returns the masks by lowercase column name, because SQL column names are case-insensitive. */
+  private static SortedMap<String, String> columnMasks(List<ResolvedGrant> selectGrants) {
+    TreeSet<String> columns = new TreeSet<>();
+    for (ResolvedGrant grant : selectGrants) {
+      grant.columnMasks().keySet().forEach(column -> columns.add(lower(column)));
+    }
+    SortedMap<String, String> masks = new TreeMap<>();
+    for (String column : columns) {
+      String mask = maskOf(column, selectGrants);
+      if (!mask.isEmpty()) {
+        masks.put(column, mask);
+      }
+    }
+    return masks;
+  }
+
+  private static String maskOf(String column, List<ResolvedGrant> selectGrants) {
+    List<ResolvedGrant> unmasked =
+        selectGrants.stream().filter(g -> maskIn(g, column).isEmpty()).toList();
+    List<ResolvedGrant> masked =
+        selectGrants.stream().filter(g -> !maskIn(g, column).isEmpty()).toList();
+    if (unmasked.stream().anyMatch(grant -> grant.rowFilter().isEmpty())) {
+      return "";
+    }
+    if (unmasked.isEmpty() && masked.stream().map(g -> maskIn(g, column)).distinct().count() == 1) {
+      return maskIn(masked.getFirst(), column);
+    }
+    StringBuilder sql = new StringBuilder("CASE");
+    String quoted = SqlText.name(column);
+    unmasked.forEach(g -> sql.append(" WHEN (" + g.rowFilter() + ") THEN " + quoted));
+    String last = maskIn(masked.getLast(), column);
+    for (ResolvedGrant grant : masked) {
+      if (grant.rowFilter().isEmpty()) {
+        last = maskIn(grant, column);
+      } else {
+        sql.append(" WHEN (" + grant.rowFilter() + ") THEN (" + maskIn(grant, column) + ")");
+      }
+    }
+    return sql.append(" ELSE (" + last + ") END").toString();
+  }
+
+  private static String maskIn(ResolvedGrant grant, String column) {
+    return grant.columnMasks().entrySet().stream()
+        .filter(mask -> lower(mask.getKey()).equals(column))
+        .min(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
+        .orElse("");
+  }
+
+  private static String lower(String column) {
+    return column.toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Sets the policy's hash. Strings are length-prefixed, so that different policies never have the
+   * same encoding.
+   */
+  private static Policy withHash(Policy.Builder policy) {
+    StringBuilder canonical = new StringBuilder();
+    policy.getPrivilegesList().forEach(privilege -> append(canonical, privilege.name()));
+    canonical.append('|');
+    policy.getRowFiltersList().forEach(filter -> append(canonical, filter));
+    canonical.append('|');
+    new TreeMap<>(policy.getColumnMasksMap())
+        .forEach(
+            (column, mask) -> {
+              append(canonical, column);
+              append(canonical, mask);
+            });
+    byte[] digest = Tokens.sha256(canonical.toString().getBytes(StandardCharsets.UTF_8));
+    return policy.setHash(HexFormat.of().formatHex(digest, 0, HASH_BYTES)).build();
+  }
+
+  private static void append(StringBuilder canonical, String text) {
+    canonical.append(text.length()).append(':').append(text);
+  }
+}

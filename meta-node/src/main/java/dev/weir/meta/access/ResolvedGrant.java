@@ -1,0 +1,27 @@
+package dev.weir.meta.access;
+
+import dev.weir.contracts.meta.v1.Privilege;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One grant of a role.
+ *
+ * @param role name of the role
+ * @param object the object of the grant
+ * @param privileges the granted privileges
+ * @param rowFilter SQL predicate over the relation's columns; empty for all rows
+ * @param columnMasks the SQL expressions that replace column values, by column name
+ */
+public record ResolvedGrant(
+    String role,
+    ObjectName object,
+    Set<Privilege> privileges,
+    String rowFilter,
+    Map<String, String> columnMasks) {
+
+  public ResolvedGrant {
+    privileges = Set.copyOf(privileges);
+    columnMasks = Map.copyOf(columnMasks);
+  }
+}

@@ -1,0 +1,117 @@
+package dev.weir.meta.catalog;
+
+import dev.weir.meta.state.StateKeys;
+import dev.weir.meta.state.StateView;
+import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.storage.iceberg.LocationGuard;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.iceberg.ManifestFile;
+import org.apache.iceberg.ManifestFiles;
+import org.apache.iceberg.PartitionStatisticsFile;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.StatisticsFile;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableMetadataParser;
+import org.apache.iceberg.exceptions.NotFoundException;
+import org.apache.iceberg.io.CloseableIterable;
+import org.apache.iceberg.io.FileIO;
+
+/**
+ * Lists all files that tables and views reference, for backups. A missing file is listed, but files
+ * that only it references are not. Stateless.
+ */
+public final class ReferencedFiles {
+  private static final int PAGE = 1_000;
+
+  private ReferencedFiles() {}
+
+  /** Returns all tables and views of a tenant in the given state. */
+  public static List<RelationRecord> relations(StateView state, String tenant) {
+    List<RelationRecord> relations = new ArrayList<>();
+    byte[] after = {};
+    List<StateView.Entry> page;
+    do {
+      page = state.scan(StateKeys.relations(tenant), after, PAGE);
+      page.forEach(entry -> relations.add(CatalogRecords.relationOf(entry)));
+      after = page.isEmpty() ? after : page.getLast().key();
+    } while (page.size() == PAGE);
+    return relations;
+  }
+
+  /**
+   * The locations of their files, of every snapshot.
+   *
+   * @param foreign receives the location of a table for each file outside of it, which is neither
+   *     read nor returned
+   */
+  public static Set<String> of(
+      List<RelationRecord> relations, FileIO io, Consumer<String> foreign) {
+    Set<String> files = new LinkedHashSet<>();
+    for (RelationRecord relation : relations) {
+      files.add(relation.getMetadataLocation());
+      if (!relation.getView()) {
+        try {
+          TableMetadata table = TableMetadataParser.read(io, relation.getMetadataLocation());
+          LocationGuard guard = new LocationGuard(table.location(), table.location());
+          addFiles(table, io, new GuardedFiles(guard, files, foreign));
+        } catch (NotFoundException missing) {
+          continue;
+        }
+      }
+    }
+    return files;
+  }
+
+  private record GuardedFiles(LocationGuard guard, Set<String> files, Consumer<String> foreign) {
+    /** Whether the file is the table's own and was not known yet. */
+    boolean add(String file) {
+      if (!guard.contains(file)) {
+        foreign.accept(guard.table());
+        return false;
+      }
+      return files.add(file);
+    }
+  }
+
+  private static void addFiles(TableMetadata table, FileIO io, GuardedFiles files) {
+    table.statisticsFiles().stream().map(StatisticsFile::path).forEach(files::add);
+    table.partitionStatisticsFiles().stream()
+        .map(PartitionStatisticsFile::path)
+        .forEach(files::add);
+    for (Snapshot snapshot : table.snapshots()) {
+      String list = snapshot.manifestListLocation();
+      if (list != null && !files.add(list)) {
+        continue;
+      }
+      try {
+        for (ManifestFile manifest : snapshot.allManifests(io)) {
+          if (files.add(manifest.path())) {
+            addFiles(manifest, table, io, files);
+          }
+        }
+      } catch (NotFoundException missing) {
+        continue;
+      }
+    }
+  }
+
+  private static void addFiles(
+      ManifestFile manifest, TableMetadata table, FileIO io, GuardedFiles files) {
+    try (CloseableIterable<String> paths =
+        ManifestFiles.readPaths(manifest, io, table.specsById())) {
+      paths.forEach(files::add);
+    } catch (NotFoundException | IllegalArgumentException missingOrOutsideOfStore) {
+      // The manifest itself is listed, so the caller will find that it is missing or outside the
+      // store.
+      return;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package dev.weir.meta.catalog;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.StateKeys;
+import dev.weir.meta.state.StateView;
+import dev.weir.storage.iceberg.GuardedFileIO;
+import dev.weir.storage.iceberg.LocationGuard;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.iceberg.CatalogUtil;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableMetadataParser;
+import org.apache.iceberg.exceptions.NotFoundException;
+import org.apache.iceberg.exceptions.RuntimeIOException;
+import org.apache.iceberg.io.FileIO;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes the files of dropped tables in the background, one table at a time. Pending purges are
+ * recorded in the log entry that drops the table, so an unfinished purge is completed after a
+ * restart or by another node. Thread-safe.
+ */
+public final class TablePurger implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TablePurger.class);
+  private static final String NO_TENANT = "";
+  private static final int PAGE = 100;
+
+  /**
+   * Rescan interval, which picks up purges left by departed nodes and purges that failed because
+   * the object store was unavailable.
+   */
+  private static final long RESCAN_MINUTES = 10;
+
+  private final MetaLog log;
+  private final FileIO io;
+
+  /** Wakes the worker. The initial permit triggers a scan at startup. */
+  private final Semaphore wakeups = new Semaphore(1);
+
+  private final Thread worker;
+
+  private TablePurger(MetaLog log, FileIO io) {
+    this.log = log;
+    this.io = io;
+    this.worker = Thread.ofPlatform().daemon().name("meta-purge").unstarted(this::run);
+  }
+
+  /** Starts the worker, which first completes any purges left from earlier runs. */
+  public static TablePurger start(MetaLog log, FileIO io) {
+    TablePurger purges = new TablePurger(log, io);
+    purges.worker.start();
+    return purges;
+  }
+
+  /** Signals that a table was dropped and its files should be deleted. */
+  void tableDropped() {
+    wakeups.release();
+  }
+
+  /** Triggers a rescan, because relocation has made more locations valid. */
+  public void rescan() {
+    wakeups.release();
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        boolean unused = wakeups.tryAcquire(RESCAN_MINUTES, TimeUnit.MINUTES);
+        wakeups.drainPermits();
+        purgeAll();
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void purgeAll() throws InterruptedException {
+    byte[] after = new byte[0];
+    while (true) {
+      byte[] from = after;
+      List<StateView.Entry> pending;
+      try {
+        pending = log.read(view -> List.copyOf(view.scan(StateKeys.purges(), from, PAGE)));
+      } catch (WeirException failure) {
+        LOG.info("purge postponed reason={}", failure.getMessage());
+        return;
+      }
+      if (pending.isEmpty()) {
+        return;
+      }
+      for (StateView.Entry table : pending) {
+        if (worker.isInterrupted()) {
+          throw new InterruptedException();
+        }
+        purge(table);
+      }
+      after = pending.getLast().key();
+    }
+  }
+
+  private void purge(StateView.Entry table) {
+    String metadata = CatalogRecords.relationOf(table).getMetadataLocation();
+    try {
+      if (deleteFiles(metadata)) {
+        ConditionalWrite.of(NO_TENANT).delete(table.key()).commit(log);
+      }
+    } catch (RuntimeException failure) {
+      // The next scan retries this table.
+      LOG.warn("purge failed metadata={}", metadata, failure);
+    }
+  }
+
+  /**
+   * Deletes a table's remaining files and returns whether the purge is finished. Metadata is
+   * deleted last, so that a retry can still find the other files.
+   */
+  private boolean deleteFiles(String location) {
+    TableMetadata table;
+    try {
+      table = TableMetadataParser.read(io, location);
+    } catch (NotFoundException done) {
+      return true;
+    } catch (RuntimeIOException unreadable) {
+      if (unreadable.getCause() instanceof JsonProcessingException) {
+        LOG.warn(
+            "cannot purge a table with corrupt metadata, leaving its files metadata={}", location);
+        return true;
+      }
+      throw unreadable;
+    }
+    GuardedFileIO files = new LocationGuard(location, table.location()).restrictDeletes(io);
+    try {
+      CatalogUtil.dropTableData(files, table);
+    } catch (NotFoundException interrupted) {
+      // Manifests are deleted after data files, so an interrupted purge has left only metadata
+      // files.
+      files.deleteFiles(
+          table.previousFiles().stream().map(TableMetadata.MetadataLogEntry::file).toList());
+      files.deleteFile(location);
+    }
+    return !files.hasFailed();
+  }
+
+  /** Stops the worker. Unfinished purges are completed at the next start. */
+  @Override
+  public void close() {
+    worker.interrupt();
+    boolean interrupted = false;
+    while (worker.isAlive()) {
+      try {
+        worker.join();
+      } catch (InterruptedException again) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

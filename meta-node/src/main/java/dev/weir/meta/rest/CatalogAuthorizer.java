@@ -1,0 +1,128 @@
+package dev.weir.meta.rest;
+
+import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.meta.access.Subject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.iceberg.MetadataUpdate;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.exceptions.ForbiddenException;
+import org.apache.iceberg.exceptions.NoSuchNamespaceException;
+import org.apache.iceberg.exceptions.NoSuchTableException;
+import org.apache.iceberg.exceptions.NoSuchViewException;
+
+/**
+ * Authorizes one caller's Iceberg REST requests. Objects that are not visible to the caller are
+ * reported as nonexistent. A client that loads a table reads its files directly, so a caller with
+ * row filters or column masks may not load it and must use SQL.
+ *
+ * @param subject the caller and its grants
+ */
+record CatalogAuthorizer(Subject subject) {
+
+  static List<String> nameOf(TableIdentifier name) {
+    List<String> levels = new ArrayList<>(List.of(name.namespace().levels()));
+    levels.add(name.name());
+    return levels;
+  }
+
+  boolean isVisible(Namespace namespace) {
+    return subject.canSeeNamespace(List.of(namespace.levels()));
+  }
+
+  boolean isVisible(TableIdentifier name) {
+    return subject.hasPrivilege(Privilege.SELECT, nameOf(name));
+  }
+
+  void requireVisible(Namespace namespace) {
+    if (!isVisible(namespace)) {
+      throw new NoSuchNamespaceException("Namespace does not exist: %s", namespace);
+    }
+  }
+
+  void requireVisible(TableIdentifier table) {
+    if (!isVisible(table)) {
+      throw new NoSuchTableException("Table does not exist: %s", table);
+    }
+  }
+
+  void requireViewVisible(TableIdentifier view) {
+    if (!isVisible(view)) {
+      throw new NoSuchViewException("View does not exist: %s", view);
+    }
+  }
+
+  /** Requires unrestricted read access, for operations that reveal file locations. */
+  void requireUnrestricted(TableIdentifier table) {
+    requireVisible(table);
+    Policy policy = subject.policy(nameOf(table));
+    if (policy.getRowFiltersCount() > 0 || policy.getColumnMasksCount() > 0) {
+      throw new ForbiddenException(
+          "Table %s has row filters or column masks for %s: read it through SQL",
+          table, subject.principal().getName());
+    }
+  }
+
+  void require(Privilege privilege, Namespace namespace) {
+    require(privilege, List.of(namespace.levels()));
+  }
+
+  void require(Privilege privilege, TableIdentifier name) {
+    require(privilege, nameOf(name));
+  }
+
+  void requireAdmin(String action) {
+    if (!subject.principal().getAdmin()) {
+      throw new ForbiddenException("Only an administrator may %s", action);
+    }
+  }
+
+  private void require(Privilege privilege, List<String> object) {
+    if (!subject.hasPrivilege(privilege, object)) {
+      throw new ForbiddenException(
+          "%s lacks the privilege %s on %s",
+          subject.principal().getName(), privilege, String.join(".", object));
+    }
+  }
+
+  /** Requires the privilege for each update in a commit. */
+  void requireUpdates(TableIdentifier table, List<MetadataUpdate> updates) {
+    requireUnrestricted(table);
+    for (Privilege privilege : privilegesFor(updates)) {
+      require(privilege, table);
+    }
+  }
+
+  private static Set<Privilege> privilegesFor(List<MetadataUpdate> updates) {
+    Set<Privilege> privileges = new TreeSet<>();
+    boolean addsSnapshot = false;
+    for (MetadataUpdate update : updates) {
+      if (update instanceof MetadataUpdate.AddSnapshot add) {
+        addsSnapshot = true;
+        privileges.add(privilegeFor(add.snapshot()));
+      }
+    }
+    for (MetadataUpdate update : updates) {
+      boolean ofSnapshot =
+          update instanceof MetadataUpdate.AddSnapshot
+              || (addsSnapshot && update instanceof MetadataUpdate.SetSnapshotRef);
+      if (!ofSnapshot) {
+        privileges.add(Privilege.ALTER);
+      }
+    }
+    return privileges;
+  }
+
+  private static Privilege privilegeFor(Snapshot snapshot) {
+    return switch (String.valueOf(snapshot.operation())) {
+      case "append" -> Privilege.INSERT;
+      case "delete" -> Privilege.DELETE;
+      default -> Privilege.UPDATE;
+    };
+  }
+}

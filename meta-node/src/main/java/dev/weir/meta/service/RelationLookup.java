@@ -1,0 +1,158 @@
+package dev.weir.meta.service;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ListRelationsRequest;
+import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import dev.weir.contracts.meta.v1.Namespace;
+import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.meta.v1.ResolveRequest;
+import dev.weir.contracts.meta.v1.ResolveResponse;
+import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.meta.access.AccessDirectory;
+import dev.weir.meta.access.EffectiveAccess;
+import dev.weir.meta.access.PolicyCombiner;
+import dev.weir.meta.access.Subject;
+import dev.weir.meta.catalog.CatalogRecords;
+import dev.weir.meta.raft.MetaLog;
+import dev.weir.meta.state.StateKeys;
+import dev.weir.meta.state.StateView;
+import dev.weir.meta.state.Versioned;
+import dev.weir.meta.state.v1.RelationRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Resolves table and view names to their snapshots and a principal's policies, all in one
+ * consistent read. Thread-safe.
+ */
+public final class RelationLookup {
+  /** Maximum number of names per request. */
+  public static final int NAMES_MAX = 1_000;
+
+  /** Maximum number of relations per listing. */
+  public static final int RELATIONS_MAX = 100_000;
+
+  private static final byte[] FROM_FIRST = {};
+
+  private final MetaLog log;
+  private final AccessDirectory directory;
+
+  public RelationLookup(MetaLog log, AccessDirectory directory) {
+    this.log = log;
+    this.directory = directory;
+  }
+
+  /** Resolves each name to its current metadata and the principal's policy. */
+  public ResolveResponse resolve(ResolveRequest request) {
+    if (request.getNamesCount() > NAMES_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "a statement may reference at most "
+              + NAMES_MAX
+              + " tables and views, but this one references "
+              + request.getNamesCount());
+    }
+    return log.read(
+        view -> {
+          String tenant = request.getTenant();
+          EffectiveAccess subject =
+              directory.access(view, tenant, request.getPrincipal(), request.getLimitedByList());
+          ResolveResponse.Builder response = ResolveResponse.newBuilder();
+          for (TableName name : request.getNamesList()) {
+            response.addRelations(resolve(view, tenant, subject, name));
+          }
+          return response.setVersion(version(view, tenant)).build();
+        });
+  }
+
+  private static Relation resolve(
+      StateView view, String tenant, EffectiveAccess subject, TableName name) {
+    Policy policy = subject.policy(objectOf(name.getNamespaceList(), name.getName()));
+    Versioned<RelationRecord> found =
+        CatalogRecords.relation(view, tenant, name.getNamespaceList(), name.getName());
+    return found == null || !Subject.makesVisible(policy)
+        ? Relation.newBuilder().setName(name).setPolicy(createOnly(policy)).build()
+        : relation(name, found.value(), policy);
+  }
+
+  /**
+   * Returns the policy for a name that is missing or invisible. It reveals only whether the
+   * principal may create it.
+   */
+  private static Policy createOnly(Policy policy) {
+    return policy.getPrivilegesList().contains(Privilege.CREATE)
+        ? PolicyCombiner.ofPrivileges(Set.of(Privilege.CREATE))
+        : PolicyCombiner.ofPrivileges(Set.of());
+  }
+
+  private static Relation relation(TableName name, RelationRecord record, Policy policy) {
+    Relation.Builder relation =
+        Relation.newBuilder()
+            .setName(name)
+            .setKind(record.getView() ? RelationKind.VIEW : RelationKind.TABLE)
+            .setUuid(record.getUuid())
+            .setMetadataLocation(record.getMetadataLocation())
+            .setPolicy(policy);
+    if (record.hasSnapshotId()) {
+      relation.setSnapshotId(record.getSnapshotId());
+    }
+    return relation.build();
+  }
+
+  /** Lists the relations that the principal may read and the namespaces that are visible to it. */
+  public ListRelationsResponse list(ListRelationsRequest request) {
+    List<String> namespace = request.getNamespaceList();
+    return log.read(
+        view -> {
+          String tenant = request.getTenant();
+          EffectiveAccess subject =
+              directory.access(view, tenant, request.getPrincipal(), request.getLimitedByList());
+          ListRelationsResponse.Builder response = ListRelationsResponse.newBuilder();
+          byte[] prefix =
+              namespace.isEmpty()
+                  ? StateKeys.relations(tenant)
+                  : StateKeys.relationsIn(tenant, namespace);
+          for (StateView.Entry entry : view.scan(prefix, FROM_FIRST, RELATIONS_MAX)) {
+            addVisible(response, subject, entry);
+          }
+          for (StateView.Entry entry :
+              view.scan(StateKeys.namespacesBelow(tenant, List.of()), FROM_FIRST, RELATIONS_MAX)) {
+            List<String> levels = StateKeys.namespaceOf(entry.key());
+            if (subject.canSeeNamespace(levels)) {
+              response.addNamespaces(Namespace.newBuilder().addAllLevels(levels));
+            }
+          }
+          return response.setVersion(version(view, tenant)).build();
+        });
+  }
+
+  private static void addVisible(
+      ListRelationsResponse.Builder response, EffectiveAccess subject, StateView.Entry entry) {
+    TableName name =
+        TableName.newBuilder()
+            .addAllNamespace(StateKeys.relationNamespaceOf(entry.key()))
+            .setName(StateKeys.relationNameOf(entry.key()))
+            .build();
+    List<String> object = objectOf(name.getNamespaceList(), name.getName());
+    if (subject.hasPrivilege(Privilege.SELECT, object)) {
+      response.addRelations(
+          relation(name, CatalogRecords.relationOf(entry), subject.policy(object)));
+    }
+  }
+
+  private static List<String> objectOf(List<String> namespace, String name) {
+    List<String> object = new ArrayList<>(namespace);
+    object.add(name);
+    return object;
+  }
+
+  private static long version(StateView view, String tenant) {
+    Versioned<byte[]> marker = view.find(StateKeys.catalogVersion(tenant));
+    return marker == null ? 0 : marker.changedAt();
+  }
+}

@@ -1,0 +1,136 @@
+package dev.weir.meta.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.meta.raft.RaftNode;
+import dev.weir.meta.raft.TestingGroup;
+import dev.weir.meta.state.StateKeys;
+import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.folder.FolderObjectStore;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.iceberg.DataFiles;
+import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.io.FileIO;
+import org.apache.iceberg.types.Types;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TablePurgerIT {
+  private static final TableIdentifier NAME = TableIdentifier.of("default", "t");
+  private static final Schema SCHEMA =
+      new Schema(Types.NestedField.required(1, "id", Types.LongType.get()));
+
+  @TempDir Path folder;
+  private ObjectStore store;
+  private FileIO io;
+  private RaftNode raft;
+
+  @BeforeEach
+  void start() throws Exception {
+    store = FolderObjectStore.open(folder.resolve("objects"));
+    io = new ObjectStoreFileIO(store);
+    raft =
+        RaftNode.start(
+            MetaConfig.single(folder.resolve("meta"), MetaConfig.Bootstrap.standard(null)));
+  }
+
+  @AfterEach
+  void stop() {
+    raft.close();
+    store.close();
+  }
+
+  private WeirCatalog catalog(TablePurger purges) {
+    return new WeirCatalog(
+        new CatalogContext(
+            "default",
+            raft,
+            io,
+            new MetadataCache(io),
+            purges,
+            store.locationOf("warehouse"),
+            null));
+  }
+
+  private List<String> files() {
+    try {
+      return store.list("warehouse/", "", 100).stream().map(ObjectInfo::key).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean isNothingLeft() {
+    return raft.read(view -> view.scan(StateKeys.purges(), new byte[0], 1).isEmpty());
+  }
+
+  @Test
+  void shouldFinishThePurgeOfAStoppedNode() {
+    // Given a node that stops right after dropping a table
+    TablePurger stopped = TablePurger.start(raft, io);
+    stopped.close();
+    WeirCatalog catalog = catalog(stopped);
+    catalog.createNamespace(Namespace.of("default"));
+    catalog.createTable(NAME, SCHEMA, PartitionSpec.unpartitioned()).newAppend().commit();
+    assertThat(catalog.dropTable(NAME, true)).isTrue();
+    assertThat(catalog.tableExists(NAME)).isFalse();
+    assertThat(files()).isNotEmpty();
+
+    // When
+    try (TablePurger next = TablePurger.start(raft, io)) {
+      // Then
+      TestingGroup.await(this::isNothingLeft);
+      assertThat(files()).isEmpty();
+
+      // And a later table of the same name is not affected
+      WeirCatalog again = catalog(next);
+      again.createTable(NAME, SCHEMA, PartitionSpec.unpartitioned());
+      assertThat(again.dropTable(NAME, false)).isTrue();
+      assertThat(isNothingLeft()).isTrue();
+      assertThat(files()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void shouldListForABackupOnlyTheFilesInsideOfATablesLocation() {
+    try (TablePurger purges = TablePurger.start(raft, io)) {
+      // Given
+      WeirCatalog catalog = catalog(purges);
+      catalog.createNamespace(NAME.namespace());
+      Table table = catalog.createTable(NAME, SCHEMA);
+      String own = table.location() + "/data/own.parquet";
+      String foreign = table.location() + "-2/data/foreign.parquet";
+      for (String file : List.of(own, foreign)) {
+        DataFiles.Builder data = DataFiles.builder(table.spec()).withPath(file);
+        table
+            .newAppend()
+            .appendFile(data.withFileSizeInBytes(1).withRecordCount(1).build())
+            .commit();
+      }
+      List<String> incomplete = new ArrayList<>();
+
+      // When
+      Set<String> files =
+          ReferencedFiles.of(
+              raft.read(view -> ReferencedFiles.relations(view, "default")), io, incomplete::add);
+
+      // Then
+      assertThat(files).contains(own).doesNotContain(foreign);
+      assertThat(incomplete).containsOnly(table.location());
+    }
+  }
+}

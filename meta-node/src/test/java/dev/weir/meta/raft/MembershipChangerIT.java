@@ -1,0 +1,189 @@
+package dev.weir.meta.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.meta.state.Versioned;
+import dev.weir.meta.state.v1.Mutation;
+import dev.weir.meta.state.v1.Transaction;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MembershipChangerIT {
+  private static final long SNAPSHOT_EVERY_ENTRIES = 1_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
+
+  @TempDir Path folder;
+
+  @Test
+  void shouldGrowAndShrinkUnderWrites() throws Exception {
+    changeMembersUnderWrites(16, 100, 20, 3, 2, 3);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldGrowAndShrinkRepeatedlyUnderManyWrites() throws Exception {
+    changeMembersUnderWrites(32, SNAPSHOT_EVERY_ENTRIES, 500, 3, 5, 3, 5);
+  }
+
+  /**
+   * Resizes the group while writers commit.
+   *
+   * @param between number of commits after each change
+   * @param sizes the successive group sizes; the last is the largest
+   */
+  private void changeMembersUnderWrites(
+      int writerCount, long snapshotEveryEntries, int between, int... sizes) throws Exception {
+    int most = sizes[sizes.length - 1];
+    try (TestingGroup group =
+            TestingGroup.startOne(folder, most, snapshotEveryEntries, TIMEOUT_MILLIS);
+        RacingWriters writers = new RacingWriters(group, writerCount, writerCount)) {
+      // Given a single-member group whose log has already been purged
+      writers.awaitMore(2 * (int) snapshotEveryEntries);
+
+      // When members are added and removed
+      for (int size : sizes) {
+        changeSize(group, size);
+        writers.awaitMore(between);
+      }
+
+      // And all nodes are restarted
+      group.stopAll();
+      group.startAll();
+      writers.awaitMore(between);
+      writers.finish();
+
+      // Then no write is lost, and every node that has caught up knows all members
+      writers.assertNothingLostOrDoubled();
+      for (int i = 0; i < most; i++) {
+        assertThat(group.node(i).orElseThrow().status().peerIds()).hasSize(most);
+      }
+    }
+  }
+
+  private static void changeSize(TestingGroup group, int size) {
+    if (size > group.node(0).orElseThrow().status().peerIds().size()) {
+      grow(group, size);
+    } else {
+      shrink(group, size);
+    }
+  }
+
+  private static void grow(TestingGroup group, int size) {
+    int before = group.node(0).orElseThrow().status().peerIds().size();
+    IntStream.range(before, size).forEach(group::start);
+    group.node(0).orElseThrow().changeMembers(group.first(size), TIMEOUT_MILLIS);
+    // Followers learn of the change shortly after the leader.
+    TestingGroup.await(
+        () ->
+            IntStream.range(0, size)
+                .allMatch(i -> group.node(i).orElseThrow().status().peerIds().size() == size));
+  }
+
+  /** Requests the change on a departing node, to show that any node accepts it. */
+  private static void shrink(TestingGroup group, int size) {
+    int before = group.node(0).orElseThrow().status().peerIds().size();
+    group.node(size).orElseThrow().changeMembers(group.first(before), TIMEOUT_MILLIS);
+    group.node(0).orElseThrow().changeMembers(group.first(size), TIMEOUT_MILLIS);
+    IntStream.range(size, before).forEach(group::stop);
+  }
+
+  @Test
+  void shouldKeepASingleMemberGroupWorkingWhenNewMembersAreDown() {
+    try (TestingGroup group = TestingGroup.startOne(folder, 3, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
+      // Given
+      RaftNode node = group.node(0).orElseThrow();
+      TestingGroup.retryUntilAvailable(() -> read(node));
+
+      // When nodes that were never started are added
+      assertThatThrownBy(() -> node.changeMembers(group.first(3), 2_000))
+          .isInstanceOfSatisfying(
+              WeirException.class,
+              e -> {
+                assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE);
+                assertThat(e).hasMessageContaining("[n0] to [n0, n1, n2]");
+              });
+
+      // Then the group keeps working, and adds the nodes once they start
+      TestingGroup.retryUntilAvailable(() -> read(node));
+      assertThat(node.status().peerIds()).containsExactly("n0");
+      assertThat(node.transferLeadership()).isFalse();
+      group.start(1);
+      group.start(2);
+      node.changeMembers(group.first(3), TIMEOUT_MILLIS);
+      assertThat(node.status().peerIds()).containsExactlyInAnyOrder("n0", "n1", "n2");
+    }
+  }
+
+  @Test
+  void shouldNotServeReadsFromARemovedNode() {
+    try (TestingGroup group = TestingGroup.startOne(folder, 3, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
+      // Given
+      grow(group, 3);
+      RaftNode left = group.node(2).orElseThrow();
+      TestingGroup.retryUntilAvailable(() -> read(left));
+
+      // When the node has been removed and the others have continued writing
+      RaftNode node = group.node(0).orElseThrow();
+      node.changeMembers(group.first(2), TIMEOUT_MILLIS);
+      for (int i = 0; i < 10; i++) {
+        Transaction write = put("key " + i);
+        TestingGroup.retryUntilAvailable(() -> node.write(write));
+      }
+
+      // Then
+      assertReadTimesOut(left);
+      assertThat(node.status().leaderId()).isNotEqualTo("n2");
+    }
+  }
+
+  @Test
+  void shouldAddANewNodeAtTheAddressOfALostMember() {
+    try (TestingGroup group = TestingGroup.startOne(folder, 3, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
+      // Given a new node that gets the heartbeats for a lost member
+      grow(group, 3);
+      group.replace(2);
+      RaftNode replacement = group.node(2).orElseThrow();
+      assertReadTimesOut(replacement);
+
+      // When the lost member is removed, and more than an election timeout passes
+      RaftNode node = group.node(0).orElseThrow();
+      node.changeMembers(group.first(2), TIMEOUT_MILLIS);
+      assertReadTimesOut(replacement);
+
+      // Then the new node can still join
+      node.changeMembers(group.first(3), TIMEOUT_MILLIS);
+      TestingGroup.retryUntilAvailable(() -> read(replacement));
+      assertThat(replacement.status().peerIds()).containsExactlyInAnyOrder("n0", "n1", "n2-new");
+    }
+  }
+
+  private static void assertReadTimesOut(RaftNode node) {
+    assertThatThrownBy(() -> read(node))
+        .isInstanceOfSatisfying(
+            WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
+  }
+
+  private static Transaction put(String key) {
+    return Transaction.newBuilder()
+        .setTenant("t")
+        .setRequestId(UUID.randomUUID().toString())
+        .addMutations(
+            Mutation.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setPut(ByteString.copyFromUtf8("value")))
+        .build();
+  }
+
+  private static void read(RaftNode node) {
+    Versioned<byte[]> found = node.read(view -> view.find(new byte[] {1}));
+    assertThat(found).isNull();
+  }
+}

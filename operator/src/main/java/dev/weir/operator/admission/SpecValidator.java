@@ -1,0 +1,90 @@
+package dev.weir.operator.admission;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.apply.ApplyResult;
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.cluster.ComputeCluster;
+import dev.weir.crds.condition.Reason;
+import dev.weir.crds.validation.UnimplementedField;
+import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.yaml.ResourceWriter;
+import dev.weir.operator.compute.ComputeProblems;
+import dev.weir.operator.content.ContentPipeline;
+import dev.weir.operator.warehouse.WarehouseProblems;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Validates a resource before it is stored, using the same classes as the reconcilers. Writes
+ * nothing. Thread-safe.
+ */
+public final class SpecValidator {
+  private final ContentPipeline content;
+  private final KubernetesClient client;
+  private final Set<String> watched;
+  private final InstantSource clock;
+
+  /**
+   * @param client resolves references between resources
+   * @param watched the namespaces that this operator reconciles; empty for all
+   */
+  public SpecValidator(
+      ContentPipeline content, KubernetesClient client, Set<String> watched, InstantSource clock) {
+    this.content = content;
+    this.client = client;
+    this.watched = Set.copyOf(watched);
+    this.clock = clock;
+  }
+
+  /**
+   * Validates a request, calling the Warehouse for checks that need its data. Client exceptions
+   * propagate.
+   */
+  Verdict check(AdmissionRequest request) {
+    if (request.kind() == null) {
+      return Verdict.ALLOWED;
+    }
+    Optional<? extends WeirResource<?, ?>> read =
+        ResourceWriter.fromTree(request.kind().type(), request.object());
+    if (read.isEmpty() || read.get().getMetadata().getName() == null) {
+      return Verdict.unchecked("the resource cannot be parsed");
+    }
+    WeirResource<?, ?> resource = read.get();
+    if (!watched.isEmpty() && !watched.contains(resource.namespaceOrDefault())) {
+      return Verdict.ALLOWED; // another operator manages this namespace
+    }
+    return check(resource, request.object()).withWarnings(UnimplementedField.warnings(resource));
+  }
+
+  private Verdict check(WeirResource<?, ?> resource, JsonNode object) {
+    return switch (resource) {
+      case Warehouse warehouse ->
+          WarehouseProblems.find(warehouse, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
+      case ComputeCluster cluster ->
+          ComputeProblems.find(cluster, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
+      default -> {
+        ApplyResult applied = content(resource, object);
+        // The warnings already report the unimplemented fields that block the resource.
+        boolean blocked =
+            applied.hasReason(Reason.NOT_YET_SUPPORTED)
+                && UnimplementedField.blocking(resource).isPresent();
+        yield blocked ? Verdict.ALLOWED : Verdict.of(applied);
+      }
+    };
+  }
+
+  private ApplyResult content(WeirResource<?, ?> resource, JsonNode object) {
+    String name = object.at("/spec/warehouseRef/name").asText();
+    Optional<Warehouse> warehouse =
+        Optional.ofNullable(
+            client
+                .resources(Warehouse.class)
+                .inNamespace(resource.namespaceOrDefault())
+                .withName(name)
+                .get());
+    resource.setMetadata(ContentPipeline.userMetadata(resource.getMetadata()));
+    return content.check(resource, name, warehouse, clock.instant());
+  }
+}

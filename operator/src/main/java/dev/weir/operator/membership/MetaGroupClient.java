@@ -1,0 +1,206 @@
+package dev.weir.operator.membership;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.meta.v1.ChangeMembersRequest;
+import dev.weir.contracts.meta.v1.GetStatusRequest;
+import dev.weir.contracts.meta.v1.Member;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc;
+import dev.weir.contracts.meta.v1.MetaStatus;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.operator.component.ComponentAddresses;
+import dev.weir.operator.component.ComponentAddresses.HostPort;
+import dev.weir.operator.component.ComponentCredentials;
+import dev.weir.operator.component.WarehouseNames;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Queries the pods of a meta group for their status and changes the group's membership.
+ * Thread-safe.
+ */
+public final class MetaGroupClient {
+  private static final Logger LOG = LoggerFactory.getLogger(MetaGroupClient.class);
+
+  /** The timeout of a status call, which a running pod serves from memory. */
+  private static final long STATUS_MILLIS_MAX = 3_000;
+
+  /**
+   * The timeout of a membership change, which first replicates the log to new members. A change
+   * that takes longer continues on the next call.
+   */
+  private static final int CHANGE_MILLIS_MAX = 30_000;
+
+  private final ComponentAddresses addresses;
+
+  public MetaGroupClient(ComponentAddresses addresses) {
+    this.addresses = addresses;
+  }
+
+  /**
+   * Returns the statuses of the pods with ordinals below {@code count}, omitting those that do not
+   * respond. If none responds, tries once more: the first calls of a freshly started operator on a
+   * busy node may time out, which must not be reported as an outage.
+   *
+   * @param credentials the operator's credentials
+   */
+  public Map<Integer, MetaMemberStatus> fetchStatuses(
+      WarehouseNames names, ComponentCredentials credentials, int count) {
+    Map<Integer, MetaMemberStatus> statuses = fetchStatusesOnce(names, credentials, count);
+    return statuses.isEmpty() ? fetchStatusesOnce(names, credentials, count) : statuses;
+  }
+
+  private Map<Integer, MetaMemberStatus> fetchStatusesOnce(
+      WarehouseNames names, ComponentCredentials credentials, int count) {
+    Map<Integer, ManagedChannel> channels = new TreeMap<>();
+    Map<Integer, Future<MetaStatus>> calls = new TreeMap<>();
+    try {
+      for (int ordinal = 0; ordinal < count; ordinal++) {
+        ManagedChannel channel =
+            credentials.channel(addresses.metaService(names, ordinal), names.metaName()).build();
+        channels.put(ordinal, channel);
+        calls.put(
+            ordinal,
+            MetaServiceGrpc.newFutureStub(channel)
+                .withDeadlineAfter(STATUS_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .getStatus(GetStatusRequest.getDefaultInstance()));
+      }
+      Map<Integer, MetaMemberStatus> statuses = new TreeMap<>();
+      calls.forEach((ordinal, call) -> collect(names, ordinal, call, statuses));
+      return statuses;
+    } finally {
+      channels.values().forEach(ManagedChannel::shutdownNow);
+    }
+  }
+
+  private static void collect(
+      WarehouseNames names,
+      int ordinal,
+      Future<MetaStatus> call,
+      Map<Integer, MetaMemberStatus> statuses) {
+    try {
+      MetaStatus status = call.get();
+      statuses.put(
+          ordinal,
+          new MetaMemberStatus(
+              status.getNodeId(),
+              status.getLeaderId(),
+              new HashSet<>(status.getPeerIdsList()),
+              status.getTerm()));
+    } catch (ExecutionException e) {
+      LOG.debug("no response from pod={}", names.metaPod(ordinal), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Changes the membership to exactly the given pods.
+   *
+   * @param credentials the operator's credentials
+   * @param statuses the pods' statuses, which provide their member IDs
+   * @throws WeirException UNAVAILABLE if the change did not complete in time; calling again
+   *     continues it
+   */
+  public void changeMembers(
+      WarehouseNames names,
+      ComponentCredentials credentials,
+      List<Integer> ordinals,
+      Map<Integer, MetaMemberStatus> statuses) {
+    ChangeMembersRequest.Builder request =
+        ChangeMembersRequest.newBuilder().setTimeoutMillis(CHANGE_MILLIS_MAX);
+    for (int ordinal : ordinals) {
+      HostPort log = addresses.metaLog(names, ordinal);
+      request.addMembers(
+          Member.newBuilder()
+              .setId(statuses.get(ordinal).id())
+              .setHost(log.host())
+              .setPort(log.port()));
+    }
+    ManagedChannel channel =
+        credentials
+            .channel(addresses.metaService(names, chooseMember(statuses)), names.metaName())
+            .build();
+    try {
+      LOG.info(
+          "change members namespace={} warehouse={} members={}",
+          names.namespace(),
+          names.name(),
+          ordinals);
+      var unused =
+          MetaServiceGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(CHANGE_MILLIS_MAX + STATUS_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .changeMembers(request.build());
+    } catch (StatusRuntimeException e) {
+      throw MetaErrors.fromStatus(e);
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  /**
+   * Stores the settings that gateways and web servers read from meta.
+   *
+   * @param statuses the members' statuses
+   * @return false if the call must be retried
+   */
+  public boolean putSettings(
+      WarehouseNames names,
+      ComponentCredentials credentials,
+      Map<Integer, MetaMemberStatus> statuses,
+      WarehouseSettings settings) {
+    if (statuses.values().stream().allMatch(status -> status.leader().isEmpty())) {
+      return false;
+    }
+    ManagedChannel channel =
+        credentials
+            .channel(addresses.metaService(names, chooseMember(statuses)), names.metaName())
+            .build();
+    try {
+      var unused =
+          MetaServiceGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(STATUS_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .putWarehouseSettings(settings);
+      return true;
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        // Meta runs an earlier release, whose gateways read the cluster names from a ConfigMap.
+        return true;
+      }
+      LOG.warn(
+          "cannot store settings namespace={} warehouse={} status={}",
+          names.namespace(),
+          names.name(),
+          e.getStatus());
+      return false;
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  /**
+   * Returns the ordinal of the leader if it responded, otherwise of a member that knows the leader.
+   */
+  private static int chooseMember(Map<Integer, MetaMemberStatus> statuses) {
+    return statuses.entrySet().stream()
+        .filter(entry -> entry.getValue().id().equals(entry.getValue().leader()))
+        .findFirst()
+        .or(
+            () ->
+                statuses.entrySet().stream()
+                    .filter(entry -> !entry.getValue().leader().isEmpty())
+                    .findFirst())
+        .orElseThrow()
+        .getKey();
+  }
+}

@@ -1,0 +1,24 @@
+package dev.weir.operator.warehouse;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
+import java.util.Map;
+
+/** Builds the PodDisruptionBudgets that limit evictions while nodes are drained. */
+final class DisruptionBudgets {
+  private DisruptionBudgets() {}
+
+  /** Returns a budget that allows one unavailable pod at a time. */
+  static HasMetadata oneAtATime(ObjectMeta metadata, Map<String, String> pods) {
+    return new PodDisruptionBudgetBuilder()
+        .withMetadata(metadata)
+        .withNewSpec()
+        .withNewMaxUnavailable(1)
+        .withNewSelector()
+        .withMatchLabels(pods)
+        .endSelector()
+        .endSpec()
+        .build();
+  }
+}

@@ -1,0 +1,185 @@
+package dev.weir.operator.warehouse;
+
+import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.crds.pod.PodSettings;
+import dev.weir.crds.warehouse.GatewaySettings;
+import dev.weir.crds.warehouse.WebSettings;
+import dev.weir.crds.warehouse.WorkerSettings;
+import dev.weir.operator.component.WarehouseNames;
+import dev.weir.operator.pod.ComponentPodBuilder;
+import dev.weir.operator.pod.PodDefaults;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Builds the objects of the stateless components: gateway, web and workers. Has no side effects.
+ */
+final class StatelessComponentObjects {
+  private static final PodDefaults GATEWAY = new PodDefaults("250m", "1536Mi");
+
+  /**
+   * CPU is shared in proportion to requests; with a smaller request, web would starve next to a
+   * starting compute node.
+   */
+  private static final PodDefaults WEB = new PodDefaults("250m", "768Mi");
+
+  /** The concurrent jobs of a worker. Higher than for a web server, which also serves users. */
+  private static final String JOBS_PER_WORKER = "4";
+
+  /** The drain time, plus the preStop delay before it and the shutdown time after it. */
+  private static final long GATEWAY_GRACE_SECONDS = PodEnvironment.GATEWAY_DRAIN_SECONDS + 30;
+
+  private static final long WEB_GRACE_SECONDS = PodEnvironment.WEB_DRAIN_SECONDS + 20;
+
+  private StatelessComponentObjects() {}
+
+  static List<HasMetadata> gateway(WarehouseModel model) {
+    WarehouseNames names = model.names();
+    GatewaySettings gateway = model.spec().gateway();
+    ComponentPodBuilder pod =
+        WeirPods.of(WarehouseNames.GATEWAY, model, gateway.pod())
+            .defaults(GATEWAY)
+            .graceSeconds(GATEWAY_GRACE_SECONDS)
+            .environment(PodEnvironment.META_TARGET, names.metaTarget())
+            .environment(PodEnvironment.META_URL, names.metaUrl())
+            .environment(PodEnvironment.GATEWAY_ALL_TARGET, names.gatewayAllTarget())
+            .environment(PodEnvironment.COMPUTE_NAME, names.computeName())
+            .environment(PodEnvironment.DEFAULT_CLUSTER, model.defaultCluster())
+            .configMapVolume("clusters", PodEnvironment.CLUSTERS_FOLDER, names.clusters())
+            .port("flight-sql", PodEnvironment.FLIGHT_PORT)
+            .port("parts", PodEnvironment.INTERNAL_PORT)
+            .port("scaler", PodEnvironment.SCALER_PORT);
+    model.storage().addTo(pod);
+    DatabaseSettings.of(model.warehouse()).addTo(pod);
+    WeirPods.mountConnections(pod, model.warehouse());
+    List<HasMetadata> objects = new ArrayList<>();
+    // Gateways read the clusters from meta. These names serve images of earlier releases, and
+    // gateways that start before the settings are stored.
+    objects.add(
+        new ConfigMapBuilder()
+            .withMetadata(model.metadata(WarehouseNames.GATEWAY, names.clusters()))
+            .addToData(PodEnvironment.CLUSTER_NAMES_FILE, String.join("\n", model.clusters()))
+            .build());
+    objects.add(
+        Services.headlessReady(
+            model.metadata(WarehouseNames.GATEWAY, names.gatewayPods()),
+            model.labels().selector(WarehouseNames.GATEWAY),
+            Map.of("parts", PodEnvironment.INTERNAL_PORT)));
+    objects.add(
+        Services.headless(
+            model.metadata(WarehouseNames.GATEWAY, names.gatewayAll()),
+            model.labels().selector(WarehouseNames.GATEWAY),
+            Map.of("parts", PodEnvironment.INTERNAL_PORT)));
+    objects.addAll(
+        deploymentObjects(
+            model,
+            WarehouseNames.GATEWAY,
+            names.gateway(),
+            gateway.replicas(),
+            pod,
+            Map.of(
+                "http",
+                PodEnvironment.HTTP_PORT,
+                "flight-sql",
+                PodEnvironment.FLIGHT_PORT,
+                "scaler",
+                PodEnvironment.SCALER_PORT)));
+    return objects;
+  }
+
+  static List<HasMetadata> web(WarehouseModel model) {
+    WebSettings web = model.spec().web();
+    ComponentPodBuilder pod =
+        webPod(WarehouseNames.WEB, model, web.pod())
+            .environment(PodEnvironment.JOBS_MAX, model.workers() == 0 ? null : "0")
+            .port("https", PodEnvironment.HTTPS_PORT);
+    return deploymentObjects(
+        model,
+        WarehouseNames.WEB,
+        model.names().web(),
+        web.replicas(),
+        pod,
+        Map.of("http", PodEnvironment.HTTP_PORT, "https", PodEnvironment.HTTPS_PORT));
+  }
+
+  /** Returns the objects of dedicated worker pods, or none if the web pods run the jobs. */
+  static List<HasMetadata> workers(WarehouseModel model) {
+    WorkerSettings worker = model.spec().worker();
+    if (worker == null || model.workers() == 0) {
+      return List.of();
+    }
+    ComponentPodBuilder pod =
+        webPod(WarehouseNames.WORKER, model, worker.pod())
+            .environment(PodEnvironment.JOBS_MAX, JOBS_PER_WORKER);
+    return deploymentObjects(
+        model, WarehouseNames.WORKER, model.names().worker(), model.workers(), pod, Map.of());
+  }
+
+  private static ComponentPodBuilder webPod(
+      String role, WarehouseModel model, PodSettings settings) {
+    WarehouseNames names = model.names();
+    ComponentPodBuilder pod =
+        WeirPods.of(role, model, settings)
+            .defaults(WEB)
+            .graceSeconds(WEB_GRACE_SECONDS)
+            .environment(PodEnvironment.META_TARGET, names.metaTarget())
+            .environment(PodEnvironment.META_URL, names.metaUrl())
+            .environment(PodEnvironment.GATEWAY_TARGET, names.gatewayTarget())
+            .environment(PodEnvironment.GATEWAY_ALL_TARGET, names.gatewayAllTarget())
+            .environment(PodEnvironment.WEB_DRAIN, PodEnvironment.WEB_DRAIN_SECONDS + "S")
+            .environment(PodEnvironment.PUBLIC_URL, IngressObjects.publicUrl(model.warehouse()));
+    DatabaseSettings.of(model.warehouse()).addTo(pod);
+    RedisPodSettings.addTo(pod, model.warehouse());
+    SearchPodSettings.addTo(pod, model.warehouse());
+    ReportPodSettings.addTo(pod, model.spec());
+    // The catalog pages list a table's files from its metadata in the object store.
+    return model.storage().addTo(pod);
+  }
+
+  private static List<HasMetadata> deploymentObjects(
+      WarehouseModel model,
+      String component,
+      String name,
+      int replicas,
+      ComponentPodBuilder pod,
+      Map<String, Integer> ports) {
+    Map<String, String> selector = model.labels().selector(component);
+    ComponentPodBuilder unused =
+        pod.emptyDirVolume(WarehouseNames.DATA, WeirPods.DATA_FOLDER, null)
+            .spreadFrom(selector)
+            .evictFromLostNode();
+    WeirPods.mountAdminToken(pod, model);
+    List<HasMetadata> objects = new ArrayList<>();
+    if (!ports.isEmpty()) {
+      objects.add(Services.clusterIp(model.metadata(component, name), selector, ports));
+    }
+    if (replicas > 1) {
+      // For a single replica, a disruption budget would only block node drains.
+      objects.add(DisruptionBudgets.oneAtATime(model.metadata(component, name), selector));
+    }
+    objects.add(
+        new DeploymentBuilder()
+            .withMetadata(model.metadata(component, name))
+            .withNewSpec()
+            .withReplicas(replicas)
+            .withRevisionHistoryLimit(3)
+            .withNewSelector()
+            .withMatchLabels(selector)
+            .endSelector()
+            .withNewStrategy()
+            .withType("RollingUpdate")
+            .withNewRollingUpdate()
+            .withNewMaxUnavailable(0)
+            .withNewMaxSurge(1)
+            .endRollingUpdate()
+            .endStrategy()
+            .withTemplate(pod.template(model.labels().of(component)))
+            .endSpec()
+            .build());
+    return objects;
+  }
+}

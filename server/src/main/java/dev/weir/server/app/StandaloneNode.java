@@ -1,0 +1,191 @@
+package dev.weir.server.app;
+
+import dev.weir.config.ServerSettings;
+import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.FileUploads;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.datadir.DataDirectory;
+import dev.weir.datadir.DataDirectoryLock;
+import dev.weir.datadir.ProcessRecord;
+import dev.weir.datadir.StandaloneObjectStore;
+import dev.weir.engine.EngineNode;
+import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.write.maintenance.MovedPositionDeletes;
+import dev.weir.meta.MetaNode;
+import dev.weir.meta.rest.IcebergRestRouter;
+import dev.weir.server.component.ComponentStatus;
+import dev.weir.server.component.GatewayComponent;
+import dev.weir.server.component.Lifecycle;
+import dev.weir.server.component.MetaComponent;
+import dev.weir.server.component.MetaConnection;
+import dev.weir.server.component.MetadataComponent;
+import dev.weir.server.component.ProcessComponents;
+import dev.weir.storage.ObjectStore;
+import dev.weir.web.catalog.CatalogAccess;
+import io.prometheus.client.CollectorRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The standalone mode assembly: meta, the gateway and compute in one process, on a data directory.
+ */
+public final class StandaloneNode implements ProcessComponents {
+  private static final Logger LOG = LoggerFactory.getLogger(StandaloneNode.class);
+
+  private final Lifecycle lifecycle = new Lifecycle();
+  private final DataDirectory folder;
+  private final String adminToken;
+  private final ObjectStore store;
+  private final MetadataComponent metadata;
+  private final MetaComponent meta;
+  private final GatewayComponent gateway;
+
+  /**
+   * Starts all components except the HTTP server.
+   *
+   * @param wrapStore lets a test observe the object store or inject failures
+   */
+  StandaloneNode(
+      ServerSettings settings,
+      CollectorRegistry metrics,
+      String version,
+      UnaryOperator<ObjectStore> wrapStore)
+      throws IOException {
+    this.folder = DataDirectory.at(settings.data());
+    folder.prepare();
+    lifecycle.add(DataDirectoryLock.acquire(folder));
+    try {
+      // Remove the stale record of a killed process, so that any record from now on belongs to the
+      // lock holder.
+      ProcessRecord.remove(folder);
+      String token = folder.ensureAdminToken();
+      this.store =
+          lifecycle.add(wrapStore.apply(StandaloneObjectStore.open(folder, settings.bucket())));
+      this.metadata =
+          lifecycle.add(
+              new MetadataComponent(
+                  settings,
+                  DatabaseConfig.onDisk(Files.createDirectories(folder.database())),
+                  metrics));
+      // Open the database in parallel, since it takes as long as starting meta. A failure is
+      // reported on first use.
+      Thread.ofPlatform().daemon().name("open-database").start(metadata::checkDatabase);
+      this.meta =
+          lifecycle.add(
+              new MetaComponent(
+                  MetaConfig.single(folder.meta(), MetaConfig.Bootstrap.standard(token)), store));
+      int moved =
+          meta.node()
+              .relocateMovedTables(
+                  new MovedPositionDeletes(store, folder.scratch().resolve("moved")));
+      if (moved > 0) {
+        LOG.info(
+            "relocated {} tables and views that were written under another data directory", moved);
+      }
+      this.adminToken = AdminAccess.ensure(folder, meta.service(), SERVICE, token);
+      this.gateway =
+          lifecycle.add(
+              new GatewayComponent(
+                  settings,
+                  new GatewayComponent.Adapters(
+                      store,
+                      meta.service(),
+                      caller -> metaNode().catalog(caller.tenant()),
+                      metadata.history(),
+                      EngineNode::start,
+                      "127.0.0.1",
+                      true),
+                  metrics,
+                  version));
+    } catch (IOException | RuntimeException e) {
+      lifecycle.close();
+      throw e;
+    }
+  }
+
+  DataDirectory folder() {
+    return folder;
+  }
+
+  String adminToken() {
+    return adminToken;
+  }
+
+  MetaNode metaNode() {
+    return meta.node();
+  }
+
+  EngineNode engine() {
+    return gateway.engine();
+  }
+
+  UploadDirectory uploadFolder() {
+    return gateway.uploadFolder();
+  }
+
+  int flightPort() {
+    return gateway.flight().port();
+  }
+
+  @Override
+  public ObjectStore store() {
+    return store;
+  }
+
+  @Override
+  public MetaServiceBlockingStub meta() {
+    return meta.service();
+  }
+
+  @Override
+  public QueryGateway gateway() {
+    return engine().gateway();
+  }
+
+  @Override
+  public FileUploads uploads() {
+    return gateway.uploads();
+  }
+
+  @Override
+  public IcebergRestRouter icebergRest() {
+    return metaNode().icebergRest();
+  }
+
+  @Override
+  public CatalogAccess catalog() {
+    return () -> metaNode().catalog(SERVICE.tenant());
+  }
+
+  @Override
+  public MetadataComponent metadata() {
+    return metadata;
+  }
+
+  @Override
+  public List<ComponentStatus> check() {
+    return List.of(MetaConnection.state(meta.service()), gateway.check());
+  }
+
+  /**
+   * Writes the process record through which the CLI finds this server. Called once HTTP is
+   * listening.
+   */
+  void writeProcessRecord(int httpPort) {
+    new ProcessRecord(
+            ProcessHandle.current().pid(), httpPort, flightPort(), System.currentTimeMillis())
+        .write(folder);
+  }
+
+  @Override
+  public void close() {
+    ProcessRecord.remove(folder);
+    lifecycle.close();
+  }
+}

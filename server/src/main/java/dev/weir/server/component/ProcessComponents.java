@@ -1,0 +1,58 @@
+package dev.weir.server.component;
+
+import dev.weir.contracts.meta.MetaAuthenticator;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.Authenticator;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FileUploads;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.meta.rest.IcebergRestRouter;
+import dev.weir.storage.ObjectStore;
+import dev.weir.web.catalog.CatalogAccess;
+import java.util.List;
+
+/**
+ * Provides access to Weir's components: directly if they run in this process, otherwise through a
+ * client. Thread-safe.
+ */
+public interface ProcessComponents extends AutoCloseable {
+
+  /** The caller identity for Weir's internal operations. */
+  Caller SERVICE = new Caller("default", "admin", "Weir", List.of(), true);
+
+  MetaServiceBlockingStub meta();
+
+  /** Returns the authenticator that identifies callers by their tokens. */
+  default Authenticator authenticator() {
+    return new MetaAuthenticator(meta());
+  }
+
+  QueryGateway gateway();
+
+  FileUploads uploads();
+
+  /** Returns the router of the Iceberg REST endpoint. */
+  IcebergRestRouter icebergRest();
+
+  /** Returns the catalog, accessed with the privileges of the service identity. */
+  CatalogAccess catalog();
+
+  ObjectStore store();
+
+  /** Returns the metadata DB and the services built on it. */
+  MetadataComponent metadata();
+
+  /**
+   * Returns whether this process stays ready while meta is unavailable. Clients then get an error
+   * that names the cause, which they would not get if load balancers removed the process.
+   */
+  default boolean servesWithoutMeta() {
+    return false;
+  }
+
+  /** Checks each component now and returns one status per component. Never throws. */
+  List<ComponentStatus> check();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,97 @@
+package dev.weir.server.resources;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.client.WeirApi;
+import dev.weir.client.apply.ApplyResult;
+import dev.weir.client.apply.ContentAppliers;
+import dev.weir.client.apply.InitialTableLoader;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.condition.Reason;
+import dev.weir.crds.kind.Kind;
+import dev.weir.crds.table.Table;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Reconciles resources in standalone mode. Content resources use the same appliers as the operator,
+ * and {@link InitialTableLoader} loads a table's files. A Warehouse or ComputeCluster maps to this
+ * process itself.
+ */
+public final class StandaloneReconciler implements ResourceReconciler {
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
+
+  private final ContentAppliers appliers;
+  private final InitialTableLoader filler;
+  private final ProcessResources process;
+
+  /**
+   * @param api a client of this process's REST API, with the administrator's token
+   * @param store resolves references between resources
+   * @param filler loads a table's files
+   * @param process handles Warehouses and ComputeClusters
+   */
+  public StandaloneReconciler(
+      WeirApi api, ResourceStore store, InitialTableLoader filler, ProcessResources process) {
+    this.appliers =
+        new ContentAppliers(
+            api,
+            (kind, namespace, name) ->
+                store
+                    .find(new ResourceKey(kind.text(), namespace, name))
+                    .map(StandaloneReconciler::typed));
+    this.filler = filler;
+    this.process = process;
+  }
+
+  @Override
+  public Result reconcile(StoredResource resource, Consumer<JsonNode> interim) {
+    WeirResource<?, ?> typed = typed(resource);
+    if (ProcessResources.covers(typed)) {
+      return new Result(JSON.valueToTree(process.apply(typed, Instant.now())), false);
+    }
+    ApplyResult applied = appliers.apply(typed, Instant.now());
+    if (typed instanceof Table table && applied.hasReason(Reason.LOADING)) {
+      applied =
+          filler.loadPending(
+              table,
+              applied,
+              resource.source(),
+              appliers,
+              s -> interim.accept(JSON.valueToTree(s)));
+    }
+    return new Result(JSON.valueToTree(applied.status()), applied.retry());
+  }
+
+  @Override
+  public Optional<JsonNode> refresh(StoredResource resource) {
+    if (!(typed(resource) instanceof Table table)) {
+      return Optional.empty();
+    }
+    return Optional.of(appliers.count(table, Instant.now()))
+        .filter(ApplyResult::isReady)
+        .map(applied -> JSON.valueToTree(applied.status()));
+  }
+
+  @Override
+  public String delete(StoredResource resource) {
+    WeirResource<?, ?> typed = typed(resource);
+    if (!ProcessResources.covers(typed)) {
+      return appliers.delete(typed);
+    }
+    process.delete(typed);
+    return resource.key() + " deleted; the standalone server keeps running";
+  }
+
+  static WeirResource<?, ?> typed(StoredResource resource) {
+    Kind kind = Kind.find(resource.key().kind()).orElseThrow();
+    try {
+      return JSON.treeToValue(resource.document(), kind.type());
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("the stored " + resource.key() + " cannot be read", e);
+    }
+  }
+}

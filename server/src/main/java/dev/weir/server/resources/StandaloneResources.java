@@ -1,0 +1,150 @@
+package dev.weir.server.resources;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.validation.UnimplementedField;
+import dev.weir.crds.yaml.ParsedResource;
+import dev.weir.crds.yaml.ResourceParser;
+import dev.weir.crds.yaml.ResourceWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the resources of a standalone installation and reconciles them in the background.
+ * Thread-safe.
+ */
+public final class StandaloneResources implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StandaloneResources.class);
+
+  private final ResourceStore store;
+  private final ResourceReconciler reconciler;
+  private final ReconcileLoop loop;
+  private final ResourceFileWatcher watch;
+
+  /** The outcome of applying one resource. */
+  public record Applied(ResourceKey key, ResourceStore.Outcome outcome) {}
+
+  /**
+   * @param store persists the resources
+   * @param reconciler reconciles them
+   * @param watched the files and directories to apply at start and whenever they change
+   */
+  public StandaloneResources(
+      ResourceStore store, ResourceReconciler reconciler, List<Path> watched) {
+    this.store = store;
+    this.reconciler = reconciler;
+    this.loop = new ReconcileLoop(store, reconciler);
+    this.watch = new ResourceFileWatcher(watched, this::onFileChange);
+  }
+
+  /** Applies the watched files and starts reconciling. The REST API must already be available. */
+  public void start() {
+    watch.start();
+    deleteResourcesOfMissingFiles();
+    loop.start();
+  }
+
+  /** Stores a resource and enqueues it for reconciliation. */
+  public Applied apply(WeirResource<?, ?> resource, @Nullable String source) {
+    ObjectNode document = ResourceWriter.toTree(resource);
+    document.withObject("metadata").put("namespace", resource.namespaceOrDefault());
+    ResourceStore.Outcome outcome = store.put(document, source);
+    ResourceKey key = new StoredResource(document, source).key();
+    loop.enqueue(key);
+    return new Applied(key, outcome);
+  }
+
+  public List<StoredResource> list() {
+    return store.list();
+  }
+
+  /**
+   * Returns the phase to report. A failed resource is pending while another attempt is queued; a
+   * ready resource stays ready while it is reconciled again, such as after a restart.
+   */
+  public StoredResource.Phase phase(StoredResource resource) {
+    StoredResource.Phase phase = resource.phase();
+    boolean retrying = phase == StoredResource.Phase.Failed && loop.isWaiting(resource.key());
+    return retrying ? StoredResource.Phase.Pending : phase;
+  }
+
+  /** Returns a resource, or fails with RESOURCE_NOT_FOUND. */
+  public StoredResource require(ResourceKey key) {
+    return store
+        .find(key)
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.RESOURCE_NOT_FOUND,
+                    key + " does not exist.",
+                    "List the existing resources with ./weir get " + key.kind() + "."));
+  }
+
+  /** Deletes a resource and returns a message that describes what happened to its data. */
+  public String delete(ResourceKey key) {
+    String message = reconciler.delete(require(key));
+    store.delete(key);
+    return message;
+  }
+
+  private void onFileChange(ResourceFileWatcher.Change change) {
+    String source = change.file().toString();
+    if (change.deleted()) {
+      deleteAllFrom(source, Set.of());
+      return;
+    }
+    try {
+      Set<ResourceKey> present = new HashSet<>();
+      for (ParsedResource parsed :
+          ResourceParser.parse(
+              change.file().getFileName().toString(), Files.readString(change.file()))) {
+        Applied applied = apply(parsed.resource(), source);
+        present.add(applied.key());
+        if (applied.outcome() != ResourceStore.Outcome.unchanged) {
+          LOG.info("{} {} from {}", applied.key(), applied.outcome(), source);
+          UnimplementedField.warnings(parsed.resource())
+              .forEach(warning -> LOG.warn("{} {}", applied.key(), warning));
+        }
+      }
+      deleteAllFrom(source, present);
+    } catch (IOException e) {
+      LOG.warn("cannot read {}", source, e);
+    }
+  }
+
+  /**
+   * Deletes the resources whose files were removed while the server was stopped. Only watched paths
+   * are checked, because other files may just have been moved.
+   */
+  private void deleteResourcesOfMissingFiles() {
+    store.list().stream()
+        .map(StoredResource::source)
+        .filter(source -> source != null && watch.covers(Path.of(source)))
+        .distinct()
+        .filter(source -> !Files.exists(Path.of(source)))
+        .forEach(source -> deleteAllFrom(source, Set.of()));
+  }
+
+  private void deleteAllFrom(String source, Set<ResourceKey> retained) {
+    for (StoredResource resource : store.list()) {
+      if (source.equals(resource.source()) && !retained.contains(resource.key())) {
+        LOG.info("{}: it was removed from {}", delete(resource.key()), source);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    watch.close();
+    loop.close();
+  }
+}

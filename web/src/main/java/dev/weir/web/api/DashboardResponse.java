@@ -1,0 +1,24 @@
+package dev.weir.web.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/**
+ * A dashboard with its metadata.
+ *
+ * @param slug identifier used in URLs
+ * @param resource the {@code Dashboard} resource, including its status
+ * @param favourite whether the caller starred the dashboard
+ * @param version increases with every change; send it as {@code If-Match} to avoid overwriting
+ *     concurrent edits
+ * @param owner the user who created the dashboard
+ * @param editable whether the caller may save changes; false for a dashboard managed by a file, Git
+ *     or the Kubernetes API, where changes would be reverted
+ */
+public record DashboardResponse(
+    String slug,
+    @Schema(ref = "#/components/schemas/Dashboard") JsonNode resource,
+    boolean favourite,
+    long version,
+    String owner,
+    boolean editable) {}

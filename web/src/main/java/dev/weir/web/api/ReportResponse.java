@@ -1,0 +1,23 @@
+package dev.weir.web.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/**
+ * A report with its metadata and recent runs.
+ *
+ * @param slug identifier used in URLs
+ * @param resource the {@code Report} resource, including its status
+ * @param version see {@link DashboardResponse#version()}
+ * @param owner the user whose privileges the queries run with
+ * @param editable see {@link DashboardResponse#editable()}
+ * @param runs recent runs, newest first
+ */
+public record ReportResponse(
+    String slug,
+    @Schema(ref = "#/components/schemas/Report") JsonNode resource,
+    long version,
+    String owner,
+    boolean editable,
+    List<ReportRunResponse> runs) {}

@@ -1,0 +1,30 @@
+package dev.weir.web.api;
+
+import dev.weir.contracts.query.QueryStats;
+import dev.weir.contracts.query.ResultColumn;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of a chart or table sample. The server writes this JSON directly; the record only
+ * defines its schema.
+ *
+ * @param rows values in column order; integers beyond 2^53 and decimals are strings, and dates and
+ *     timestamps are ISO 8601
+ * @param truncated whether there are more rows than the limit
+ * @param totalRows total row count of a truncated chart; null if complete or not counted
+ * @param stats execution statistics
+ * @param queryId the query's ID in the history
+ * @param freshness the age of the data
+ */
+public record RowsResponse(
+    List<ResultColumn> columns,
+    @Schema(type = SchemaType.ARRAY, description = "Arrays of values in column order.")
+        List<List<@Nullable Object>> rows,
+    boolean truncated,
+    @Nullable Long totalRows,
+    QueryStats stats,
+    String queryId,
+    Freshness freshness) {}

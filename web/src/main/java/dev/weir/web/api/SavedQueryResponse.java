@@ -1,0 +1,19 @@
+package dev.weir.web.api;
+
+/**
+ * A saved query of the SQL console.
+ *
+ * @param id identifier used in URLs
+ * @param sql one or more statements
+ * @param shared whether all users can find and open the query; otherwise only its owner can
+ * @param owner the user who first saved the query
+ * @param editable whether the caller may change and delete the query
+ */
+public record SavedQueryResponse(
+    String id,
+    String title,
+    String sql,
+    boolean shared,
+    String owner,
+    boolean editable,
+    long updatedEpochMillis) {}

@@ -1,0 +1,185 @@
+package dev.weir.web.background;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.query.BackgroundExport;
+import dev.weir.contracts.query.BackgroundQuery;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ExportFormat;
+import dev.weir.contracts.query.ExportedFile;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.OutputAccess;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.queue.Job;
+import dev.weir.queue.JobQueue;
+import dev.weir.queue.NewJob;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.result.JobResultStore;
+import dev.weir.web.api.ExportRequest;
+import dev.weir.web.api.JobResponse;
+import dev.weir.web.job.JobService;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Submits export jobs and serves the files that workers write for them. Thread-safe. */
+public final class ExportService {
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
+  private static final String NAME_DEFAULT = "result";
+  private static final int NAME_CHARS_MAX = 100;
+  private static final int SUBJECT_CHARS = 200;
+
+  private final QueryGateway gateway;
+  private final OutputGuard guard;
+  private final Supplier<JobQueue> jobs;
+  private final Supplier<ObjectStore> store;
+
+  /**
+   * Creates the service.
+   *
+   * @param jobs resolved lazily because the queue starts after this service
+   * @param store holds the files that workers write; also resolved lazily
+   */
+  public ExportService(
+      QueryGateway gateway,
+      OutputGuard guard,
+      Supplier<JobQueue> jobs,
+      Supplier<ObjectStore> store) {
+    this.gateway = gateway;
+    this.guard = guard;
+    this.jobs = jobs;
+    this.store = store;
+  }
+
+  /** An exported file's metadata and content. The caller must close the stream. */
+  public record Content(ExportedFile file, InputStream bytes) {}
+
+  /**
+   * Validates the query and submits an export job.
+   *
+   * @throws WeirException BAD_REQUEST, QUEUE_FULL, STATEMENT_NOT_SUPPORTED if the statement is not
+   *     a query, or any query error that is detectable without running it
+   */
+  public JobResponse submit(Caller caller, ExportRequest request) {
+    String sql = request.sql();
+    ExportFormat format = request.format();
+    if (sql == null || sql.isBlank() || format == null) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The field '" + (format == null ? "format" : "sql") + "' is missing.",
+          "For example: {\"sql\": \"SELECT * FROM flights\", \"format\": \"PARQUET\"}");
+    }
+    QueryRequest query =
+        new QueryRequest(
+            caller,
+            sql,
+            List.of(),
+            List.of(),
+            request.namespace(),
+            Origin.of(Origin.Kind.REST),
+            request.cluster(),
+            null,
+            0,
+            0,
+            true);
+    String kind = gateway.describe(query).kind();
+    if (!kind.equals("SELECT")) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "Only queries can be exported, but the statement kind is " + kind + ".",
+          "Run the statement directly instead of exporting it.");
+    }
+    String name = fileName(request.name()) + "." + format.extension();
+    String text = sql.strip().replaceAll("\\s+", " ");
+    String subject = name + ": " + text.substring(0, Math.min(SUBJECT_CHARS, text.length()));
+    return JobResponse.of(
+        jobs.get()
+            .submit(
+                NewJob.of(
+                    caller.tenant(),
+                    caller.id(),
+                    BackgroundExport.JOB_KIND,
+                    subject,
+                    json(new BackgroundExport(BackgroundQuery.of(query), format, name)))));
+  }
+
+  /**
+   * Sanitizes a file name. Letters of any script are allowed; characters that are special in paths
+   * or HTTP headers are replaced.
+   */
+  private static String fileName(@Nullable String requested) {
+    String name =
+        Objects.requireNonNullElse(requested, "")
+            .replaceAll("[^\\p{L}\\p{M}\\p{N} ._-]", "_")
+            .strip();
+    String visible = name.replaceAll("^\\.+", "");
+    return visible.isEmpty()
+        ? NAME_DEFAULT
+        : visible.substring(0, Math.min(NAME_CHARS_MAX, visible.length()));
+  }
+
+  private static String json(BackgroundExport export) {
+    try {
+      return JSON.writeValueAsString(export);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("failed to serialize the export job", e);
+    }
+  }
+
+  /**
+   * Opens the file of a finished export.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND if the caller has no such export or it has not
+   *     finished; QUERY_NOT_FOUND if the file has expired; PERMISSION_DENIED if the caller no
+   *     longer has the required privileges
+   */
+  public Content open(Caller caller, String id) throws IOException {
+    Job job = new JobService(jobs.get(), guard).require(caller, id);
+    ExportedFile file = JobResponse.of(job).file();
+    if (file == null) {
+      throw new WeirException(
+          ErrorCode.RESOURCE_NOT_FOUND,
+          "The job " + id + " has no file.",
+          "The file is available once the export has SUCCEEDED. Check its state with "
+              + "GET /api/v1/jobs/"
+              + id
+              + ".");
+    }
+    requireAccess(caller, job);
+    return new Content(file, new JobResultStore(store.get()).openFile(id));
+  }
+
+  private void requireAccess(Caller caller, Job job) throws JsonProcessingException {
+    OutputAccess access =
+        JSON.treeToValue(
+            JSON.readTree(job.result()).get(ExportedFile.ACCESS_FIELD), OutputAccess.class);
+    if (access == null && !caller.admin()) {
+      // Exports from older versions have no recorded permissions, so authorize the query again.
+      BackgroundQuery query = JSON.readValue(job.arguments(), BackgroundExport.class).query();
+      var unused =
+          gateway.describe(
+              new QueryRequest(
+                  caller,
+                  query.sql(),
+                  List.of(),
+                  List.of(),
+                  query.namespace(),
+                  Origin.of(Origin.Kind.REST),
+                  null,
+                  null,
+                  0,
+                  0,
+                  true));
+    } else if (!guard.forViewer(caller).allows(access)) {
+      throw OutputGuard.denied();
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package dev.weir.web.catalog;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import io.grpc.StatusRuntimeException;
+import java.util.function.Function;
+
+/**
+ * Calls the meta service and translates gRPC errors to {@link WeirException}. The stub determines
+ * the deadline. Thread-safe.
+ */
+public final class MetaServiceInvoker {
+  private final MetaServiceBlockingStub meta;
+
+  public MetaServiceInvoker(MetaServiceBlockingStub meta) {
+    this.meta = meta;
+  }
+
+  /**
+   * Makes one call.
+   *
+   * @throws WeirException with the meta service's error, or UNAVAILABLE if it does not respond
+   */
+  public <T> T call(Function<MetaServiceBlockingStub, T> call) {
+    try {
+      return call.apply(meta);
+    } catch (StatusRuntimeException e) {
+      throw MetaErrors.fromStatus(e);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.weir.web.collaboration;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Caller;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the JSON messages that the server sends to a notebook's participants. Edits are sent
+ * separately as binary messages. Pure functions.
+ */
+final class CollaborationMessages {
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
+
+  /** Acknowledges that the participant's last edit is stored in the metadata DB. */
+  static final String SAVED = of("saved").toString();
+
+  private CollaborationMessages() {}
+
+  /**
+   * Confirms a join. The document follows in {@code parts} binary messages, which is zero if no
+   * document exists yet.
+   */
+  static String joined(String document, boolean editable, int parts) {
+    return of("joined")
+        .put("document", document)
+        .put("editable", editable)
+        .put("parts", parts)
+        .toString();
+  }
+
+  /**
+   * Builds a participant's presence message.
+   *
+   * @param state opaque state sent by the client
+   */
+  static String presence(Caller caller, String state) {
+    String name = caller.displayName().isBlank() ? caller.principal() : caller.displayName();
+    return of("presence").put("name", name).put("state", state).toString();
+  }
+
+  /**
+   * Reports the outcome of saving the notebook.
+   *
+   * @param failure the error, or null on success
+   */
+  static String stored(@Nullable WeirException failure) {
+    ObjectNode message = of("stored");
+    if (failure != null) {
+      message.set("error", JSON.valueToTree(ErrorBody.of(failure, null)).path("error"));
+    }
+    return message.toString();
+  }
+
+  private static ObjectNode of(String type) {
+    return JSON.createObjectNode().put("type", type);
+  }
+}

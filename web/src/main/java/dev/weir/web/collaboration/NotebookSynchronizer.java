@@ -1,0 +1,239 @@
+package dev.weir.web.collaboration;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.ContentChange;
+import dev.weir.content.ContentWriter;
+import dev.weir.content.Slug;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Caller;
+import dev.weir.crds.notebook.Notebook;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.NotebookCommentRepository;
+import dev.weir.database.NotebookDocument;
+import dev.weir.database.NotebookDocumentRepository;
+import dev.weir.database.StoredContent;
+import dev.weir.web.collaboration.NotebookScript.Change;
+import dev.weir.web.collaboration.NotebookScript.Contents;
+import dev.weir.web.content.ContentStore;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+
+/**
+ * Synchronizes a stored notebook with the Yjs document in which users edit it. The stored notebook
+ * is the source of truth for all other readers: edits are saved to it, and external changes to it
+ * are applied to the document as edits. Thread-safe.
+ */
+final class NotebookSynchronizer {
+  private static final ObjectMapper JSON = JsonMappers.STRICT;
+
+  /** Number of individually stored edits above which they are compacted. */
+  private static final int EDITS_MAX = 200;
+
+  /**
+   * Maximum length of a spec that is saved, because reading a longer one after every edit would be
+   * too slow. This is twice the size of 1,000 cells of 500 characters.
+   */
+  static final int SPEC_LENGTH_MAX = 1_000_000;
+
+  /** Maximum number of attempts when the notebook is stored concurrently. */
+  private static final int ATTEMPTS_MAX = 20;
+
+  private final ContentStore<Notebook, StoredContent> store;
+  private final ContentRepository notebooks;
+  private final NotebookDocumentRepository documents;
+  private final NotebookScript script;
+
+  NotebookSynchronizer(
+      ContentStore<Notebook, StoredContent> store,
+      ContentRepository notebooks,
+      NotebookDocumentRepository documents,
+      NotebookScript script) {
+    this.store = store;
+    this.notebooks = notebooks;
+    this.documents = documents;
+    this.script = script;
+  }
+
+  /**
+   * Checks that the caller may view the notebook, and returns whether they may also edit it.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
+   */
+  boolean isEditable(Caller caller, String slug) {
+    StoredContent stored =
+        store
+            .find(caller, Slug.parse(slug))
+            .orElseThrow(() -> ContentWriter.notFound(key(caller, slug)));
+    ContentWriter.checkReader(caller, stored.summary());
+    return store.isEditable(caller, stored, store.document(stored));
+  }
+
+  /**
+   * Returns whether the caller may view the notebook. Returns true for a deleted notebook, because
+   * deletion disconnects all participants anyway.
+   */
+  boolean isReadable(Caller caller, String slug) {
+    return store
+        .find(caller, Slug.parse(slug))
+        .map(stored -> stored.summary().mayRead(caller))
+        .orElse(true);
+  }
+
+  /**
+   * Returns the notebook's document, synchronized with the stored notebook.
+   *
+   * @param createIfMissing whether to create the document if it does not exist
+   */
+  Optional<NotebookDocument> open(Caller caller, String slug, boolean createIfMissing) {
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      // Read the document first, so that its version is never newer than the notebook's.
+      Optional<NotebookDocument> document = documents.find(caller.tenant(), slug);
+      StoredContent stored = load(caller, slug);
+      if (document.isPresent() && document.get().version() == stored.version()) {
+        return document;
+      }
+      if (document.isPresent()) {
+        applyExternalChange(document.get(), stored);
+      } else if (!createIfMissing) {
+        return document;
+      } else {
+        boolean unused =
+            documents.create(
+                caller.tenant(),
+                slug,
+                UUID.randomUUID().toString(),
+                stored.version(),
+                script.create(spec(stored)));
+      }
+    }
+    throw contention(slug);
+  }
+
+  /** Applies an external change of the stored notebook to the document as an edit. */
+  private void applyExternalChange(NotebookDocument document, StoredContent stored) {
+    Change change = script.change(document.savedUpdates(), spec(stored));
+    boolean unused =
+        documents.mergeExternalChange(
+            document,
+            stored.version(),
+            stored.summary().authorship().userIds().getFirst(),
+            change.state(),
+            change.edit());
+  }
+
+  /**
+   * Saves the document's pending edits to the stored notebook.
+   *
+   * @throws WeirException for the same reasons as {@link ContentStore#put}
+   */
+  void save(Caller caller, String slug) {
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      Optional<NotebookDocument> found = open(caller, slug, false);
+      if (found.isEmpty() || found.get().savedEdit() == found.get().lastEdit()) {
+        return;
+      }
+      NotebookDocument document = found.get();
+      List<String> authors = documents.listUnsavedEditors(document);
+      if (authors.isEmpty()) {
+        // Another web server has already saved and compacted these edits.
+        continue;
+      }
+      Contents contents = script.read(document);
+      if (contents.resolvingEdit() != null) {
+        OptionalLong unused =
+            documents.add(document.id(), authors.getFirst(), contents.resolvingEdit());
+      } else if (store(caller, slug, document, contents.spec(), authors)) {
+        return;
+      }
+    }
+    throw contention(slug);
+  }
+
+  /** Stores the spec. Returns false if the notebook was changed concurrently. */
+  private boolean store(
+      Caller caller, String slug, NotebookDocument document, String spec, List<String> authors) {
+    if (spec.length() > SPEC_LENGTH_MAX) {
+      throw new WeirException(
+          ErrorCode.INVALID_RESOURCE,
+          String.format(
+              Locale.ROOT,
+              "The notebook has %,d characters, but collaborative editing supports at "
+                  + "most %,d.",
+              spec.length(),
+              SPEC_LENGTH_MAX),
+          "Shorten the notebook or move cells to another notebook. It is saved as soon "
+              + "as it is within the limit.");
+    }
+    byte[] state = document.edits().size() > EDITS_MAX ? script.state(document) : null;
+    ObjectNode resource = store.document(load(caller, slug));
+    JsonNode before = resource.path("spec").deepCopy();
+    ObjectNode next = json(spec);
+    // Preserve the stored grants: editors may not change who has access.
+    next.remove("grants");
+    next.setAll(resource.withObject("/spec").retain("grants"));
+    resource.set("spec", next);
+    resource.remove("status");
+    try {
+      StoredContent stored =
+          store.put(
+              caller,
+              Slug.parse(slug),
+              resource.toString(),
+              new ContentChange(
+                  OptionalLong.of(document.version()),
+                  NotebookDocumentRepository.markSaved(document, state)
+                      .and(
+                          NotebookCommentRepository.renamed(
+                              key(caller, slug), CellRenameDetector.renamed(before, next))),
+                  authors));
+      if (stored.version() == document.version()) {
+        // The notebook was unchanged, so put() skipped the write that marks the edits as saved.
+        documents.save(document, state);
+      }
+      return true;
+    } catch (WeirException e) {
+      if (e.code() == ErrorCode.COMMIT_CONFLICT) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private StoredContent load(Caller caller, String slug) {
+    ContentKey key = key(caller, slug);
+    return notebooks.find(key).orElseThrow(() -> ContentWriter.notFound(key));
+  }
+
+  private String spec(StoredContent stored) {
+    return store.document(stored).path("spec").toString();
+  }
+
+  private static ContentKey key(Caller caller, String slug) {
+    return new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug);
+  }
+
+  private static ObjectNode json(String text) {
+    try {
+      return (ObjectNode) JSON.readTree(text);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("the notebook script returned invalid JSON", e);
+    }
+  }
+
+  private static WeirException contention(String slug) {
+    return new WeirException(
+        ErrorCode.UNAVAILABLE,
+        "Could not save the notebook '" + slug + "' because of repeated concurrent changes.",
+        "Wait for the automatic retry.");
+  }
+}

@@ -1,0 +1,295 @@
+package dev.weir.web.content;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.ContentCache;
+import dev.weir.content.ContentChange;
+import dev.weir.content.ContentValidation;
+import dev.weir.content.ContentWriter;
+import dev.weir.content.ResourceDocument;
+import dev.weir.content.Slug;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.crds.ApiGroup;
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.validation.Problem;
+import dev.weir.crds.validation.Problems;
+import dev.weir.crds.yaml.ResourceParser;
+import dev.weir.database.AdditionalWrite;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentSummary;
+import dev.weir.database.ContentVersionRepository;
+import dev.weir.database.FavoriteAndVisitRepository;
+import dev.weir.database.MarkedContent;
+import dev.weir.database.StoredContent;
+import dev.weir.web.api.VersionResponse;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reads, validates and stores all content of one kind, such as dashboards or notebooks.
+ * Thread-safe.
+ *
+ * @param <R> the resource type
+ * @param <P> the parsed form held in the cache
+ */
+public final class ContentStore<R extends WeirResource<?, ?>, P> {
+  private final ContentKind kind;
+  private final Class<R> type;
+  private final Validator<R> validator;
+  private final ContentCache<P> cache;
+  private final Dependencies dependencies;
+
+  public ContentStore(
+      ContentKind kind,
+      Class<R> type,
+      Validator<R> validator,
+      ContentCache<P> cache,
+      Dependencies dependencies) {
+    this.kind = kind;
+    this.type = type;
+    this.validator = validator;
+    this.cache = cache;
+    this.dependencies = dependencies;
+  }
+
+  /** Validates a resource. */
+  @FunctionalInterface
+  public interface Validator<R> {
+    /**
+     * Returns the validation result, including all problems.
+     *
+     * @throws WeirException if validation is currently impossible
+     */
+    ContentValidation validate(Caller caller, Slug slug, R resource);
+  }
+
+  /** The dependencies shared by the stores of all content kinds. */
+  public record Dependencies(
+      ContentWriter writer,
+      ContentVersionRepository versions,
+      FavoriteAndVisitRepository marks,
+      VisitLog visits,
+      ContentHealth health) {}
+
+  /** Lists the objects that the caller may view, sorted by title. */
+  public List<ContentSummary> list(Caller caller) {
+    return cache.list(caller.tenant()).stream()
+        .filter(summary -> summary.mayRead(caller))
+        .sorted(
+            Comparator.comparing(
+                    (ContentSummary summary) -> summary.title().toLowerCase(Locale.ROOT))
+                .thenComparing(summary -> summary.key().slug()))
+        .toList();
+  }
+
+  /**
+   * Returns an object and records the visit.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
+   */
+  public StoredContent read(Caller caller, String slug) {
+    StoredContent stored = readWithoutVisit(caller, slug);
+    dependencies.visits().visit(caller, kind, slug);
+    return stored;
+  }
+
+  /** Like {@link #read}, but records neither a visit nor an audit entry. */
+  public StoredContent readWithoutVisit(Caller caller, String slug) {
+    StoredContent stored =
+        cache
+            .find(caller.tenant(), slug)
+            .orElseThrow(() -> ContentWriter.notFound(key(caller, Slug.parse(slug))))
+            .stored();
+    ContentWriter.checkReader(caller, stored.summary());
+    return stored;
+  }
+
+  /** Finds an object without checking access or recording a visit. */
+  public Optional<StoredContent> find(Caller caller, Slug slug) {
+    return cache.find(caller.tenant(), slug.text()).map(ContentCache.Entry::stored);
+  }
+
+  /**
+   * Checks that the caller may view an object. Passes if the object does not exist.
+   *
+   * @throws WeirException PERMISSION_DENIED
+   */
+  public void checkReader(Caller caller, Slug slug) {
+    find(caller, slug).ifPresent(stored -> ContentWriter.checkReader(caller, stored.summary()));
+  }
+
+  /**
+   * Validates and stores a resource. On failure the stored version is unchanged.
+   *
+   * @throws WeirException INVALID_RESOURCE listing all problems, TABLE_NOT_FOUND if every problem
+   *     is a missing table, PERMISSION_DENIED, COMMIT_CONFLICT
+   */
+  public StoredContent put(Caller caller, Slug slug, String json, OptionalLong version) {
+    return put(caller, slug, json, ContentChange.by(caller, version, AdditionalWrite.NONE));
+  }
+
+  /**
+   * Validates and stores a resource with explicit change options.
+   *
+   * @throws WeirException for the same reasons as the other overload
+   */
+  public StoredContent put(Caller caller, Slug slug, String json, ContentChange change) {
+    R resource = parse(slug, json);
+    ContentKey key = key(caller, slug);
+    ContentValidation validation = validator.validate(caller, slug, resource);
+    try {
+      return dependencies.writer().put(caller, key, resource, validation, change);
+    } finally {
+      cache.invalidate(key);
+      dependencies.health().clear(key);
+    }
+  }
+
+  /**
+   * Performs a dry run of {@link #put}.
+   *
+   * @throws WeirException if {@link #put} would fail
+   */
+  public void check(Caller caller, Slug slug, String json) {
+    ContentValidation validation = validator.validate(caller, slug, parse(slug, json));
+    dependencies.writer().check(caller, key(caller, slug), validation);
+  }
+
+  /**
+   * Parses a resource and runs the checks that need no external state.
+   *
+   * @throws WeirException INVALID_RESOURCE listing all problems
+   */
+  public R parse(Slug slug, String json) {
+    R resource = ResourceParser.parseOne(type, "request", json);
+    checkName(slug, resource);
+    return resource;
+  }
+
+  /**
+   * Deletes an object with its stars and visits.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
+   */
+  public void delete(Caller caller, Slug slug) {
+    ContentKey key = key(caller, slug);
+    try {
+      dependencies.writer().delete(caller, key);
+    } finally {
+      cache.invalidate(key);
+      dependencies.health().clear(key);
+      dependencies.visits().invalidate(key.tenant(), kind, key.slug());
+    }
+  }
+
+  /**
+   * Lists an object's saved versions, newest first.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND
+   */
+  public List<VersionResponse> listVersions(Caller caller, Slug slug) {
+    ContentKey key = key(caller, slug);
+    checkReader(caller, slug);
+    List<VersionResponse> versions =
+        dependencies.versions().list(key).stream()
+            .map(
+                saved ->
+                    new VersionResponse(saved.version(), saved.savedBy(), saved.savedEpochMillis()))
+            .toList();
+    if (!versions.isEmpty()) {
+      return versions;
+    }
+    // The object was stored by a release without version history for this kind.
+    ContentSummary now =
+        find(caller, slug).orElseThrow(() -> ContentWriter.notFound(key)).summary();
+    return List.of(new VersionResponse(now.version(), now.owner(), now.updatedEpochMillis()));
+  }
+
+  /**
+   * Returns a saved version of an object.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND
+   */
+  public ObjectNode readVersion(Caller caller, Slug slug, long version) {
+    checkReader(caller, slug);
+    return dependencies
+        .versions()
+        .find(key(caller, slug), version)
+        .or(
+            () ->
+                find(caller, slug)
+                    .filter(stored -> stored.version() == version)
+                    .map(StoredContent::resource))
+        .map(ResourceDocument::read)
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.RESOURCE_NOT_FOUND,
+                    "There is no version "
+                        + version
+                        + " of the "
+                        + kind.label()
+                        + " '"
+                        + slug.text()
+                        + "'.",
+                    "Only the last "
+                        + ContentVersionRepository.VERSIONS_MAX
+                        + " versions are retained."));
+  }
+
+  /** Returns the slugs of the objects that the caller starred. */
+  public Set<String> listFavourites(Caller caller) {
+    return dependencies.marks().listFavorites(caller).stream()
+        .filter(mark -> mark.kind() == kind)
+        .map(MarkedContent::slug)
+        .collect(Collectors.toSet());
+  }
+
+  /** Parses the stored resource as JSON. */
+  public ObjectNode document(StoredContent stored) {
+    return ResourceDocument.read(stored.resource());
+  }
+
+  /**
+   * Returns whether the caller may edit the object here. An object managed by a file, Git or the
+   * Kubernetes API must be changed at its source.
+   */
+  public boolean isEditable(Caller caller, StoredContent stored, JsonNode document) {
+    return !document.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)
+        && stored.summary().mayEdit(caller);
+  }
+
+  /** Describes the object's current failure, if any. */
+  public Optional<String> findProblem(Caller caller, ContentKey key) {
+    return dependencies.health().findProblem(caller, key);
+  }
+
+  private ContentKey key(Caller caller, Slug slug) {
+    return new ContentKey(caller.tenant(), kind, slug.text());
+  }
+
+  private static void checkName(Slug slug, WeirResource<?, ?> resource) {
+    if (!slug.name().equals(resource.getMetadata().getName())
+        || !slug.namespace().equals(resource.namespaceOrDefault())) {
+      throw Problems.toException(
+          List.of(
+              Problem.of(
+                  "metadata",
+                  "specifies "
+                      + resource.namespaceOrDefault()
+                      + "/"
+                      + resource.getMetadata().getName()
+                      + ", but the URL path specifies "
+                      + slug.label(),
+                  "use the same namespace and name in both")));
+    }
+  }
+}

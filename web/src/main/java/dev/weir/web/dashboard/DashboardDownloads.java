@@ -1,0 +1,102 @@
+package dev.weir.web.dashboard;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.weir.content.dashboard.ChartDataRequest;
+import dev.weir.content.dashboard.ChartQuery;
+import dev.weir.content.dashboard.DashboardChartSource;
+import dev.weir.content.dashboard.DashboardLoader;
+import dev.weir.content.dashboard.FilterValue;
+import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.dashboard.Chart;
+import dev.weir.crds.report.ReportFormat;
+import dev.weir.report.document.Document;
+import dev.weir.report.document.DocumentWriter;
+import dev.weir.report.rows.ChartRows;
+import dev.weir.report.rows.ReportCharts;
+import dev.weir.report.rows.ReportReader;
+import dev.weir.report.rows.ReportRows;
+import dev.weir.report.rows.ResultRows;
+import dev.weir.web.api.DashboardPdfRequest;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Generates dashboard downloads with the same writers as reports. Thread-safe. */
+public final class DashboardDownloads {
+  private final DashboardLoader library;
+  private final QueryGateway gateway;
+  private final ReportReader reader;
+  private final DocumentWriter writer;
+
+  public DashboardDownloads(
+      DashboardLoader library, QueryGateway gateway, ReportReader reader, DocumentWriter writer) {
+    this.library = library;
+    this.gateway = gateway;
+    this.reader = reader;
+    this.writer = writer;
+  }
+
+  /**
+   * Writes all rows of a chart's query, regardless of how many the chart displays. Only the
+   * request's {@code rowsMax} limits them.
+   *
+   * @param format CSV or EXCEL
+   * @param request filters and options; null for the defaults
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, RESULT_TOO_LARGE, or the query's failure
+   */
+  public Document chart(
+      Caller caller,
+      String slug,
+      String name,
+      ReportFormat format,
+      @Nullable ChartDataRequest request) {
+    LoadedDashboard dashboard = library.load(caller, slug).parsed();
+    Chart chart = dashboard.chart(name);
+    QueryRequest limited = ChartQuery.of(caller, dashboard, name, request);
+    QueryRequest query =
+        request == null || request.rowsMax() == null ? limited.withRowsMax(0) : limited;
+    ChartRows rows = ResultRows.forFile(gateway, query, gateway.run(query), 0);
+    return writer.write(
+        new ReportRows(
+            Objects.requireNonNullElse(chart.title(), name),
+            "",
+            "",
+            MissingNode.getInstance(),
+            true,
+            Map.of(name, rows),
+            List.of(),
+            query.timeZone()),
+        format);
+  }
+
+  /**
+   * Renders the PDF that a report of this dashboard would send to the caller.
+   *
+   * @param request filters and options; null for the defaults
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or the first query failure if every
+   *     chart fails
+   */
+  public Document pdf(Caller caller, String slug, @Nullable DashboardPdfRequest request) {
+    Map<String, FilterValue> filters =
+        request == null || request.filters() == null ? Map.of() : request.filters();
+    Instant pinned = ChartQuery.asOf(request == null ? null : request.asOf());
+    ZonedDateTime asOf = Objects.requireNonNullElseGet(pinned, Instant::now).atZone(ZoneOffset.UTC);
+    ReportCharts charts =
+        DashboardChartSource.charts(caller, library.load(caller, slug).parsed(), filters, asOf);
+    try {
+      return writer.write(reader.read(charts, asOf), ReportFormat.PDF);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WeirException(ErrorCode.CANCELLED, "The download was interrupted.", null, e);
+    }
+  }
+}

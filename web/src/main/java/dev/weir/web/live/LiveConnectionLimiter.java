@@ -1,0 +1,75 @@
+package dev.weir.web.live;
+
+import dev.weir.contracts.config.LiveConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Enforces the per-user and per-server limits on open WebSocket connections. Thread-safe. */
+public final class LiveConnectionLimiter {
+  private final LiveConfig limits;
+  private final Map<String, User> bySocket = new HashMap<>();
+  private final Map<User, Integer> byUser = new HashMap<>();
+
+  public LiveConnectionLimiter(LiveConfig limits) {
+    this.limits = limits;
+  }
+
+  private record User(String tenant, String principal) {
+    static User of(Caller caller) {
+      return new User(caller.tenant(), caller.principal());
+    }
+  }
+
+  /**
+   * Checks that the caller could open another connection, without reserving a slot.
+   *
+   * @throws WeirException QUEUE_FULL
+   */
+  public synchronized void check(Caller caller) {
+    int own = byUser.getOrDefault(User.of(caller), 0);
+    if (own >= limits.socketsOfUserMax()) {
+      throw full("You have " + own + " WebSocket connections open, which is the limit per user.");
+    }
+    if (bySocket.size() >= limits.socketsMax()) {
+      throw full(
+          "The server has reached its limit of WebSocket connections: " + bySocket.size() + ".");
+    }
+  }
+
+  /**
+   * Acquires a slot for a connection.
+   *
+   * @throws WeirException QUEUE_FULL
+   */
+  public synchronized void acquire(String socket, Caller caller) {
+    check(caller);
+    bySocket.put(socket, User.of(caller));
+    byUser.merge(User.of(caller), 1, Integer::sum);
+  }
+
+  /** Releases the connection's slot if it has one. */
+  public synchronized void release(String socket) {
+    User user = bySocket.remove(socket);
+    if (user != null) {
+      byUser.computeIfPresent(user, (each, count) -> decrement(count));
+    }
+  }
+
+  private static @Nullable Integer decrement(int count) {
+    return count == 1 ? null : count - 1;
+  }
+
+  /** Returns the number of slots in use. */
+  public synchronized int openCount() {
+    return bySocket.size();
+  }
+
+  private static WeirException full(String message) {
+    return new WeirException(
+        ErrorCode.QUEUE_FULL, message, "Close an unused connection, or try again later.");
+  }
+}

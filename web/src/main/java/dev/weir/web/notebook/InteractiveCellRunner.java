@@ -1,0 +1,97 @@
+package dev.weir.web.notebook;
+
+import dev.weir.content.Slug;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.CellProgress;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.database.NotebookResult;
+import dev.weir.database.NotebookResultRepository;
+import dev.weir.database.RunDocument;
+import dev.weir.queue.NotebookEvents;
+import dev.weir.web.api.StartedCell;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs individual notebook cells interactively. Thread-safe. */
+final class InteractiveCellRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(InteractiveCellRunner.class);
+
+  private final QueryGateway gateway;
+  private final NotebookResultRepository results;
+  private final NotebookEvents events;
+
+  InteractiveCellRunner(
+      QueryGateway gateway, NotebookResultRepository results, NotebookEvents events) {
+    this.gateway = gateway;
+    this.results = results;
+    this.events = events;
+  }
+
+  /**
+   * Starts a cell's query.
+   *
+   * @param persist whether to store the result with the notebook
+   * @throws WeirException for the same reasons as {@link PreparedCell#of} and {@link
+   *     QueryGateway#submit}
+   */
+  StartedCell start(Caller caller, Slug slug, NotebookSpec spec, String name, boolean persist) {
+    PreparedCell cell = PreparedCell.of(gateway, caller, slug, spec, name);
+    QueryHandle query = gateway.submit(cell.request());
+    if (persist) {
+      RunDocument.ExecutedCell executed =
+          new RunDocument.ExecutedCell(
+              name, cell.sql(), cell.statement().reads(), cell.statement().values());
+      QueryHandle.Subscription unused =
+          query.follow(
+              status -> {
+                if (status.state() == QueryState.SUCCEEDED) {
+                  Thread.ofVirtual()
+                      .name("keep-" + query.id())
+                      .start(() -> storeResult(caller, slug, executed, query, status));
+                }
+              });
+    }
+    return cell.started(query.status());
+  }
+
+  private void storeResult(
+      Caller caller,
+      Slug slug,
+      RunDocument.ExecutedCell executed,
+      QueryHandle query,
+      QueryStatus status) {
+    try {
+      RunDocument document = new RunDocument();
+      document.add(executed, status, query);
+      results.put(
+          new NotebookResult(
+              caller.tenant(),
+              slug.text(),
+              executed.name(),
+              caller.id(),
+              System.currentTimeMillis(),
+              document.finish()));
+    } catch (WeirException e) {
+      // Not fatal: the caller already has the result, and later viewers can rerun the cell.
+      LOG.atWarn().addKeyValue("query", query.id()).setCause(e).log("failed to store cell result");
+      return;
+    }
+    events.publish(
+        caller.tenant(),
+        slug.text(),
+        new CellProgress(
+            executed.name(),
+            query.id(),
+            caller.principal(),
+            status.state(),
+            100,
+            "",
+            status.submittedEpochMillis(),
+            null));
+  }
+}

@@ -1,0 +1,107 @@
+package dev.weir.web.notebook;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.ContentValidation;
+import dev.weir.content.Slug;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.StatementDescription;
+import dev.weir.crds.notebook.Cell;
+import dev.weir.crds.notebook.CellChart;
+import dev.weir.crds.notebook.CellStatement;
+import dev.weir.crds.notebook.Notebook;
+import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.crds.validation.Problem;
+import dev.weir.web.chart.EncodingChecks;
+import dev.weir.web.chart.QueryChecks;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Validates a notebook. An invalid statement is reported in the status instead of as a problem,
+ * because a notebook may contain unfinished work. Thread-safe.
+ */
+final class NotebookValidator {
+  private final Function<QueryRequest, StatementDescription> describer;
+  private final String publicUrl;
+
+  /**
+   * Creates the validator.
+   *
+   * @param describer describes a statement through the gateway
+   * @param publicUrl base URL of the web UI, without a trailing slash
+   */
+  NotebookValidator(Function<QueryRequest, StatementDescription> describer, String publicUrl) {
+    this.describer = describer;
+    this.publicUrl = publicUrl;
+  }
+
+  ContentValidation validate(Caller caller, Slug slug, Notebook notebook) {
+    NotebookSpec spec = notebook.getSpec();
+    QueryChecks queries =
+        new QueryChecks(
+            describer,
+            caller,
+            spec.namespace(),
+            new Origin(Origin.Kind.NOTEBOOK, slug.label(), null));
+    Map<String, Optional<StatementDescription>> rows =
+        describe(spec, queries, CellStatement.tables(describer, caller, spec.namespace()));
+    List<Problem> problems = new ArrayList<>();
+    for (int i = 0; i < spec.cells().size(); i++) {
+      problems.addAll(encoding("spec.cells[" + i + "].chart", spec.cells().get(i), rows));
+    }
+    ObjectNode status = JsonNodeFactory.instance.objectNode();
+    status.put("cells", spec.cells().size());
+    status.put("url", publicUrl + "/n/" + slug.text());
+    if (!queries.problems().isEmpty()) {
+      status.put("lastError", queries.problems().getFirst().text());
+    }
+    return new ContentValidation(
+        spec.title(),
+        spec.folder(),
+        spec.cells().size(),
+        queries.relations(),
+        problems,
+        status,
+        ContentValidation.sharing(spec.grants()));
+  }
+
+  private static Map<String, Optional<StatementDescription>> describe(
+      NotebookSpec spec, QueryChecks queries, Predicate<String> tables) {
+    Map<String, Optional<StatementDescription>> rows = new HashMap<>();
+    for (int i = 0; i < spec.cells().size(); i++) {
+      Cell cell = spec.cells().get(i);
+      if (cell.sql() != null && !cell.sql().isBlank()) {
+        CellStatement statement = CellStatement.of(spec, cell, tables);
+        // A statement with parameters cannot be described until they have values.
+        rows.put(
+            cell.name(),
+            statement.parameters().isEmpty()
+                ? queries.describe(
+                    "spec.cells[" + i + "].sql", "cell \"" + cell.name() + "\"", statement.sql())
+                : Optional.empty());
+      }
+    }
+    return rows;
+  }
+
+  private static List<Problem> encoding(
+      String path, Cell cell, Map<String, Optional<StatementDescription>> rows) {
+    CellChart chart = cell.chart();
+    if (chart == null) {
+      return List.of();
+    }
+    return rows.getOrDefault(chart.query(), Optional.empty())
+        .map(
+            description ->
+                EncodingChecks.check(path, chart.toChart(cell.name()), description.columns()))
+        .orElse(List.of());
+  }
+}

@@ -1,0 +1,53 @@
+package dev.weir.web.remote;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.FilePreview;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.StatementDescription;
+import dev.weir.contracts.query.TableUseLog;
+import java.io.IOException;
+import java.util.List;
+
+/** Parses the JSON payloads of gateway responses, ignoring fields added by newer gateways. */
+final class GatewayResponses {
+  private static final ObjectMapper JSON = JsonMappers.LENIENT;
+
+  private GatewayResponses() {}
+
+  static QueryStatus status(ByteString json) {
+    return read(json, new TypeReference<>() {});
+  }
+
+  static StatementDescription description(ByteString json) {
+    return read(json, new TypeReference<>() {});
+  }
+
+  static FilePreview preview(ByteString json) {
+    return read(json, new TypeReference<>() {});
+  }
+
+  static List<QueryStatus> history(ByteString json) {
+    return read(json, new TypeReference<>() {});
+  }
+
+  static List<TableUseLog> uses(ByteString json) {
+    return read(json, new TypeReference<>() {});
+  }
+
+  private static <T> T read(ByteString json, TypeReference<T> type) {
+    try {
+      return JSON.readValue(json.newInput(), type);
+    } catch (IOException e) {
+      throw new WeirException(
+          ErrorCode.INTERNAL,
+          "failed to parse the gateway's response: " + e.getMessage(),
+          "Run the same Weir version on all components of the warehouse.",
+          e);
+    }
+  }
+}

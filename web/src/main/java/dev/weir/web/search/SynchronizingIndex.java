@@ -1,0 +1,56 @@
+package dev.weir.web.search;
+
+import dev.weir.database.ContentRepository;
+import dev.weir.web.api.CatalogResponse;
+import dev.weir.web.content.ContentIndex;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+
+/** Wraps a search index and synchronizes it before each search. Thread-safe. */
+final class SynchronizingIndex implements AutoCloseable {
+  private final SearchIndex index;
+  private final ContentIndex content;
+  private final ContentRepository repository;
+  private final Map<String, SearchIndexSynchronizer> synchronizers = new ConcurrentHashMap<>();
+
+  SynchronizingIndex(SearchIndex index, ContentIndex content, ContentRepository repository) {
+    this.index = index;
+    this.content = content;
+    this.repository = repository;
+  }
+
+  /**
+   * A search request. The last three components are the arguments of {@link SearchIndex#find}.
+   *
+   * @param visible the caller's view of the catalog
+   */
+  record Request(
+      String tenant,
+      CatalogResponse visible,
+      String owner,
+      String words,
+      UnaryOperator<List<SearchIndex.Match>> choose) {}
+
+  /** Synchronizes the index, then calls {@link SearchIndex#find}. */
+  List<SearchIndex.Highlighted> find(Request request) {
+    synchronizer(request.tenant()).update(request.visible());
+    return index.find(request.tenant(), request.owner(), request.words(), request.choose());
+  }
+
+  /** See {@link SearchIndexSynchronizer#rebuild}. */
+  int rebuild(String tenant, CatalogResponse everything) {
+    return synchronizer(tenant).rebuild(everything);
+  }
+
+  private SearchIndexSynchronizer synchronizer(String tenant) {
+    return synchronizers.computeIfAbsent(
+        tenant, name -> new SearchIndexSynchronizer(name, index, content, repository));
+  }
+
+  @Override
+  public void close() {
+    index.close();
+  }
+}

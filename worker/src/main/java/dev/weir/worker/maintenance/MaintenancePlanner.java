@@ -1,0 +1,209 @@
+package dev.weir.worker.maintenance;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.meta.v1.ListRelationsRequest;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.queue.Job;
+import dev.weir.queue.JobQueue;
+import dev.weir.queue.JobState;
+import dev.weir.queue.NewJob;
+import io.grpc.StatusRuntimeException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotSummary;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.catalog.Catalog;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.exceptions.NoSuchTableException;
+import org.apache.iceberg.exceptions.NotFoundException;
+import org.apache.iceberg.util.PropertyUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Submits a maintenance job for the table that needs it most: one table at a time, each at most
+ * once an hour, at the lowest priority. Also submits the daily VACUUM. Not thread-safe.
+ */
+public final class MaintenancePlanner {
+  private static final String TENANT = "default";
+  private static final String ADMINISTRATOR = "admin";
+  private static final long HOUR_MILLIS = 3_600_000;
+  private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
+  private static final long FILE_BYTES_DEFAULT = 500_000_000;
+
+  /** Minimum number of surplus files or expired snapshots for which maintenance runs. */
+  private static final long SURPLUS_MIN = 16;
+
+  private final MetaServiceBlockingStub meta;
+  private final Supplier<Catalog> catalog;
+  private final JobQueue queue;
+  private final Map<String, Need> needsByTable = new HashMap<>();
+  private @Nullable String last;
+  private long vacuumDay = -1;
+
+  /** The last job of each table, by the table's UUID. */
+  private final Map<String, Submitted> submitted = new HashMap<>();
+
+  /** A submitted job and the metadata location of the table at that time. */
+  private record Submitted(String job, String metadata) {}
+
+  /** The amount of maintenance that a table needs, computed at one metadata location. */
+  private record Need(String metadata, long files, long epochMillis) {}
+
+  public MaintenancePlanner(
+      MetaServiceBlockingStub meta, Supplier<Catalog> catalog, JobQueue queue) {
+    this.meta = meta;
+    this.catalog = catalog;
+    this.queue = queue;
+  }
+
+  /** Submits the daily VACUUM and at most one table maintenance job. */
+  public void plan(Instant now) {
+    submitVacuum(now);
+    if (last != null && queue.find(last).map(job -> !job.state().isFinal()).orElse(false)) {
+      return;
+    }
+    List<Relation> tables = tables();
+    Set<String> present = tables.stream().map(Relation::getUuid).collect(Collectors.toSet());
+    needsByTable.keySet().retainAll(present);
+    submitted.keySet().retainAll(present);
+    Map<Relation, Long> needs = new HashMap<>();
+    for (Relation relation : tables) {
+      needs.put(relation, need(relation, now));
+    }
+    List<Relation> neediestFirst =
+        tables.stream()
+            .filter(relation -> needs.getOrDefault(relation, 0L) > 0)
+            .sorted(
+                Comparator.comparing((Relation relation) -> needs.getOrDefault(relation, 0L))
+                    .reversed())
+            .toList();
+    for (Relation relation : neediestFirst) {
+      Job job = submit(name(relation), now);
+      // A finished job is this hour's job, deduplicated by key and run on an earlier table version.
+      if (!job.state().isFinal()) {
+        last = job.id();
+        submitted.put(relation.getUuid(), new Submitted(job.id(), relation.getMetadataLocation()));
+        return;
+      }
+    }
+  }
+
+  /** Submits the day's VACUUM. The job key deduplicates it across restarts and leader changes. */
+  private void submitVacuum(Instant now) {
+    long day = now.toEpochMilli() / DAY_MILLIS;
+    if (day != vacuumDay) {
+      var unused =
+          queue.submit(
+              NewJob.of(TENANT, ADMINISTRATOR, VacuumRunner.KIND, "Orphan files", "{}")
+                  .withPriority(NewJob.MAINTENANCE)
+                  .withKey("vacuum " + day));
+      vacuumDay = day;
+    }
+  }
+
+  private static TableIdentifier name(Relation relation) {
+    return TableIdentifier.of(
+        Namespace.of(relation.getName().getNamespaceList().toArray(new String[0])),
+        relation.getName().getName());
+  }
+
+  /**
+   * Returns whether a successful job left this table version unchanged. Its files then cannot be
+   * merged, for example because they are in different partitions.
+   */
+  private boolean isCompacted(Relation relation) {
+    Submitted before = submitted.get(relation.getUuid());
+    return before != null
+        && before.metadata().equals(relation.getMetadataLocation())
+        && queue.find(before.job()).map(job -> job.state() == JobState.SUCCEEDED).orElse(false);
+  }
+
+  private List<Relation> tables() {
+    try {
+      return meta
+          .listRelations(
+              ListRelationsRequest.newBuilder()
+                  .setTenant(TENANT)
+                  .setPrincipal(ADMINISTRATOR)
+                  .build())
+          .getRelationsList()
+          .stream()
+          .filter(relation -> relation.getKind() == RelationKind.TABLE)
+          .toList();
+    } catch (StatusRuntimeException e) {
+      throw MetaErrors.fromStatus(e);
+    }
+  }
+
+  private long need(Relation relation, Instant now) {
+    Need before = needsByTable.get(relation.getUuid());
+    if (before != null
+        && before.metadata().equals(relation.getMetadataLocation())
+        && now.toEpochMilli() - before.epochMillis() < HOUR_MILLIS) {
+      return before.files();
+    }
+    long files;
+    try {
+      files = need(catalog.get().loadTable(name(relation)), isCompacted(relation), now);
+    } catch (NoSuchTableException | NotFoundException droppedOrDamaged) {
+      files = 0;
+    }
+    needsByTable.put(
+        relation.getUuid(), new Need(relation.getMetadataLocation(), files, now.toEpochMilli()));
+    return files;
+  }
+
+  /**
+   * Returns the larger of the surplus file count and the expired snapshot count, or 0 if it is
+   * below the threshold.
+   */
+  private static long need(Table table, boolean compacted, Instant now) {
+    Snapshot snapshot = table.currentSnapshot();
+    if (snapshot == null) {
+      return 0;
+    }
+    Map<String, String> summary = snapshot.summary();
+    long files = number(summary, SnapshotSummary.TOTAL_DATA_FILES_PROP);
+    long bytes = number(summary, SnapshotSummary.TOTAL_FILE_SIZE_PROP);
+    long target =
+        PropertyUtil.propertyAsLong(
+            table.properties(), TableProperties.WRITE_TARGET_FILE_SIZE_BYTES, FILE_BYTES_DEFAULT);
+    long surplus = compacted ? 0 : files - bytes / Math.max(1, target) - 1;
+    long need = Math.max(surplus, SnapshotExpiration.count(table, now));
+    return need < SURPLUS_MIN ? 0 : need;
+  }
+
+  private static long number(Map<String, String> summary, String name) {
+    return Long.parseLong(summary.getOrDefault(name, "0"));
+  }
+
+  private static String arguments(TableIdentifier table) {
+    ObjectNode arguments = JsonNodeFactory.instance.objectNode();
+    ArrayNode namespace = arguments.putArray("namespace");
+    Arrays.stream(table.namespace().levels()).forEach(namespace::add);
+    return arguments.put("name", table.name()).toString();
+  }
+
+  private Job submit(TableIdentifier table, Instant now) {
+    NewJob job =
+        NewJob.of(TENANT, ADMINISTRATOR, MaintenanceRunner.KIND, "Table " + table, arguments(table))
+            .withPriority(NewJob.MAINTENANCE)
+            .withKey("upkeep " + table + " " + now.toEpochMilli() / HOUR_MILLIS);
+    return queue.submit(job);
+  }
+}

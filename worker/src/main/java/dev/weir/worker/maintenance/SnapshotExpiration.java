@@ -1,0 +1,71 @@
+package dev.weir.worker.maintenance;
+
+import dev.weir.storage.iceberg.LocationGuard;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.StreamSupport;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.util.PropertyUtil;
+
+/**
+ * Finds and expires snapshots that are older than a table's retention period. A snapshot that was
+ * current within the last 24 hours is never expired, because a running query may still read it.
+ */
+final class SnapshotExpiration {
+  /** Maximum duration of a query. */
+  private static final Duration IN_USE = Duration.ofHours(24);
+
+  private SnapshotExpiration() {}
+
+  /** Returns the time in epoch milliseconds before which snapshots may be expired. */
+  static long cutoffMillis(Table table, Instant now) {
+    long age =
+        PropertyUtil.propertyAsLong(
+            table.properties(),
+            TableProperties.MAX_SNAPSHOT_AGE_MS,
+            TableProperties.MAX_SNAPSHOT_AGE_MS_DEFAULT);
+    long dayAgo = now.minus(IN_USE).toEpochMilli();
+    long currentThen =
+        snapshots(table).stream()
+            .mapToLong(Snapshot::timestampMillis)
+            .filter(committed -> committed <= dayAgo)
+            .max()
+            .orElse(0);
+    return Math.min(now.toEpochMilli() - age, currentThen);
+  }
+
+  /**
+   * Counts the snapshots that would be expired. Iceberg computes this because tags and branches
+   * retain snapshots. Returns zero without a retention period, and with {@code gc.enabled=false},
+   * where Iceberg refuses to expire.
+   */
+  static long count(Table table, Instant now) {
+    boolean gcEnabled =
+        PropertyUtil.propertyAsBoolean(
+            table.properties(), TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT);
+    if (!gcEnabled || !table.properties().containsKey(TableProperties.MAX_SNAPSHOT_AGE_MS)) {
+      return 0;
+    }
+    return table.expireSnapshots().expireOlderThan(cutoffMillis(table, now)).apply().size();
+  }
+
+  /** Expires the old snapshots and deletes the table's own files that only they referenced. */
+  static void expire(Table table, Instant now) {
+    Queue<String> unreferenced = new ConcurrentLinkedQueue<>();
+    table
+        .expireSnapshots()
+        .expireOlderThan(cutoffMillis(table, now))
+        .deleteWith(unreferenced::add)
+        .commit();
+    LocationGuard.of(table).restrictDeletes(table.io()).deleteFiles(unreferenced);
+  }
+
+  private static List<Snapshot> snapshots(Table table) {
+    return StreamSupport.stream(table.snapshots().spliterator(), false).toList();
+  }
+}

@@ -1,0 +1,110 @@
+package dev.weir.worker.run;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.UserDirectory;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
+import dev.weir.contracts.query.OutputAccess;
+import dev.weir.database.ContentSummary;
+import dev.weir.queue.Job;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the user as whom a job runs, with that user's current privileges. A query or export runs
+ * as its submitter, and a notebook or report as the users who last changed it. Thread-safe.
+ */
+public final class JobAuthorResolver {
+  private final UserDirectory users;
+  private final OutputGuard guard;
+
+  public JobAuthorResolver(MetaServiceBlockingStub meta) {
+    this.users = new UserDirectory(meta);
+    this.guard = new OutputGuard(meta);
+  }
+
+  /**
+   * Returns the user who submitted the job.
+   *
+   * @throws WeirException PERMISSION_DENIED if the user was dropped, UNAVAILABLE
+   */
+  public Caller load(JobRun run) {
+    Job job = run.job();
+    Caller user =
+        users
+            .find(job.tenant(), job.principalId())
+            .orElseThrow(
+                () ->
+                    new WeirException(
+                        ErrorCode.PERMISSION_DENIED,
+                        "The job belongs to " + job.principal() + ", who is no longer a user.",
+                        "Submit it again as another user."));
+    run.errorAccess(OutputAccess.personal(user));
+    return user;
+  }
+
+  /**
+   * Returns the author of a notebook or report. With several authors, only their common privileges
+   * apply.
+   *
+   * @param referenced the dashboard or notebook that a report sends. If it was changed after the
+   *     report, its authors count as authors of the report too
+   * @throws WeirException PERMISSION_DENIED if an author was dropped or may no longer edit the
+   *     object
+   */
+  public Caller load(JobRun run, ContentSummary content, @Nullable ContentSummary referenced) {
+    List<Caller> authors = new ArrayList<>();
+    for (String id : content.authorship().userIds()) {
+      Caller author = author(content, id, content);
+      if (!content.mayEdit(author)) {
+        throw permissionDenied(content, id, "may no longer edit it", content);
+      }
+      authors.add(author);
+    }
+    if (referenced != null
+        && referenced.authorship().epochMillis() > content.authorship().epochMillis()) {
+      referenced.authorship().userIds().forEach(id -> authors.add(author(referenced, id, content)));
+    }
+    Caller caller = authors.stream().reduce(Caller::limitedBy).orElseThrow();
+    run.errorAccess(OutputAccess.personal(caller));
+    return caller;
+  }
+
+  /** Returns the directory used to look up users. */
+  public UserDirectory users() {
+    return users;
+  }
+
+  /** Returns the guard that decides which outputs a recipient may receive. */
+  public OutputGuard guard() {
+    return guard;
+  }
+
+  private Caller author(ContentSummary changed, String id, ContentSummary running) {
+    return users
+        .find(changed.key().tenant(), id)
+        .orElseThrow(() -> permissionDenied(changed, id, "is no longer a user", running));
+  }
+
+  private static WeirException permissionDenied(
+      ContentSummary changed, String authorId, String reason, ContentSummary running) {
+    return new WeirException(
+        ErrorCode.PERMISSION_DENIED,
+        "The "
+            + changed.key().kind().label()
+            + " '"
+            + changed.key().slug()
+            + "' was last changed by "
+            + Ids.name(authorId)
+            + ", who "
+            + reason
+            + ".",
+        "Review the changes, then edit the SQL or the schedule of the "
+            + running.key().kind().label()
+            + " to run it with your own permissions.");
+  }
+}

@@ -1,0 +1,43 @@
+package dev.weir.worker.schedule;
+
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.ScheduleRepository;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Caches the plans of all notebooks and reports, reloading those that have changed. Not
+ * thread-safe.
+ */
+final class SchedulePlanCache {
+  private final ScheduleRepository schedules;
+  private final ContentRepository contents;
+  private final Map<ContentKey, SchedulePlan> cached = new HashMap<>();
+
+  SchedulePlanCache(MetadataDatabase database) {
+    this.schedules = new ScheduleRepository(database);
+    this.contents = new ContentRepository(database);
+  }
+
+  /** Returns the current plans that have a schedule or a table trigger. */
+  List<SchedulePlan> load() {
+    Map<ContentKey, Long> versions = new HashMap<>(schedules.listVersions(ContentKind.NOTEBOOK));
+    versions.putAll(schedules.listVersions(ContentKind.REPORT));
+    cached.keySet().retainAll(versions.keySet());
+    versions.forEach(
+        (key, version) -> {
+          SchedulePlan plan = cached.get(key);
+          if (plan == null || plan.version() != version) {
+            contents
+                .find(key)
+                .ifPresentOrElse(
+                    stored -> cached.put(key, SchedulePlan.of(stored)), () -> cached.remove(key));
+          }
+        });
+    return cached.values().stream().filter(SchedulePlan::isScheduled).toList();
+  }
+}

@@ -1,0 +1,129 @@
+package dev.weir.worker.schedule;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.ScheduleRepository;
+import dev.weir.database.ScheduleState;
+import dev.weir.queue.Job;
+import dev.weir.queue.JobQueue;
+import dev.weir.queue.NewJob;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Submits the jobs that are due. A job's key includes its scheduled time, so concurrent or
+ * interrupted schedulers still create only one job per time.
+ *
+ * <p>Times missed while no scheduler was running are caught up by a single job. A time that arrives
+ * while the previous job is still running is skipped. Not thread-safe.
+ */
+final class ScheduleTicker {
+  private static final Logger LOG = LoggerFactory.getLogger(ScheduleTicker.class);
+
+  private final SchedulePlanCache plans;
+  private final ScheduleRepository states;
+  private final SnapshotWatch snapshots;
+  private final JobQueue queue;
+  private final Map<ContentKey, ScheduleState> cachedStates = new HashMap<>();
+
+  ScheduleTicker(MetadataDatabase database, SnapshotWatch snapshots, JobQueue queue) {
+    this.plans = new SchedulePlanCache(database);
+    this.states = new ScheduleRepository(database);
+    this.snapshots = snapshots;
+    this.queue = queue;
+  }
+
+  /** Clears the cached schedule states, which another leader may have changed. */
+  void begin() {
+    cachedStates.clear();
+  }
+
+  /**
+   * Submits the jobs that are due.
+   *
+   * @param checkTables whether to check table triggers too
+   */
+  void tick(Instant now, boolean checkTables) {
+    for (SchedulePlan plan : plans.load()) {
+      try {
+        tick(plan, now, checkTables);
+      } catch (WeirException e) {
+        LOG.atWarn()
+            .addKeyValue("object", plan.label())
+            .addKeyValue("reason", e.getMessage())
+            .log("failed to submit scheduled job; will retry");
+      }
+    }
+  }
+
+  private void tick(SchedulePlan plan, Instant now, boolean checkTables) {
+    ScheduleState state =
+        cachedStates.computeIfAbsent(
+            plan.key(), key -> states.find(key).orElse(new ScheduleState("", null, null, null)));
+    Long next = plan.nextAfter(now);
+    if (!state.definition().equals(plan.definition())) {
+      // Reset the snapshots so that table triggers fire immediately: this plan has not run on the
+      // current data.
+      saveState(plan, new ScheduleState(plan.definition(), next, null, state.lastJob()));
+      return;
+    }
+    Long due = state.nextEpochMillis();
+    if (due != null && due <= now.toEpochMilli()) {
+      String job = isBusy(state) ? state.lastJob() : submit(plan, "at " + due);
+      saveState(plan, new ScheduleState(plan.definition(), next, state.snapshots(), job));
+    } else if (due != null && next != null && next < due) {
+      // The system clock was set back.
+      saveState(
+          plan, new ScheduleState(plan.definition(), next, state.snapshots(), state.lastJob()));
+    } else if (checkTables && !plan.after().isEmpty() && !isBusy(state)) {
+      String fingerprint = snapshots.fingerprint(plan);
+      if (!fingerprint.isEmpty() && !fingerprint.equals(state.snapshots())) {
+        String job =
+            submit(
+                plan, "after " + Integer.toHexString(Objects.hash(fingerprint, state.lastJob())));
+        saveState(plan, new ScheduleState(plan.definition(), due, fingerprint, job));
+      }
+    }
+  }
+
+  private boolean isBusy(ScheduleState state) {
+    @Nullable String last = state.lastJob();
+    return last != null && queue.find(last).map(ScheduleTicker::blocksNextRun).orElse(false);
+  }
+
+  /**
+   * Returns whether a job delays the next run. A report that is retrying one recipient, for up to
+   * an hour, must not delay the other recipients.
+   */
+  private static boolean blocksNextRun(Job job) {
+    boolean retriesDelivery = job.kind().equals(ContentKind.REPORT.label()) && job.error() != null;
+    return !job.state().isFinal() && !retriesDelivery;
+  }
+
+  private String submit(SchedulePlan plan, String reason) {
+    ContentKey key = plan.key();
+    NewJob job =
+        NewJob.of(
+                key.tenant(),
+                plan.authorId(),
+                key.kind().label(),
+                plan.label(),
+                JsonNodeFactory.instance.objectNode().put("slug", key.slug()).toString())
+            .withPriority(NewJob.PRIORITY_SCHEDULED)
+            .withKey(key.kind().label() + " " + key.slug() + " " + reason);
+    return queue.submit(job).id();
+  }
+
+  private void saveState(SchedulePlan plan, ScheduleState state) {
+    states.put(plan.key(), state);
+    cachedStates.put(plan.key(), state);
+  }
+}

@@ -1,0 +1,218 @@
+package dev.weir.worker.schedule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.config.DatabaseConfig;
+import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.ContentSummary;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.StoredContent;
+import dev.weir.queue.Claim;
+import dev.weir.queue.Coordination;
+import dev.weir.queue.Job;
+import dev.weir.queue.JobEnd;
+import dev.weir.queue.JobFilter;
+import dev.weir.queue.JobQueue;
+import dev.weir.queue.QueueLimits;
+import dev.weir.queue.database.DatabaseCoordination;
+import io.grpc.ManagedChannel;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests schedules against a real database with a test-controlled clock. */
+class ScheduleTickerIT {
+  private static final Instant NINE = Instant.parse("2026-01-05T09:00:00Z");
+  private static final ContentKey KEY = new ContentKey("default", ContentKind.NOTEBOOK, "a");
+
+  @TempDir Path folder;
+  private MetadataDatabase database;
+  private Coordination coordination;
+  private JobQueue queue;
+
+  /** A channel without a server, because no schedule in this test has table triggers. */
+  private final ManagedChannel unconnected = InProcessChannelBuilder.forName("unconnected").build();
+
+  @BeforeEach
+  void open() {
+    database = MetadataDatabase.open(DatabaseConfig.onDisk(folder));
+    coordination = new DatabaseCoordination(database, QueueLimits.standard());
+    queue = coordination.jobs();
+  }
+
+  @AfterEach
+  void close() {
+    coordination.close();
+    database.close();
+    unconnected.shutdownNow();
+  }
+
+  private ScheduleTicker ticker() {
+    return new ScheduleTicker(
+        database, new SnapshotWatch(MetaServiceGrpc.newBlockingStub(unconnected)), queue);
+  }
+
+  private void store(long version, String schedule) {
+    String resource =
+        "{\"kind\": \"Notebook\", \"metadata\": {\"namespace\": \"default\", \"name\": \"a\"},"
+            + " \"spec\": {"
+            + schedule
+            + "}}";
+    StoredContent content =
+        new StoredContent(
+            new ContentSummary(KEY, "A", null, 1, List.of(), version, "ada", 1, version), resource);
+    ContentRepository contents = new ContentRepository(database);
+    assertThat(version == 1 ? contents.insert(content, "ada") : contents.replace(content, "ada"))
+        .isTrue();
+  }
+
+  private static String cron(String text) {
+    return "\"schedule\": {\"cron\": \"" + text + "\", \"timeZone\": \"UTC\"}";
+  }
+
+  private static Instant minute(int count) {
+    return NINE.plus(Duration.ofMinutes(count));
+  }
+
+  private List<Job> jobs() {
+    return queue.list(new JobFilter("default", null, null, 100));
+  }
+
+  private void work() throws InterruptedException {
+    Claim claim = queue.claim(Set.of("notebook"), "w", Duration.ofSeconds(30)).orElseThrow();
+    queue.end(claim, new JobEnd.Succeeded(null));
+  }
+
+  @Test
+  void shouldSubmitOneJobPerScheduledTime() throws InterruptedException {
+    // Given
+    store(1, cron("*/1 * * * *"));
+    ScheduleTicker ticker = ticker();
+    ScheduleTicker other = ticker();
+    ticker.tick(NINE, true);
+    other.tick(NINE, true);
+    assertThat(jobs()).isEmpty();
+
+    // When two schedulers both act as leader
+    for (int minute = 1; minute <= 3; minute++) {
+      ticker.tick(minute(minute), true);
+      other.tick(minute(minute), true);
+      ticker.tick(minute(minute).plusSeconds(30), true);
+      assertThat(jobs()).hasSize(minute);
+      work();
+    }
+
+    // Then
+    Job job = jobs().getFirst();
+    assertThat(job.subject()).isEqualTo("Notebook default/a");
+    assertThat(job.principal()).isEqualTo("ada");
+    assertThat(job.arguments()).isEqualTo("{\"slug\":\"a\"}");
+  }
+
+  @Test
+  void shouldSubmitTheNextReportWhileADeliveryIsRetried() throws InterruptedException {
+    // Given
+    ContentKey key = new ContentKey("default", ContentKind.REPORT, "r");
+    String resource = "{\"kind\": \"Report\", \"spec\": {" + cron("* * * * *") + "}}";
+    new ContentRepository(database)
+        .insert(
+            new StoredContent(
+                new ContentSummary(key, "R", null, 1, List.of(), 1, "ada", 1, 1), resource),
+            "ada");
+    ScheduleTicker ticker = ticker();
+    ticker.tick(NINE, true);
+    ticker.tick(minute(1), true);
+    Claim claim = queue.claim(Set.of("report"), "w", Duration.ofSeconds(30)).orElseThrow();
+    ticker.tick(minute(2), true);
+    assertThat(jobs()).hasSize(1);
+
+    // When
+    WeirException greylisted = new WeirException(ErrorCode.UNAVAILABLE, "Greylisted.");
+    queue.end(claim, new JobEnd.Deferred(ErrorBody.of(greylisted, null).error(), 900_000));
+    ticker.tick(minute(3), true);
+
+    // Then
+    assertThat(jobs()).hasSize(2);
+  }
+
+  @Test
+  void shouldCatchUpMissedTimesWithOneJob() throws InterruptedException {
+    // Given
+    store(1, cron("0 * * * *"));
+    ticker().tick(NINE, true);
+
+    // When no scheduler runs for a day, and then a new one starts
+    Instant nextDay = NINE.plus(Duration.ofHours(24)).plusSeconds(90);
+    ScheduleTicker later = ticker();
+    later.tick(nextDay, true);
+    work();
+    later.tick(nextDay.plusSeconds(1), true);
+
+    // Then
+    assertThat(jobs()).hasSize(1);
+    later.tick(NINE.plus(Duration.ofHours(25)), true);
+    assertThat(jobs()).hasSize(2);
+  }
+
+  @Test
+  void shouldSkipATimeWhileThePreviousJobRuns() throws InterruptedException {
+    store(1, cron("*/1 * * * *"));
+    ScheduleTicker ticker = ticker();
+    ticker.tick(NINE, true);
+    ticker.tick(minute(1), true);
+    ticker.tick(minute(2), true);
+    assertThat(jobs()).hasSize(1);
+
+    work();
+    ticker.tick(minute(2).plusSeconds(1), true);
+    assertThat(jobs()).hasSize(1);
+    ticker.tick(minute(3), true);
+    assertThat(jobs()).hasSize(2);
+  }
+
+  @Test
+  void shouldFollowScheduleChanges() {
+    store(1, cron("0 12 * * *"));
+    ScheduleTicker ticker = ticker();
+    ticker.tick(NINE, true);
+    store(2, cron("5 9 * * *"));
+    ticker.tick(minute(1), true);
+    ticker.tick(minute(5), true);
+    assertThat(jobs()).hasSize(1);
+
+    // An invalid schedule, which older releases accepted, and then no schedule
+    store(3, cron("often"));
+    ticker.tick(minute(10), true);
+    store(4, "\"title\": \"A\"");
+    ticker.tick(NINE.plus(Duration.ofDays(9)), true);
+    assertThat(jobs()).hasSize(1);
+  }
+
+  @Test
+  void shouldRecoverWhenTheClockIsSetBack() throws InterruptedException {
+    // Given a next run time computed while the clock was a year ahead
+    store(1, cron("*/1 * * * *"));
+    ScheduleTicker ticker = ticker();
+    ticker.tick(NINE.plus(Duration.ofDays(365)), true);
+
+    // When
+    ticker.tick(minute(1), true);
+    ticker.tick(minute(2), true);
+
+    // Then
+    assertThat(jobs()).hasSize(1);
+  }
+}
