@@ -28,7 +28,7 @@ final class SchemaConstraints {
     if (code != null) {
       setEnumeration(code, ErrorCode.values());
     }
-    Schema privileges = find(schemas, "RoleGrant", "privileges");
+    Schema privileges = find(schemas, "GrantEntry", "privileges");
     if (privileges != null) {
       setEnumeration(privileges.getItems(), Privilege.values());
     }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the Markdown parser in the server's JavaScript engine, which has no DOM. */
 class MarkdownTextTest {
-  private static final Pictures PICTURES = new Pictures();
+  private static final ChartRenderer RENDERER = new ChartRenderer();
 
   @Test
   void shouldRenderGithubFlavoredMarkdown() {
@@ -29,6 +29,6 @@ class MarkdownTextTest {
         {"title": "Notes", "note": "", "flow": true, "paged": true, "answers": {},
          "spec": {"charts": [{"name": "text", "type": "Text", "text": "%s"}], "layout": []}}"""
             .formatted(markdown.replace("\n", "\\n"));
-    return PICTURES.draw(request).stream().map(Page::svg).collect(Collectors.joining());
+    return RENDERER.renderPages(request).stream().map(Page::svg).collect(Collectors.joining());
   }
 }
