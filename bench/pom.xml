@@ -17,6 +17,12 @@
     </dependency>
     <!-- The S3 server that tests have; not the classes that speak to it. -->
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
+    <!-- Only RestClient, which needs none of the libraries of the appliers. -->
+    <dependency>
+      <groupId>dev.weir</groupId>
+      <artifactId>client</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><type>test-jar</type></dependency>
     <dependency>
       <groupId>org.gaul</groupId>

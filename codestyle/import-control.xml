@@ -262,7 +262,7 @@
   </subpackage>
 
   <subpackage name="bench">
-    <allow pkg="dev.weir.(bench|storage)" regex="true"/>
+    <allow pkg="dev.weir.(bench|client|storage)" regex="true"/>
     <allow pkg="(org.(apache.arrow|duckdb)|picocli)" regex="true"/>
     <allow pkg="io.zonky.test.db.postgres"/>
   </subpackage>

@@ -1,7 +1,7 @@
 package dev.weir.bench;
 
 import dev.weir.bench.data.DirectoryCache;
-import dev.weir.bench.weir.RestClient;
+import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.WeirProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,14 +108,14 @@ public final class BenchRun implements AutoCloseable {
   }
 
   /** Returns a REST client for a Weir process with default settings. */
-  public RestClient rest() throws IOException {
+  public BenchApi rest() throws IOException {
     return rest(Map.of());
   }
 
   /** Returns a REST client for a Weir process with the given settings. */
-  public RestClient rest(Map<String, String> requestedSettings) throws IOException {
+  public BenchApi rest(Map<String, String> requestedSettings) throws IOException {
     WeirProcess running = weir(requestedSettings);
-    return new RestClient(running.url(), running.token());
+    return new BenchApi(running.url(), running.token());
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.weir.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.bench.weir.RestClient;
+import dev.weir.bench.weir.BenchApi;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -15,8 +15,9 @@ public final class WeirTables {
   private WeirTables() {}
 
   /** Lists the data files of a table's current snapshot. */
-  public static List<Path> filesOf(RestClient rest, String table) throws IOException {
-    JsonNode response = rest.get("/api/v1/catalog/default/" + table + "/files?limit=" + FILES_MAX);
+  public static List<Path> filesOf(BenchApi rest, String table) throws IOException {
+    JsonNode response =
+        rest.client().get("/api/v1/catalog/default/" + table + "/files?limit=" + FILES_MAX);
     List<Path> files = new ArrayList<>();
     for (JsonNode file : response.isArray() ? response : response.path("files")) {
       String path = file.path("path").asText();
@@ -29,8 +30,8 @@ public final class WeirTables {
   }
 
   /** Returns whether the table exists in the {@code default} namespace. */
-  public static boolean exists(RestClient rest, String table) throws IOException {
-    for (JsonNode namespace : rest.get("/api/v1/catalog").path("namespaces")) {
+  public static boolean exists(BenchApi rest, String table) throws IOException {
+    for (JsonNode namespace : rest.client().get("/api/v1/catalog").path("namespaces")) {
       for (JsonNode found : namespace.path("tables")) {
         if (namespace.path("name").asText().equals("default")
             && found.path("name").asText().equals(table)) {

@@ -1,6 +1,7 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.RestClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,16 +31,16 @@ final class ApplyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ApiClient client = target.client();
+    RestClient client = target.client();
     sendAll(client, paths, true);
     return ResourceWaiter.untilSettled(client) ? 0 : 1;
   }
 
   /** Applies every file under {@code paths}, failing at the first file that is rejected. */
-  static void sendAll(ApiClient client, List<Path> paths, boolean verbose) throws IOException {
+  static void sendAll(RestClient client, List<Path> paths, boolean verbose) throws IOException {
     for (Path path : paths) {
       for (Path file : YamlFiles.under(path)) {
-        String source = ApiClient.encode(file.toAbsolutePath().normalize().toString());
+        String source = RestClient.encode(file.toAbsolutePath().normalize().toString());
         JsonNode applied =
             client.put(
                 "/api/v1/resources?source=" + source, "application/yaml", Files.readString(file));

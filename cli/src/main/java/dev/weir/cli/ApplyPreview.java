@@ -2,9 +2,11 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.client.RestClient;
 import dev.weir.client.apply.Slugs;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.chart.ChartColumn;
 import dev.weir.crds.chart.ChartType;
@@ -37,7 +39,7 @@ final class ApplyPreview {
    * @param source the file name, for messages
    * @return false if any resource would be rejected
    */
-  static boolean print(ApiClient client, String source, String text) {
+  static boolean print(RestClient client, String source, String text) {
     boolean valid = true;
     for (ParsedResource parsed : ResourceParser.parse(source, text)) {
       valid &= print(client, parsed.resource());
@@ -46,7 +48,7 @@ final class ApplyPreview {
   }
 
   /** Prints the planned change for one resource. Returns false if it would be rejected. */
-  private static boolean print(ApiClient client, WeirResource<?, ?> desired) {
+  private static boolean print(RestClient client, WeirResource<?, ?> desired) {
     String name = desired.getKind() + "/" + desired.getMetadata().getName();
     WeirResource<?, ?> stored = find(client, desired).orElse(null);
     if (stored == null) {
@@ -62,7 +64,7 @@ final class ApplyPreview {
     if (!(desired instanceof Dashboard dashboard)) {
       return true;
     }
-    String path = DASHBOARDS + ApiClient.encode(Slugs.of(dashboard));
+    String path = DASHBOARDS + RestClient.encode(Slugs.of(dashboard));
     ObjectNode body = ResourceWriter.toTree(dashboard);
     try {
       JsonNode unused = client.post(path + "/check", body);
@@ -79,7 +81,7 @@ final class ApplyPreview {
   }
 
   private static void printRowChanges(
-      ApiClient client,
+      RestClient client,
       String path,
       ObjectNode body,
       DashboardSpec old,
@@ -92,12 +94,12 @@ final class ApplyPreview {
     if (before.isEmpty() || hasSameQuery(old, before.get(), desired, chart)) {
       return;
     }
-    String rows = path + "/charts/" + ApiClient.encode(chart.name());
+    String rows = path + "/charts/" + RestClient.encode(chart.name());
     String difference;
     try {
       difference =
           RowsDifference.text(
-              client.post(rows + "/data", ApiClient.JSON.createObjectNode()),
+              client.post(rows + "/data", JsonMappers.EXACT_DECIMALS.createObjectNode()),
               client.post(rows + "/preview", body),
               keys(chart),
               renderedColumns(chart));
@@ -165,19 +167,19 @@ final class ApplyPreview {
   }
 
   /** Finds the stored resource with the same name, including one created in the web UI. */
-  private static Optional<WeirResource<?, ?>> find(ApiClient client, WeirResource<?, ?> desired) {
+  private static Optional<WeirResource<?, ?>> find(RestClient client, WeirResource<?, ?> desired) {
     String path =
         desired instanceof Dashboard || desired instanceof Notebook
             ? "/api/v1/"
                 + desired.getKind().toLowerCase(Locale.ROOT)
                 + "s/"
-                + ApiClient.encode(Slugs.of(desired))
+                + RestClient.encode(Slugs.of(desired))
             : "/api/v1/resources/"
                 + desired.getKind()
                 + "/"
-                + ApiClient.encode(desired.getMetadata().getName())
+                + RestClient.encode(desired.getMetadata().getName())
                 + "?namespace="
-                + ApiClient.encode(desired.namespaceOrDefault());
+                + RestClient.encode(desired.namespaceOrDefault());
     try {
       JsonNode response = client.get(path);
       JsonNode resource = response.has("resource") ? response.path("resource") : response;

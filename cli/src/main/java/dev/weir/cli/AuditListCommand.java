@@ -2,6 +2,8 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.client.RestClient;
+import dev.weir.contracts.json.JsonMappers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,7 +73,7 @@ final class AuditListCommand implements Callable<Integer> {
     return 0;
   }
 
-  private List<JsonNode> load(ApiClient client) {
+  private List<JsonNode> load(RestClient client) {
     List<JsonNode> entries = new ArrayList<>();
     String before = null;
     do {
@@ -87,11 +89,11 @@ final class AuditListCommand implements Callable<Integer> {
   }
 
   private static String table(List<JsonNode> entries) {
-    ArrayNode columns = ApiClient.JSON.createArrayNode();
+    ArrayNode columns = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (String title : List.of("TIME", "USER", "ACTION", "OBJECT", "OUTCOME")) {
       columns.addObject().put("name", title).put("type", "VARCHAR");
     }
-    ArrayNode rows = ApiClient.JSON.createArrayNode();
+    ArrayNode rows = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (JsonNode entry : entries) {
       rows.addArray()
           .add(Instant.ofEpochMilli(entry.path("epochMillis").asLong()).toString())
@@ -106,7 +108,7 @@ final class AuditListCommand implements Callable<Integer> {
   private String path(int count, @Nullable String before) {
     return "/api/v1/audit?limit="
         + count
-        + (before == null ? "" : "&before=" + ApiClient.encode(before))
-        + (user == null ? "" : "&user=" + ApiClient.encode(user));
+        + (before == null ? "" : "&before=" + RestClient.encode(before))
+        + (user == null ? "" : "&user=" + RestClient.encode(user));
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.ProcessRecord;
@@ -148,13 +149,13 @@ final class BackupCommand implements Callable<Integer> {
     ServerProcess server = ServerProcess.start(target.folder(), port, 0, List.of());
     try {
       server.awaitReady();
-      return run(backups, new ApiClient(server.url(), target.token()));
+      return run(backups, RestClient.forCommand(server.url(), target.token()));
     } finally {
       server.stop();
     }
   }
 
-  private static BackupRun.Result run(BackupLocation backups, ApiClient client)
+  private static BackupRun.Result run(BackupLocation backups, RestClient client)
       throws IOException, InterruptedException {
     return new BackupRun(
             new RestBackupSource(client),

@@ -1,6 +1,7 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.RestClient;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +31,7 @@ final class DeleteCommand implements Callable<Integer> {
     JsonNode response =
         target
             .client()
-            .delete("/api/v1/resources/" + ApiClient.encode(kind) + "/" + ApiClient.encode(name));
+            .delete("/api/v1/resources/" + RestClient.encode(kind) + "/" + RestClient.encode(name));
     System.out.println(response.path("message").asText(kind + "/" + name + " deleted"));
     return 0;
   }

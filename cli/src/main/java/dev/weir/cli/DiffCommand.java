@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.client.RestClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ final class DiffCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    ApiClient client = target.client();
+    RestClient client = target.client();
     boolean valid = true;
     for (Path path : paths) {
       for (Path file : YamlFiles.under(path)) {

@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.DataDirectory;
 import dev.weir.datadir.ProcessRecord;
@@ -59,7 +60,7 @@ final class DoctorCommand implements Callable<Integer> {
         "Provide at least 2 GB of memory.");
     if (running.isPresent()) {
       ProcessRecord process = running.get();
-      boolean ready = ApiClient.probe(process.url() + "/health/ready") == 200;
+      boolean ready = RestClient.probe(process.url() + "/health/ready") == 200;
       report(
           "server",
           ready,

@@ -1,6 +1,8 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.RestClient;
+import dev.weir.contracts.json.JsonMappers;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +54,11 @@ final class GetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ApiClient client = target.client();
+    RestClient client = target.client();
     String path =
         "/api/v1/resources"
-            + (kind.equalsIgnoreCase("all") ? "" : "/" + ApiClient.encode(kind))
-            + (name == null ? "" : "/" + ApiClient.encode(name));
+            + (kind.equalsIgnoreCase("all") ? "" : "/" + RestClient.encode(kind))
+            + (name == null ? "" : "/" + RestClient.encode(name));
     if (output == Output.yaml) {
       client.copy(path, "application/yaml", System.out);
       return 0;
@@ -71,16 +73,16 @@ final class GetCommand implements Callable<Integer> {
     printTable(
         response.has("items")
             ? response.path("items")
-            : ApiClient.JSON.createArrayNode().add(response));
+            : JsonMappers.EXACT_DECIMALS.createArrayNode().add(response));
     return 0;
   }
 
   private void printTable(JsonNode items) {
-    var columns = ApiClient.JSON.createArrayNode();
+    var columns = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (String title : new String[] {"KIND", "NAME", "READY", "MESSAGE"}) {
       columns.addObject().put("name", title).put("type", "VARCHAR");
     }
-    var rows = ApiClient.JSON.createArrayNode();
+    var rows = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (JsonNode item : items) {
       rows.addArray()
           .add(item.path("kind").asText())

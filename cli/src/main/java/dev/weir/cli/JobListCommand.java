@@ -2,6 +2,7 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.contracts.json.JsonMappers;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +41,11 @@ final class JobListCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String path = "/api/v1/jobs?limit=" + limit + (state == null ? "" : "&state=" + state);
-    ArrayNode columns = ApiClient.JSON.createArrayNode();
+    ArrayNode columns = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (String title : List.of("ID", "SUBJECT", "OWNER", "STATE", "CREATED", "MESSAGE")) {
       columns.addObject().put("name", title).put("type", "VARCHAR");
     }
-    ArrayNode rows = ApiClient.JSON.createArrayNode();
+    ArrayNode rows = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (JsonNode job : target.client().get(path)) {
       rows.addArray()
           .add(job.path("id").asText())

@@ -1,6 +1,8 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.ApiErrors;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
@@ -29,10 +31,10 @@ final class JobResultCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    ApiClient client = target.client();
-    JsonNode status = client.get("/api/v1/queries/" + ApiClient.encode(id));
+    RestClient client = target.client();
+    JsonNode status = client.get("/api/v1/queries/" + RestClient.encode(id));
     if (status.path("error").isObject()) {
-      throw ApiClient.failure(status.path("error"));
+      throw ApiErrors.toException(status.path("error"));
     }
     if (!status.path("state").asText().equals("SUCCEEDED")) {
       throw new WeirException(

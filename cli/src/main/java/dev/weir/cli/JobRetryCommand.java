@@ -1,5 +1,7 @@
 package dev.weir.cli;
 
+import dev.weir.client.RestClient;
+import dev.weir.contracts.json.JsonMappers;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,10 +17,10 @@ final class JobRetryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String path = "/api/v1/jobs/" + ApiClient.encode(id);
+    String path = "/api/v1/jobs/" + RestClient.encode(id);
     System.out.print(
         JobFormatter.describe(
-            target.client().post(path + "/retry", ApiClient.JSON.createObjectNode())));
+            target.client().post(path + "/retry", JsonMappers.EXACT_DECIMALS.createObjectNode())));
     return 0;
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.client.RestClient;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +16,7 @@ final class JobShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String path = "/api/v1/jobs/" + ApiClient.encode(id);
+    String path = "/api/v1/jobs/" + RestClient.encode(id);
     System.out.print(JobFormatter.describe(target.client().get(path)));
     return 0;
   }

@@ -2,6 +2,8 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.client.RestClient;
+import dev.weir.contracts.json.JsonMappers;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -47,11 +49,11 @@ final class LineageCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ApiClient client = target.client();
+    RestClient client = target.client();
     String path = path(table);
     JsonNode lineage = client.get(path + "/lineage?depth=" + depth);
     JsonNode readers = client.get(path + "/readers");
-    ObjectNode both = ApiClient.JSON.createObjectNode();
+    ObjectNode both = JsonMappers.EXACT_DECIMALS.createObjectNode();
     both.set("lineage", lineage);
     both.set("readers", readers);
     byte[] text =
@@ -67,8 +69,8 @@ final class LineageCommand implements Callable<Integer> {
     String name = table.startsWith("table/") ? table.substring("table/".length()) : table;
     int dot = name.lastIndexOf('.');
     return "/api/v1/catalog/"
-        + ApiClient.encode(dot < 0 ? "default" : name.substring(0, dot))
+        + RestClient.encode(dot < 0 ? "default" : name.substring(0, dot))
         + "/"
-        + ApiClient.encode(name.substring(dot + 1));
+        + RestClient.encode(name.substring(dot + 1));
   }
 }

@@ -1,6 +1,8 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.ApiErrors;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.FileOption.Tool;
@@ -62,7 +64,7 @@ final class LoadCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void load(ApiClient client) {
+  private void load(RestClient client) {
     long started = System.nanoTime();
     long bytes = files.stream().mapToLong(file -> file.toFile().length()).sum();
     boolean single = files.size() == 1;
@@ -70,12 +72,12 @@ final class LoadCommand implements Callable<Integer> {
     Terminal.progress("  sending " + name + ", " + ProgressFormatter.bytes(bytes));
     JsonNode submitted =
         single
-            ? client.postFile(path("name=" + ApiClient.encode(name)), files.getFirst())
+            ? client.postFile(path("name=" + RestClient.encode(name)), files.getFirst())
             : client.postTar(path("archive=tar"), files);
     JsonNode status = QueryWaiter.await(client, submitted.path("id").asText());
     JsonNode error = status.path("error");
     if (!error.isMissingNode() && !error.isNull()) {
-      throw ApiClient.failure(error);
+      throw ApiErrors.toException(error);
     }
     JsonNode row =
         client
@@ -114,7 +116,7 @@ final class LoadCommand implements Callable<Integer> {
   private String path(String content) {
     StringBuilder path =
         new StringBuilder("/api/v1/uploads/")
-            .append(ApiClient.encode(table.contains(".") ? table : "default." + table))
+            .append(RestClient.encode(table.contains(".") ? table : "default." + table))
             .append("?origin=")
             .append(Origin.Kind.CLI)
             .append('&')
@@ -125,7 +127,7 @@ final class LoadCommand implements Callable<Integer> {
                 path.append('&')
                     .append(option.name(Tool.REST))
                     .append('=')
-                    .append(ApiClient.encode(value)));
+                    .append(RestClient.encode(value)));
     return path.toString();
   }
 }

@@ -1,6 +1,7 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.RestClient;
 
 /**
  * Waits for a query, shows its progress after a second, and cancels it when the command is
@@ -10,7 +11,7 @@ final class QueryWaiter {
   private QueryWaiter() {}
 
   /** Waits for the query to finish and returns its final {@code QueryStatus}. */
-  static JsonNode await(ApiClient client, String id) {
+  static JsonNode await(RestClient client, String id) {
     Thread canceller = new Thread(() -> client.delete("/api/v1/queries/" + id));
     Runtime.getRuntime().addShutdownHook(canceller);
     String path = "/api/v1/queries/" + id + "?wait=1";

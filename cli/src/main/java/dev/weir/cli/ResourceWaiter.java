@@ -1,6 +1,7 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.RestClient;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,7 @@ final class ResourceWaiter {
    *
    * @return whether all are ready
    */
-  static boolean untilSettled(ApiClient client) throws InterruptedException {
+  static boolean untilSettled(RestClient client) throws InterruptedException {
     Set<String> printed = new HashSet<>();
     while (true) {
       JsonNode items = client.get("/api/v1/resources").path("items");

@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.backup.BackupSource;
@@ -8,7 +9,7 @@ import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 
 /** A {@link BackupSource} that reads from a running server through its REST API. */
-record RestBackupSource(ApiClient client) implements BackupSource {
+record RestBackupSource(RestClient client) implements BackupSource {
 
   @Override
   public InputStream snapshot() throws IOException {
@@ -18,7 +19,7 @@ record RestBackupSource(ApiClient client) implements BackupSource {
   @Override
   public InputStream open(String key) throws IOException {
     try {
-      return client.stream("/api/v1/backup/file?key=" + ApiClient.encode(key));
+      return client.stream("/api/v1/backup/file?key=" + RestClient.encode(key));
     } catch (WeirException failure) {
       if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
         throw new NoSuchFileException(key);

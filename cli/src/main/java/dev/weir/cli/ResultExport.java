@@ -2,8 +2,11 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.client.ApiErrors;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.ExportFormat;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class ResultExport {
   private static final long POLL_MILLIS = 200;
 
-  private final ApiClient client;
+  private final RestClient client;
   private final Path file;
 
-  ResultExport(ApiClient client, Path file) {
+  ResultExport(RestClient client, Path file) {
     this.client = client;
     this.file = file;
   }
@@ -29,7 +32,7 @@ final class ResultExport {
       throws IOException, InterruptedException {
     String name = String.valueOf(file.getFileName());
     ExportFormat format = format(name);
-    ObjectNode body = ApiClient.JSON.createObjectNode();
+    ObjectNode body = JsonMappers.EXACT_DECIMALS.createObjectNode();
     body.put("sql", sql);
     body.put("format", format.name());
     body.put("name", name.substring(0, name.length() - format.extension().length() - 1));
@@ -38,7 +41,7 @@ final class ResultExport {
     JsonNode job = await(client.post("/api/v1/exports", body));
     if (!job.path("state").asText().equals("SUCCEEDED")) {
       throw job.path("error").isObject()
-          ? ApiClient.failure(job.path("error"))
+          ? ApiErrors.toException(job.path("error"))
           : new WeirException(ErrorCode.CANCELLED, "The export was cancelled.");
     }
     try (OutputStream out = Files.newOutputStream(file)) {

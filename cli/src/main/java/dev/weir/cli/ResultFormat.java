@@ -1,6 +1,8 @@
 package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.RestClient;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,7 +17,7 @@ enum ResultFormat {
   /** Human-readable aligned columns, truncated at 1,000 rows. */
   table {
     @Override
-    void print(ApiClient client, String id, OutputStream out) throws IOException {
+    void print(RestClient client, String id, OutputStream out) throws IOException {
       JsonNode page = page(client, id, 0, TABLE_ROWS_MAX);
       Writer writer = writer(out);
       writer.write(TextTable.render(page.path("columns"), page.path("rows")));
@@ -35,7 +37,7 @@ enum ResultFormat {
   /** RFC 4180 with a header; null is an empty field, an empty string is {@code ""}. */
   csv {
     @Override
-    void print(ApiClient client, String id, OutputStream out) throws IOException {
+    void print(RestClient client, String id, OutputStream out) throws IOException {
       Writer writer = writer(out);
       forEachPage(
           client,
@@ -64,7 +66,7 @@ enum ResultFormat {
   /** One JSON object per line. Duplicate column names get a numeric suffix. */
   json {
     @Override
-    void print(ApiClient client, String id, OutputStream out) throws IOException {
+    void print(RestClient client, String id, OutputStream out) throws IOException {
       Writer writer = writer(out);
       forEachPage(
           client,
@@ -72,7 +74,7 @@ enum ResultFormat {
           (first, page) -> {
             List<String> names = UniqueColumnNames.of(page.path("columns"));
             for (JsonNode row : page.path("rows")) {
-              var object = ApiClient.JSON.createObjectNode();
+              var object = JsonMappers.EXACT_DECIMALS.createObjectNode();
               for (int i = 0; i < row.size(); i++) {
                 object.set(names.get(i), row.get(i));
               }
@@ -85,7 +87,7 @@ enum ResultFormat {
   /** An Arrow IPC stream. */
   arrow {
     @Override
-    void print(ApiClient client, String id, OutputStream out) {
+    void print(RestClient client, String id, OutputStream out) {
       client.copy("/api/v1/queries/" + id + "/rows", "application/vnd.apache.arrow.stream", out);
     }
   };
@@ -94,7 +96,7 @@ enum ResultFormat {
   private static final int PAGE_ROWS = 10_000;
 
   /** Writes a result; {@code out} stays open for the next one. */
-  abstract void print(ApiClient client, String id, OutputStream out) throws IOException;
+  abstract void print(RestClient client, String id, OutputStream out) throws IOException;
 
   /** Returns the separator written between two results. */
   String separator() {
@@ -105,7 +107,7 @@ enum ResultFormat {
     void accept(boolean first, JsonNode page) throws IOException;
   }
 
-  private static void forEachPage(ApiClient client, String id, PageSink sink) throws IOException {
+  private static void forEachPage(RestClient client, String id, PageSink sink) throws IOException {
     long offset = 0;
     while (true) {
       JsonNode page = page(client, id, offset, PAGE_ROWS);
@@ -118,7 +120,7 @@ enum ResultFormat {
     }
   }
 
-  private static JsonNode page(ApiClient client, String id, long offset, int limit) {
+  private static JsonNode page(RestClient client, String id, long offset, int limit) {
     return client.get("/api/v1/queries/" + id + "/rows?offset=" + offset + "&limit=" + limit);
   }
 

@@ -3,6 +3,7 @@ package dev.weir.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.weir.contracts.json.JsonMappers;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -101,7 +102,7 @@ final class RowsDifference {
   }
 
   private String table(List<Pair> shown, List<String> keys, Set<String> columns) {
-    ArrayNode headers = ApiClient.JSON.createArrayNode();
+    ArrayNode headers = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (String key : keys) {
       headers.addObject().put("name", key).put("type", type(key));
     }
@@ -113,7 +114,7 @@ final class RowsDifference {
       headers.addObject().put("name", column).put("type", type(column));
       headers.addObject().put("name", column + " (new)").put("type", type(column));
     }
-    ArrayNode rows = ApiClient.JSON.createArrayNode();
+    ArrayNode rows = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (Pair pair : shown) {
       ArrayNode row = rows.addArray();
       for (String key : keys) {

@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.contracts.json.JsonMappers;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +19,7 @@ final class SearchRebuildCommand implements Callable<Integer> {
     long objects =
         target
             .client()
-            .post("/api/v1/search/rebuild", ApiClient.JSON.createObjectNode())
+            .post("/api/v1/search/rebuild", JsonMappers.EXACT_DECIMALS.createObjectNode())
             .path("objects")
             .asLong();
     System.out.println(

@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.ProcessRecord;
@@ -22,10 +23,10 @@ final class ServerOptions extends DataDirectoryOption {
    * Returns a client for the selected server. Fails with UNAVAILABLE if no server runs on the data
    * directory.
    */
-  ApiClient client() {
+  RestClient client() {
     String tunnel = KubectlPlugin.url();
     if (tunnel != null) {
-      return new ApiClient(
+      return RestClient.forCommand(
           tunnel, environmentToken(), "Check whether the Warehouse is ready: ./weir status");
     }
     if (url != null) {
@@ -35,10 +36,10 @@ final class ServerOptions extends DataDirectoryOption {
             "'" + url + "' is not a valid server URL.",
             "Use an HTTP or HTTPS URL, for example: --url http://127.0.0.1:7400");
       }
-      return new ApiClient(
+      return RestClient.forCommand(
           url.replaceAll("/+$", ""), environmentToken(), "Check the address after --url.");
     }
-    return new ApiClient(process().url(), token());
+    return RestClient.forCommand(process().url(), token());
   }
 
   private static String environmentToken() {

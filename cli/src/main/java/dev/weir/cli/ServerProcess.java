@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.DataDirectory;
@@ -55,7 +56,7 @@ final class ServerProcess {
    */
   void awaitReady() throws InterruptedException {
     long started = System.nanoTime();
-    while (ApiClient.probe(url() + "/health/ready") != 200) {
+    while (RestClient.probe(url() + "/health/ready") != 200) {
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - started);
       if (!process.isAlive()) {
         throw notStarted("The server exited with code " + process.exitValue() + ".");

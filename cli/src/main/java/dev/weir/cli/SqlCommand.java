@@ -2,9 +2,12 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.client.ApiErrors;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.script.SqlScript;
 import dev.weir.contracts.script.SqlScript.Statement;
@@ -107,7 +110,7 @@ final class SqlCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ApiClient client = target.client();
+    RestClient client = target.client();
     String script = readScript();
     try {
       List<Statement> statements = SqlScript.split(script);
@@ -137,7 +140,8 @@ final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  private void run(ApiClient client, String script, List<Statement> statements) throws IOException {
+  private void run(RestClient client, String script, List<Statement> statements)
+      throws IOException {
     boolean printed = false;
     for (int i = 0; i < statements.size(); i++) {
       Statement each = statements.get(i);
@@ -157,11 +161,11 @@ final class SqlCommand implements Callable<Integer> {
   }
 
   /** Runs a statement to completion and returns its status. Applies USE CLUSTER. */
-  private JsonNode execute(ApiClient client, String sql) {
+  private JsonNode execute(RestClient client, String sql) {
     JsonNode status = QueryWaiter.await(client, submit(client, sql, false));
     JsonNode error = status.path("error");
     if (!error.isMissingNode() && !error.isNull()) {
-      throw ApiClient.failure(error);
+      throw ApiErrors.toException(error);
     }
     if (QueryStatus.USE_CLUSTER_KIND.equals(status.path("statementKind").asText())) {
       cluster =
@@ -173,7 +177,7 @@ final class SqlCommand implements Callable<Integer> {
     return status;
   }
 
-  private void submitAll(ApiClient client, String script, List<Statement> statements) {
+  private void submitAll(RestClient client, String script, List<Statement> statements) {
     for (int i = 0; i < statements.size(); i++) {
       try {
         String sql = statements.get(i).sql();
@@ -270,8 +274,8 @@ final class SqlCommand implements Callable<Integer> {
     return file.toString().equals(STANDARD_INPUT);
   }
 
-  private String submit(ApiClient client, String sql, boolean background) {
-    ObjectNode body = ApiClient.JSON.createObjectNode();
+  private String submit(RestClient client, String sql, boolean background) {
+    ObjectNode body = JsonMappers.EXACT_DECIMALS.createObjectNode();
     body.put("sql", sql);
     body.put("origin", "CLI");
     if (cluster != null) {

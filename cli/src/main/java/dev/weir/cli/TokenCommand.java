@@ -2,6 +2,7 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.json.JsonMappers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -52,7 +53,7 @@ final class TokenCommand implements Callable<Integer> {
       System.out.println(target.token());
       return 0;
     }
-    ObjectNode body = ApiClient.JSON.createObjectNode().put("user", user);
+    ObjectNode body = JsonMappers.EXACT_DECIMALS.createObjectNode().put("user", user);
     if (expires != null) {
       body.put("lifetimeSeconds", expires.toSeconds());
     }

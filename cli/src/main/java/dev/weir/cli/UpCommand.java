@@ -1,5 +1,6 @@
 package dev.weir.cli;
 
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.DataDirectory;
@@ -71,7 +72,7 @@ final class UpCommand implements Callable<Integer> {
     boolean allReady;
     try {
       server.awaitReady();
-      allReady = applyAndWait(new ApiClient(server.url(), token));
+      allReady = applyAndWait(RestClient.forCommand(server.url(), token));
     } catch (WeirException | InterruptedException failure) {
       server.stop();
       throw failure;
@@ -101,7 +102,7 @@ final class UpCommand implements Callable<Integer> {
    * Applies the files and waits for reconciliation. A rejected file is reported but does not stop
    * the others, because it can be fixed while Weir runs.
    */
-  private boolean applyAndWait(ApiClient client) throws IOException, InterruptedException {
+  private boolean applyAndWait(RestClient client) throws IOException, InterruptedException {
     boolean accepted = true;
     for (Path path : paths) {
       for (Path file : YamlFiles.under(path)) {

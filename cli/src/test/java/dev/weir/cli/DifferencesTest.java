@@ -3,6 +3,7 @@ package dev.weir.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,6 @@ class DifferencesTest {
   }
 
   private static JsonNode json(String text) throws IOException {
-    return ApiClient.JSON.readTree(text);
+    return JsonMappers.EXACT_DECIMALS.readTree(text);
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import dev.weir.contracts.json.JsonMappers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class UniqueColumnNamesTest {
   }
 
   private static List<String> names(String... columns) {
-    ArrayNode result = ApiClient.JSON.createArrayNode();
+    ArrayNode result = JsonMappers.EXACT_DECIMALS.createArrayNode();
     for (String column : columns) {
       result.addObject().put("name", column);
     }
@@ -26,7 +27,8 @@ class UniqueColumnNamesTest {
   @Test
   void shouldPreserveNumbersAsTheServerWroteThem() throws Exception {
     String row = "[12345678.9,3.0,100000000000000000000.0,0.00012]";
-    assertThat(ApiClient.JSON.readTree(row).toString()).isEqualTo(row);
-    assertThat(CsvFields.field(ApiClient.JSON.readTree("12345678.9"))).isEqualTo("12345678.9");
+    assertThat(JsonMappers.EXACT_DECIMALS.readTree(row).toString()).isEqualTo(row);
+    assertThat(CsvFields.field(JsonMappers.EXACT_DECIMALS.readTree("12345678.9")))
+        .isEqualTo("12345678.9");
   }
 }

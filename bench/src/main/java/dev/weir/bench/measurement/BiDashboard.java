@@ -2,7 +2,8 @@ package dev.weir.bench.measurement;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.bench.weir.RestClient;
+import dev.weir.bench.weir.BenchApi;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.util.Map;
 
@@ -15,8 +16,8 @@ final class BiDashboard {
   private BiDashboard() {}
 
   /** Creates or replaces the dashboard. */
-  static void save(RestClient rest, Map<String, String> statements) throws IOException {
-    ObjectNode resource = RestClient.JSON.createObjectNode();
+  static void save(BenchApi rest, Map<String, String> statements) throws IOException {
+    ObjectNode resource = JsonMappers.STRICT.createObjectNode();
     resource.put("apiVersion", "weir.dev/v1alpha1").put("kind", "Dashboard");
     resource.putObject("metadata").put("name", SLUG).put("namespace", "default");
     ObjectNode spec = resource.putObject("spec");
@@ -33,7 +34,7 @@ final class BiDashboard {
       layout.addObject().put("chart", name).put("x", 0).put("y", y).put("w", 12).put("h", 8);
       y += 8;
     }
-    rest.put("/api/v1/dashboards/" + SLUG, "application/json", resource.toString());
+    rest.client().put("/api/v1/dashboards/" + SLUG, "application/json", resource.toString());
   }
 
   /** Returns the path of the data endpoint for a query's chart. */
@@ -41,8 +42,8 @@ final class BiDashboard {
     return "/api/v1/dashboards/" + SLUG + "/charts/" + chartOf(statement) + "/data";
   }
 
-  static void delete(RestClient rest) throws IOException {
-    rest.delete("/api/v1/dashboards/" + SLUG);
+  static void delete(BenchApi rest) throws IOException {
+    rest.client().delete("/api/v1/dashboards/" + SLUG);
   }
 
   private static String chartOf(String statement) {

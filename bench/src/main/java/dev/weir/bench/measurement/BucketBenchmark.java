@@ -10,8 +10,8 @@ import dev.weir.bench.Samples;
 import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.data.TpchData;
 import dev.weir.bench.peer.DuckPeer;
+import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.BenchFlightClient;
-import dev.weir.bench.weir.RestClient;
 import dev.weir.bench.weir.ThrottlingProxy;
 import dev.weir.bench.weir.WeirProcess;
 import dev.weir.storage.s3.TestingS3Server;
@@ -103,7 +103,7 @@ public final class BucketBenchmark implements Benchmark {
       throws Exception {
     Path files = TpchData.directory(run.cache(), scale);
     try (WeirProcess weir = WeirProcess.start(data, List.of(), localSettings);
-        RestClient rest = new RestClient(weir.url(), weir.token())) {
+        BenchApi rest = new BenchApi(weir.url(), weir.token())) {
       ConformanceCheck.loadMissing(run, rest, duck, files, TpchData.PRIMARY_KEYS, "");
       Path small = TpchData.directory(run.cache(), "0.01");
       ConformanceCheck.loadMissing(run, rest, duck, small, TpchData.PRIMARY_KEYS, SMALL_SUFFIX);
@@ -141,7 +141,7 @@ public final class BucketBenchmark implements Benchmark {
     long needed = 0;
     for (String name : run.quick() ? COLD_QUERIES.subList(0, 1) : COLD_QUERIES) {
       try (WeirProcess weir = startCold(run, data, remoteSettings);
-          RestClient rest = new RestClient(weir.url(), weir.token())) {
+          BenchApi rest = new BenchApi(weir.url(), weir.token())) {
         long before = rest.metric("weir_file_cache_fetched_bytes_total");
         JsonNode stats = rest.run(statements.get(name)).path("stats");
         long fetchedByQuery = rest.metric("weir_file_cache_fetched_bytes_total") - before;

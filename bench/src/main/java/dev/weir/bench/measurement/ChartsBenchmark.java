@@ -8,8 +8,9 @@ import dev.weir.bench.InterleavedTimer;
 import dev.weir.bench.Samples;
 import dev.weir.bench.WeirTables;
 import dev.weir.bench.peer.DuckPeer;
+import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.ChartConnection;
-import dev.weir.bench.weir.RestClient;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +36,7 @@ public final class ChartsBenchmark implements Benchmark {
   @Override
   public void measure(BenchRun run) throws Exception {
     Map<String, String> statements = BenchQueries.bi();
-    try (RestClient rest = run.rest();
+    try (BenchApi rest = run.rest();
         DuckPeer duck = new DuckPeer(run.allocator());
         ChartConnection charts = new ChartConnection(run.weir().httpPort(), run.weir().token())) {
       duck.createView("flights", WeirTables.filesOf(rest, "flights"));
@@ -145,7 +146,7 @@ public final class ChartsBenchmark implements Benchmark {
     long[] micros = new long[responses.size()];
     for (int i = 0; i < micros.length; i++) {
       micros[i] =
-          RestClient.JSON.readTree(responses.get(i)).path("stats").path("runMicros").asLong();
+          JsonMappers.STRICT.readTree(responses.get(i)).path("stats").path("runMicros").asLong();
     }
     return Samples.of(micros).median() / 1e3;
   }

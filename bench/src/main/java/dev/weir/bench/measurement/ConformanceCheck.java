@@ -4,8 +4,8 @@ import dev.weir.bench.BenchResult;
 import dev.weir.bench.BenchRun;
 import dev.weir.bench.WeirTables;
 import dev.weir.bench.peer.DuckPeer;
+import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.BenchFlightClient;
-import dev.weir.bench.weir.RestClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +23,7 @@ final class ConformanceCheck {
    * @param primaryKeys primary key columns by table name
    */
   static void load(
-      BenchRun run,
-      RestClient rest,
-      DuckPeer duck,
-      Path data,
-      Map<String, List<String>> primaryKeys)
+      BenchRun run, BenchApi rest, DuckPeer duck, Path data, Map<String, List<String>> primaryKeys)
       throws Exception {
     loadMissing(run, rest, duck, data, primaryKeys, "");
     for (String table : primaryKeys.keySet()) {
@@ -42,7 +38,7 @@ final class ConformanceCheck {
    */
   static void loadMissing(
       BenchRun run,
-      RestClient rest,
+      BenchApi rest,
       DuckPeer duck,
       Path data,
       Map<String, List<String>> primaryKeys,

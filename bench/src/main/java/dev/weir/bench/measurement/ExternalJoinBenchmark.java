@@ -7,7 +7,8 @@ import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
 import dev.weir.bench.InterleavedTimer;
 import dev.weir.bench.Samples;
-import dev.weir.bench.weir.RestClient;
+import dev.weir.bench.weir.BenchApi;
+import dev.weir.contracts.json.JsonMappers;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ public final class ExternalJoinBenchmark implements Benchmark {
     int rows = run.choose(10_000_000, 3_000_000);
     try (EmbeddedPostgres server = EmbeddedPostgres.start();
         Connection direct = server.getPostgresDatabase().getConnection();
-        RestClient rest = run.rest()) {
+        BenchApi rest = run.rest()) {
       run.report()
           .progress(String.format(Locale.ROOT, "  external join: inserting %,d rows", rows));
       fill(direct, rows);
@@ -86,7 +87,7 @@ public final class ExternalJoinBenchmark implements Benchmark {
     }
   }
 
-  private static void connect(Path secrets, RestClient rest, int port) throws IOException {
+  private static void connect(Path secrets, BenchApi rest, int port) throws IOException {
     Path secret = Files.createDirectories(secrets.resolve("bench-outside"));
     Files.writeString(secret.resolve("username"), "postgres");
     Files.writeString(secret.resolve("password"), "any");
@@ -102,7 +103,7 @@ public final class ExternalJoinBenchmark implements Benchmark {
   }
 
   private static JsonNode query(Connection direct, String sql) throws SQLException {
-    ArrayNode all = RestClient.JSON.createArrayNode();
+    ArrayNode all = JsonMappers.STRICT.createArrayNode();
     try (Statement statement = direct.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
       while (rows.next()) {

@@ -5,7 +5,7 @@ import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
 import dev.weir.bench.Samples;
 import dev.weir.bench.peer.DuckPeer;
-import dev.weir.bench.weir.RestClient;
+import dev.weir.bench.weir.BenchApi;
 import dev.weir.sql.SqlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ public final class LoadBenchmark implements Benchmark {
     long[] weir = new long[rounds];
     long[] peer = new long[rounds];
     long rows = 0;
-    try (RestClient rest = run.rest();
+    try (BenchApi rest = run.rest();
         DuckPeer duck = new DuckPeer(run.allocator())) {
       rest.run(
           "CREATE TABLE bench_flights (id BIGINT, " + duck.columnsOf(file) + ", PRIMARY KEY (id))");
@@ -66,10 +66,11 @@ public final class LoadBenchmark implements Benchmark {
     }
   }
 
-  private static long countAndDelete(RestClient rest) throws Exception {
+  private static long countAndDelete(BenchApi rest) throws Exception {
     String id = rest.run("SELECT count(*) FROM bench_flights").path("id").asText();
     long rows =
-        rest.get("/api/v1/queries/" + id + "/rows?offset=0&limit=1")
+        rest.client()
+            .get("/api/v1/queries/" + id + "/rows?offset=0&limit=1")
             .path("rows")
             .path(0)
             .path(0)

@@ -6,8 +6,8 @@ import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
 import dev.weir.bench.Samples;
 import dev.weir.bench.data.ExternalCommand;
-import dev.weir.bench.weir.RestClient;
 import dev.weir.bench.weir.WeirProcess;
+import dev.weir.contracts.json.JsonMappers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -85,7 +85,7 @@ public final class PageBenchmark implements Benchmark {
       if (node.exitValue() != 0) {
         throw new IOException("the browser failed: " + Files.readString(output));
       }
-      return RestClient.JSON.readTree(Files.readString(output));
+      return JsonMappers.STRICT.readTree(Files.readString(output));
     } finally {
       Files.deleteIfExists(script);
       Files.deleteIfExists(output);

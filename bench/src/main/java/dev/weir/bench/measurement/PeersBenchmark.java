@@ -8,8 +8,8 @@ import dev.weir.bench.data.TpchData;
 import dev.weir.bench.peer.DuckPeer;
 import dev.weir.bench.peer.PythonPeer;
 import dev.weir.bench.peer.PythonPeer.Timing;
+import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.BenchFlightClient;
-import dev.weir.bench.weir.RestClient;
 import dev.weir.bench.weir.WeirProcess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ public final class PeersBenchmark implements Benchmark {
         .keySet()
         .forEach(table -> files.put(table, data.resolve(table + ".parquet")));
     WeirProcess weir = run.weir();
-    try (RestClient rest = run.rest();
+    try (BenchApi rest = run.rest();
         DuckPeer duck = new DuckPeer(run.allocator());
         BenchFlightClient flight =
             new BenchFlightClient(run.allocator(), weir.flightPort(), weir.token())) {

@@ -5,7 +5,7 @@ import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
 import dev.weir.bench.Samples;
 import dev.weir.bench.WeirTables;
-import dev.weir.bench.weir.RestClient;
+import dev.weir.bench.weir.BenchApi;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -24,7 +24,7 @@ public final class PlanningBenchmark implements Benchmark {
   @Override
   public void measure(BenchRun run) throws Exception {
     int files = run.choose(10_000, 20);
-    try (RestClient rest = run.rest()) {
+    try (BenchApi rest = run.rest()) {
       if (!WeirTables.exists(rest, "many_files")) {
         run.report().progress("writing a table of " + files + " files");
         rest.run(

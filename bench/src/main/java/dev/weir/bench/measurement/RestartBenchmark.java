@@ -5,8 +5,8 @@ import dev.weir.bench.BenchResult;
 import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
 import dev.weir.bench.Samples;
+import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.ChartConnection;
-import dev.weir.bench.weir.RestClient;
 import dev.weir.bench.weir.WeirProcess;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,8 +57,8 @@ public final class RestartBenchmark implements Benchmark {
   }
 
   private static List<String> charts(BenchRun run) throws IOException {
-    try (RestClient rest = run.rest()) {
-      JsonNode dashboard = rest.get("/api/v1/dashboards/" + DASHBOARD);
+    try (BenchApi rest = run.rest()) {
+      JsonNode dashboard = rest.client().get("/api/v1/dashboards/" + DASHBOARD);
       List<String> charts = new ArrayList<>();
       dashboard
           .path("resource")

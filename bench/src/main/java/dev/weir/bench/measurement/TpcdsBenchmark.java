@@ -4,8 +4,8 @@ import dev.weir.bench.BenchRun;
 import dev.weir.bench.Benchmark;
 import dev.weir.bench.data.TpcdsData;
 import dev.weir.bench.peer.DuckPeer;
+import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.BenchFlightClient;
-import dev.weir.bench.weir.RestClient;
 import dev.weir.bench.weir.WeirProcess;
 import java.nio.file.Path;
 
@@ -20,7 +20,7 @@ public final class TpcdsBenchmark implements Benchmark {
   public void measure(BenchRun run) throws Exception {
     Path data = TpcdsData.directory(run.cache(), run.quick() ? "0.01" : "0.1");
     WeirProcess weir = run.weir();
-    try (RestClient rest = run.rest();
+    try (BenchApi rest = run.rest();
         BenchFlightClient flight =
             new BenchFlightClient(run.allocator(), weir.flightPort(), weir.token());
         DuckPeer duck = new DuckPeer(run.allocator())) {

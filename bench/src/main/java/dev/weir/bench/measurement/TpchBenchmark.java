@@ -11,8 +11,8 @@ import dev.weir.bench.WeirTables;
 import dev.weir.bench.data.DirectoryCache;
 import dev.weir.bench.data.TpchData;
 import dev.weir.bench.peer.DuckPeer;
+import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.BenchFlightClient;
-import dev.weir.bench.weir.RestClient;
 import dev.weir.bench.weir.WeirProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public final class TpchBenchmark implements Benchmark {
     Path folder = Files.createTempDirectory("weir-bench-duckdb");
     try (DuckPeer files = new DuckPeer(run.allocator());
         DuckPeer tables = DuckPeer.inFile(run.allocator(), folder.resolve("tpch.duckdb"))) {
-      try (RestClient rest = run.rest(cold);
+      try (BenchApi rest = run.rest(cold);
           BenchFlightClient weir = connect(run, cold)) {
         Path data = TpchData.directory(run.cache(), scale);
         ConformanceCheck.load(run, rest, files, data, TpchData.PRIMARY_KEYS);
@@ -64,7 +64,7 @@ public final class TpchBenchmark implements Benchmark {
         double[] millis = time(run, weir, List.of(files), statements);
         report(run, "from files", millis[0], millis[1], "DuckDB", FILES_TARGET);
       }
-      try (RestClient rest = run.rest();
+      try (BenchApi rest = run.rest();
           BenchFlightClient weir = connect(run, Map.of())) {
         warmUp(run, weir, List.of(files, tables), statements);
         populateHotTier(run, rest, weir, statements);
@@ -114,7 +114,7 @@ public final class TpchBenchmark implements Benchmark {
 
   /** Repeats the queries until their data is in the hot tier or no more data is promoted. */
   private static void populateHotTier(
-      BenchRun run, RestClient rest, BenchFlightClient weir, Map<String, String> statements)
+      BenchRun run, BenchApi rest, BenchFlightClient weir, Map<String, String> statements)
       throws IOException {
     long cold = countColdQueries(rest, statements);
     int passes = 0;
@@ -131,7 +131,7 @@ public final class TpchBenchmark implements Benchmark {
         .progress("after %d more passes, %d queries still read data files".formatted(passes, cold));
   }
 
-  private static long countColdQueries(RestClient rest, Map<String, String> statements)
+  private static long countColdQueries(BenchApi rest, Map<String, String> statements)
       throws IOException {
     long cold = 0;
     for (String statement : statements.values()) {

@@ -1,6 +1,6 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.client.apply.ApplyResult;
 import dev.weir.client.apply.ContentAppliers;
 import dev.weir.client.apply.ResourceLookup;
@@ -101,7 +101,7 @@ public final class ContentPipeline {
   }
 
   /** Returns the REST client for a Warehouse. */
-  WeirApi api(Warehouse warehouse) {
+  RestClient api(Warehouse warehouse) {
     return apis.of(warehouse);
   }
 

@@ -1,6 +1,6 @@
 package dev.weir.operator.content;
 
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.component.ComponentTls;
 import dev.weir.contracts.component.TlsIdentity;
 import dev.weir.contracts.error.ErrorCode;
@@ -37,7 +37,7 @@ public final class WarehouseApis implements AutoCloseable {
   private final KubernetesClient client;
   private final ComponentAddresses addresses;
   private final Function<WarehouseNames, TlsIdentity> identities;
-  private final Map<Key, WeirApi> apis = new ConcurrentHashMap<>();
+  private final Map<Key, RestClient> apis = new ConcurrentHashMap<>();
 
   /**
    * Reads tokens through {@code client}, which the caller closes.
@@ -54,13 +54,13 @@ public final class WarehouseApis implements AutoCloseable {
   }
 
   /** Returns the client for a Warehouse, without making a request. */
-  public WeirApi of(Warehouse warehouse) {
+  public RestClient of(Warehouse warehouse) {
     WarehouseNames names = WarehouseNames.of(warehouse);
     Key key = new Key(names, addresses.web(names), AdminToken.of(warehouse));
     return apis.computeIfAbsent(key, this::open);
   }
 
-  private WeirApi open(Key key) {
+  private RestClient open(Key key) {
     WarehouseNames names = key.names();
     AtomicReference<TlsIdentity> identity = new AtomicReference<>();
     boolean tls = "https".equals(key.address().getScheme());
@@ -75,7 +75,7 @@ public final class WarehouseApis implements AutoCloseable {
               return read(names.namespace(), key.token());
             },
             CREDENTIALS_TTL);
-    return new WeirApi(
+    return RestClient.forReconciler(
         key.address(),
         token,
         REQUEST_TIMEOUT,
@@ -90,7 +90,7 @@ public final class WarehouseApis implements AutoCloseable {
         .toList()
         .forEach(
             key -> {
-              WeirApi api = apis.remove(key);
+              RestClient api = apis.remove(key);
               if (api != null) {
                 api.close();
               }
@@ -112,7 +112,7 @@ public final class WarehouseApis implements AutoCloseable {
 
   @Override
   public void close() {
-    apis.values().forEach(WeirApi::close);
+    apis.values().forEach(RestClient::close);
     apis.clear();
   }
 

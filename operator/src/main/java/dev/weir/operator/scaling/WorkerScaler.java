@@ -1,7 +1,7 @@
 package dev.weir.operator.scaling;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WorkerSettings;
@@ -29,7 +29,7 @@ public final class WorkerScaler {
   /** The job list path, with the largest page size that the API allows. */
   private static final String JOBS = "/api/v1/jobs?limit=1000";
 
-  private final Function<Warehouse, WeirApi> apis;
+  private final Function<Warehouse, RestClient> apis;
   private final DeletionCosts costs;
   private final Duration window;
   private final InstantSource clock;
@@ -39,7 +39,7 @@ public final class WorkerScaler {
    * @param window how long no job must have waited before a pod is removed
    */
   public WorkerScaler(
-      Function<Warehouse, WeirApi> apis,
+      Function<Warehouse, RestClient> apis,
       DeletionCosts costs,
       Duration window,
       InstantSource clock) {
@@ -65,7 +65,7 @@ public final class WorkerScaler {
       return Math.clamp(now, min, max);
     }
     try {
-      WeirApi api = apis.apply(warehouse);
+      RestClient api = apis.apply(warehouse);
       long time = clock.millis();
       if (hasWaited(api.get(JOBS + "&state=QUEUED"), time, 0)) {
         // Wait for recently added pods: they may be enough once they are ready.

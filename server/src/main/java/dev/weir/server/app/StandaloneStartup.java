@@ -1,6 +1,6 @@
 package dev.weir.server.app;
 
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.client.apply.InitialTableLoader;
 import dev.weir.client.npm.NpmFileCache;
 import dev.weir.config.Role;
@@ -121,7 +121,7 @@ public class StandaloneStartup {
       @ConfigProperty(name = "quarkus.application.version") String version) {
     URI base = URI.create("http://127.0.0.1:" + port);
     ResourceStore store = new ResourceStore(node.folder().resources());
-    WeirApi api = new WeirApi(base, node::adminToken, API_TIMEOUT);
+    RestClient api = RestClient.forReconciler(base, node::adminToken, API_TIMEOUT, null);
     InitialTableLoader filler =
         new InitialTableLoader(new SourceFiles(new NpmFileCache(NpmFileCache.defaultCache())), api);
     ProcessResources process =

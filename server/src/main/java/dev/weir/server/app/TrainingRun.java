@@ -1,11 +1,9 @@
 package dev.weir.server.app;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.client.RestClient;
 import dev.weir.web.server.UiRoutes;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.io.OutputStream;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +20,6 @@ final class TrainingRun {
    * hot.
    */
   private static final int ROUNDS = 20;
-
-  private static final int HTTP_ERROR = 400;
 
   private static final List<String> BEFORE =
       List.of(
@@ -72,76 +68,46 @@ final class TrainingRun {
           "/iceberg/v1/config",
           "/iceberg/v1/namespaces");
 
-  private final String url;
-  private final String token;
+  private final RestClient client;
 
   TrainingRun(String url, String token) {
-    this.url = url;
-    this.token = token;
+    this.client = RestClient.forCommand(url, token);
   }
 
   /** Exercises the endpoints. Logs a warning and returns false on failure. */
   boolean run() {
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      execute(client, BEFORE);
-      send(client, json("/api/v1/dashboards/training").PUT(text(DASHBOARD)));
+    try (client) {
+      execute(BEFORE);
+      client.put("/api/v1/dashboards/training", "application/json", DASHBOARD);
       for (int round = 0; round < ROUNDS; round++) {
         // A development build may not include the web UI.
-        open(client, UiRoutes.isPackaged() ? APP : List.of());
-        open(client, PAGES);
-        execute(client, QUERIES);
-        String refresh = "{\"filters\":{},\"refresh\":" + (round % 2 == 0) + "}";
-        send(client, json("/api/v1/dashboards/training/charts/n/data").POST(text(refresh)));
+        if (UiRoutes.isPackaged()) {
+          APP.forEach(this::open);
+        }
+        PAGES.forEach(this::open);
+        execute(QUERIES);
+        ObjectNode request = RestClient.object().put("refresh", round % 2 == 0);
+        request.putObject("filters");
+        client.post("/api/v1/dashboards/training/charts/n/data", request);
       }
-      execute(client, AFTER);
+      execute(AFTER);
       return true;
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       LOG.warn("the training run did not complete", e);
       return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
     }
   }
 
-  private void open(HttpClient client, List<String> pages)
-      throws IOException, InterruptedException {
-    for (String page : pages) {
-      send(client, request(page).GET());
-    }
-  }
-
-  private void execute(HttpClient client, List<String> statements)
-      throws IOException, InterruptedException {
+  private void execute(List<String> statements) {
     for (String sql : statements) {
-      String response =
-          send(client, json("/api/v1/queries").POST(text("{\"sql\":\"" + sql + "\"}")));
-      String id = response.replaceAll("(?s).*?\"id\"\\s*:\\s*\"([^\"]+)\".*", "$1");
-      send(client, request("/api/v1/queries/" + id + "/events").GET());
-      send(client, request("/api/v1/queries/" + id + "/rows?offset=0&limit=10").GET());
+      String id =
+          client.post("/api/v1/queries", RestClient.object().put("sql", sql)).path("id").asText();
+      open("/api/v1/queries/" + id + "/events");
+      client.get("/api/v1/queries/" + id + "/rows?offset=0&limit=10");
     }
   }
 
-  private HttpRequest.Builder json(String path) {
-    return request(path).header("Content-Type", "application/json");
-  }
-
-  private static HttpRequest.BodyPublisher text(String body) {
-    return HttpRequest.BodyPublishers.ofString(body);
-  }
-
-  private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(url + path))
-        .header("Authorization", "Bearer " + token);
-  }
-
-  private static String send(HttpClient client, HttpRequest.Builder request)
-      throws IOException, InterruptedException {
-    HttpResponse<String> response =
-        client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    if (response.statusCode() >= HTTP_ERROR) {
-      throw new IOException(response.uri().getPath() + " failed: " + response.body());
-    }
-    return response.body();
+  private void open(String path) {
+    client.copy(path, "*/*", OutputStream.nullOutputStream());
   }
 }

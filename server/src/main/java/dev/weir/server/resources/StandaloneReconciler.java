@@ -3,7 +3,7 @@ package dev.weir.server.resources;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.client.apply.ApplyResult;
 import dev.weir.client.apply.ContentAppliers;
 import dev.weir.client.apply.InitialTableLoader;
@@ -35,7 +35,7 @@ public final class StandaloneReconciler implements ResourceReconciler {
    * @param process handles Warehouses and ComputeClusters
    */
   public StandaloneReconciler(
-      WeirApi api, ResourceStore store, InitialTableLoader filler, ProcessResources process) {
+      RestClient api, ResourceStore store, InitialTableLoader filler, ProcessResources process) {
     this.appliers =
         new ContentAppliers(
             api,

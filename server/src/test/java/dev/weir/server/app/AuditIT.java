@@ -3,7 +3,7 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import io.quarkus.test.common.WithTestResource;
@@ -132,7 +132,8 @@ class AuditIT {
 
     // When the reconciler reads, and a user sends the same requests
     for (String token : List.of(admin.token(), user.token())) {
-      try (WeirApi api = new WeirApi(base, () -> token, Duration.ofMinutes(1))) {
+      try (RestClient api =
+          RestClient.forReconciler(base, () -> token, Duration.ofMinutes(1), null)) {
         paths.forEach(path -> assertThat(api.find(path)).isPresent());
       }
     }

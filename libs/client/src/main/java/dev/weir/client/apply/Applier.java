@@ -1,6 +1,6 @@
 package dev.weir.client.apply;
 
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
@@ -30,12 +30,12 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
     this.kind = kind;
   }
 
-  ApplyResult apply(WeirApi api, R resource, ResourceLookup lookup, Instant now) {
+  ApplyResult apply(RestClient api, R resource, ResourceLookup lookup, Instant now) {
     return attempt(resource, lookup, now, desired -> kind.apply(api, desired));
   }
 
   /** Predicts the result of {@link #apply} as far as possible without writing. */
-  ApplyResult check(WeirApi api, R resource, ResourceLookup lookup, Instant now) {
+  ApplyResult check(RestClient api, R resource, ResourceLookup lookup, Instant now) {
     return attempt(resource, lookup, now, desired -> kind.check(api, desired));
   }
 
@@ -181,7 +181,7 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
     return generation != null && observed != null && observed < generation;
   }
 
-  String delete(WeirApi api, R resource) {
+  String delete(RestClient api, R resource) {
     return kind.delete(api, resource);
   }
 }

@@ -2,7 +2,7 @@ package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.connection.ConnectionSpec;
@@ -24,7 +24,7 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
   }
 
   @Override
-  public ApplyOutcome<ConnectionStatus> apply(WeirApi api, Connection resource) {
+  public ApplyOutcome<ConnectionStatus> apply(RestClient api, Connection resource) {
     String name = name(resource);
     ConnectionStatus before = resource.getStatus();
     if (before != null && before.catalogName() != null && !before.catalogName().equals(name)) {
@@ -60,7 +60,7 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
   /** Builds the settings for CREATE CONNECTION. Has no side effects. */
   static ObjectNode settings(ConnectionSpec spec) {
     ObjectNode settings =
-        WeirApi.object().put("type", typeText(spec.type())).put("host", spec.host());
+        RestClient.object().put("type", typeText(spec.type())).put("host", spec.host());
     if (spec.port() != null) {
       settings.put("port", spec.port());
     }
@@ -98,12 +98,12 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
   }
 
   @Override
-  public String delete(WeirApi api, Connection resource) {
+  public String delete(RestClient api, Connection resource) {
     drop(api, name(resource));
     return "connection " + name(resource) + " was dropped; the external database is unchanged";
   }
 
-  private static void drop(WeirApi api, String name) {
+  private static void drop(RestClient api, String name) {
     RestSqlRunner.run(api, "DROP CONNECTION IF EXISTS " + SqlText.name(name));
   }
 

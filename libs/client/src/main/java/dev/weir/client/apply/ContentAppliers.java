@@ -1,6 +1,6 @@
 package dev.weir.client.apply;
 
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.WeirResource;
@@ -32,7 +32,7 @@ public final class ContentAppliers {
   private static final Applier<Connection, ConnectionStatus> CONNECTIONS =
       new Applier<>(new ConnectionKind());
 
-  private final WeirApi api;
+  private final RestClient api;
   private final ResourceLookup lookup;
 
   /**
@@ -41,7 +41,7 @@ public final class ContentAppliers {
    * @param api client of the warehouse, with an administrator's token
    * @param lookup resolves references to other resources
    */
-  public ContentAppliers(WeirApi api, ResourceLookup lookup) {
+  public ContentAppliers(RestClient api, ResourceLookup lookup) {
     this.api = api;
     this.lookup = lookup;
   }

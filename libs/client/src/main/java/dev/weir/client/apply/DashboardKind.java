@@ -1,7 +1,7 @@
 package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.dashboard.DashboardSpec;
@@ -22,7 +22,7 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
   }
 
   @Override
-  public ApplyOutcome<DashboardStatus> apply(WeirApi api, Dashboard resource) {
+  public ApplyOutcome<DashboardStatus> apply(RestClient api, Dashboard resource) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource);
     DashboardSpec spec = resource.getSpec();
     int inlineQueries = (int) spec.charts().stream().filter(chart -> chart.sql() != null).count();
@@ -38,7 +38,7 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
   }
 
   @Override
-  public ApplyOutcome<DashboardStatus> check(WeirApi api, Dashboard resource) {
+  public ApplyOutcome<DashboardStatus> check(RestClient api, Dashboard resource) {
     WebContent.check(api, COLLECTION, resource);
     return KindApplier.super.check(api, resource);
   }
@@ -57,7 +57,7 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
   }
 
   @Override
-  public String delete(WeirApi api, Dashboard resource) {
+  public String delete(RestClient api, Dashboard resource) {
     return WebContent.delete(api, COLLECTION, resource)
         ? resource.label() + " was deleted"
         : resource.label() + " did not exist";

@@ -1,7 +1,7 @@
 package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.client.npm.FetchedFile;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.WeirStatus;
@@ -34,7 +34,7 @@ public final class InitialTableLoader {
    * @param sources fetches the files to the local disk
    * @param api client of the warehouse, with an administrator's token
    */
-  public InitialTableLoader(LoadFileFetcher sources, WeirApi api) {
+  public InitialTableLoader(LoadFileFetcher sources, RestClient api) {
     this.sources = sources;
     this.upload = new TableUpload(api);
   }

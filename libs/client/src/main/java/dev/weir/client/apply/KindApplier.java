@@ -1,6 +1,6 @@
 package dev.weir.client.apply;
 
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
@@ -18,13 +18,13 @@ interface KindApplier<R extends WeirResource<?, T>, T extends WeirStatus> {
    *
    * @throws dev.weir.contracts.error.WeirException if the resource cannot be applied
    */
-  ApplyOutcome<T> apply(WeirApi api, R resource);
+  ApplyOutcome<T> apply(RestClient api, R resource);
 
   /**
    * Predicts the outcome of {@link #apply} without writing, and throws the failures that it can
    * foresee. The default implementation checks nothing.
    */
-  default ApplyOutcome<T> check(WeirApi api, R resource) {
+  default ApplyOutcome<T> check(RestClient api, R resource) {
     return ApplyOutcome.asSpecified(null, "no problems were found");
   }
 
@@ -43,5 +43,5 @@ interface KindApplier<R extends WeirResource<?, T>, T extends WeirStatus> {
    * Performs the cleanup for a deleted resource and returns a description of the outcome for the
    * user. Fails like {@link #apply}.
    */
-  String delete(WeirApi api, R resource);
+  String delete(RestClient api, R resource);
 }

@@ -1,7 +1,7 @@
 package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookStatus;
@@ -18,7 +18,7 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
   }
 
   @Override
-  public ApplyOutcome<NotebookStatus> apply(WeirApi api, Notebook resource) {
+  public ApplyOutcome<NotebookStatus> apply(RestClient api, Notebook resource) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource);
     int cells = resource.getSpec().cells().size();
     return ApplyOutcome.asSpecified(
@@ -36,7 +36,7 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
   }
 
   @Override
-  public ApplyOutcome<NotebookStatus> check(WeirApi api, Notebook resource) {
+  public ApplyOutcome<NotebookStatus> check(RestClient api, Notebook resource) {
     WebContent.check(api, COLLECTION, resource);
     return KindApplier.super.check(api, resource);
   }
@@ -62,7 +62,7 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
   }
 
   @Override
-  public String delete(WeirApi api, Notebook resource) {
+  public String delete(RestClient api, Notebook resource) {
     return WebContent.delete(api, COLLECTION, resource)
         ? resource.label() + " was deleted"
         : resource.label() + " did not exist";

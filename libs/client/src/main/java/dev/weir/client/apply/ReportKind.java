@@ -1,7 +1,7 @@
 package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportStatus;
@@ -21,7 +21,7 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
   }
 
   @Override
-  public ApplyOutcome<ReportStatus> apply(WeirApi api, Report resource) {
+  public ApplyOutcome<ReportStatus> apply(RestClient api, Report resource) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource);
     return ApplyOutcome.asSpecified(
             new ReportStatus(
@@ -40,7 +40,7 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
   }
 
   @Override
-  public ApplyOutcome<ReportStatus> check(WeirApi api, Report resource) {
+  public ApplyOutcome<ReportStatus> check(RestClient api, Report resource) {
     WebContent.check(api, COLLECTION, resource);
     return KindApplier.super.check(api, resource);
   }
@@ -72,7 +72,7 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
   }
 
   @Override
-  public String delete(WeirApi api, Report resource) {
+  public String delete(RestClient api, Report resource) {
     return WebContent.delete(api, COLLECTION, resource)
         ? resource.label() + " deleted"
         : resource.label() + " did not exist";

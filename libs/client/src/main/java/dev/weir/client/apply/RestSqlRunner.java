@@ -2,7 +2,7 @@ package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.time.Duration;
@@ -20,21 +20,21 @@ final class RestSqlRunner {
    *
    * @throws WeirException the statement's failure, or DEADLINE_EXCEEDED if it times out
    */
-  static void run(WeirApi api, String sql) {
+  static void run(RestClient api, String sql) {
     String unused = submitAndWait(api, sql);
   }
 
   /** Runs {@code sql} and returns the first row of its result. Fails like {@link #run}. */
-  static JsonNode queryFirstRow(WeirApi api, String sql) {
+  static JsonNode queryFirstRow(RestClient api, String sql) {
     return api.get(
-            "/api/v1/queries/" + WeirApi.encodeSegment(submitAndWait(api, sql)) + "/rows?limit=1")
+            "/api/v1/queries/" + RestClient.encode(submitAndWait(api, sql)) + "/rows?limit=1")
         .path("rows")
         .path(0);
   }
 
   /** Submits the statement, polls until it has succeeded, and returns its query ID. */
-  private static String submitAndWait(WeirApi api, String sql) {
-    ObjectNode body = WeirApi.object();
+  private static String submitAndWait(RestClient api, String sql) {
+    ObjectNode body = RestClient.object();
     body.put("sql", sql).put("cache", false).put("timeoutMillis", TIMEOUT.toMillis());
     JsonNode status = api.post("/api/v1/queries", body);
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -48,7 +48,7 @@ final class RestSqlRunner {
       }
       sleep(pause);
       pause = Math.min(LAST_PAUSE_MILLIS, pause * 2);
-      status = api.get("/api/v1/queries/" + WeirApi.encodeSegment(status.path("id").asText()));
+      status = api.get("/api/v1/queries/" + RestClient.encode(status.path("id").asText()));
     }
     if (!status.path("state").asText().equals("SUCCEEDED")) {
       throw failure(status, sql);

@@ -3,7 +3,7 @@ package dev.weir.client.apply;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.role.Privilege;
 import dev.weir.crds.role.RoleGrant;
@@ -28,7 +28,7 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
   }
 
   @Override
-  public ApplyOutcome<WarehouseRoleStatus> apply(WeirApi api, WarehouseRole resource) {
+  public ApplyOutcome<WarehouseRoleStatus> apply(RestClient api, WarehouseRole resource) {
     WarehouseRoleSpec spec = resource.getSpec();
     ObjectNode desiredRole = desired(spec);
     String path = path(resource);
@@ -45,7 +45,7 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
 
   /** Builds the request body. Members and grants are sorted, because their order is irrelevant. */
   static ObjectNode desired(WarehouseRoleSpec spec) {
-    ObjectNode role = WeirApi.object();
+    ObjectNode role = RestClient.object();
     spec.members().stream().sorted().distinct().forEach(role.withArray("members")::add);
     ArrayNode grants = role.withArray("grants");
     Map<String, RoleGrant> byObject = new TreeMap<>();
@@ -68,7 +68,7 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
 
   /** Converts a stored role to the form of {@link #desired}, for comparison. */
   private static ObjectNode normalize(JsonNode stored) {
-    ObjectNode role = WeirApi.object();
+    ObjectNode role = RestClient.object();
     ArrayNode members = role.withArray("members");
     sortedStrings(stored.path("members")).forEach(members::add);
     ArrayNode grants = role.withArray("grants");
@@ -114,14 +114,14 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
   }
 
   @Override
-  public String delete(WeirApi api, WarehouseRole resource) {
-    return api.delete(path(resource))
+  public String delete(RestClient api, WarehouseRole resource) {
+    return api.deleteIfExists(path(resource))
         ? "role " + name(resource) + " was deleted; its members have lost its privileges"
         : "role " + name(resource) + " did not exist";
   }
 
   private static String path(WarehouseRole resource) {
-    return "/api/v1/roles/" + WeirApi.encodeSegment(name(resource));
+    return "/api/v1/roles/" + RestClient.encode(name(resource));
   }
 
   private static String name(WarehouseRole resource) {

@@ -1,7 +1,7 @@
 package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.crds.DeletionPolicy;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.Reason;
@@ -26,7 +26,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   @Override
-  public ApplyOutcome<TableStatus> apply(WeirApi api, Table resource) {
+  public ApplyOutcome<TableStatus> apply(RestClient api, Table resource) {
     String path = path(resource);
     JsonNode stored = api.find(path).orElse(null);
     TablePlan plan = TablePlan.of(resource, stored);
@@ -52,7 +52,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   @Override
-  public ApplyOutcome<TableStatus> check(WeirApi api, Table resource) {
+  public ApplyOutcome<TableStatus> check(RestClient api, Table resource) {
     JsonNode stored = api.find(path(resource)).orElse(null);
     TablePlan plan = TablePlan.of(resource, stored);
     return plan.problems().isEmpty()
@@ -61,7 +61,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   /** Returns the current row, byte and file counts of an applied table, without changing it. */
-  static ApplyOutcome<TableStatus> count(WeirApi api, Table resource) {
+  static ApplyOutcome<TableStatus> count(RestClient api, Table resource) {
     return counted(facts(resource, api.get(path(resource))));
   }
 
@@ -78,9 +78,9 @@ final class TableKind implements KindApplier<Table, TableStatus> {
 
   private static String path(Table resource) {
     return "/api/v1/catalog/"
-        + WeirApi.encodeSegment(resource.getSpec().namespace())
+        + RestClient.encode(resource.getSpec().namespace())
         + "/"
-        + WeirApi.encodeSegment(TablePlan.name(resource));
+        + RestClient.encode(TablePlan.name(resource));
   }
 
   private static ApplyOutcome<TableStatus> rejected(
@@ -94,7 +94,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   private static TableStatus facts(Table resource, @Nullable JsonNode stored) {
-    JsonNode at = stored == null ? WeirApi.object() : stored;
+    JsonNode at = stored == null ? RestClient.object() : stored;
     return new TableStatus(
         List.of(),
         null,
@@ -150,7 +150,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   @Override
-  public String delete(WeirApi api, Table resource) {
+  public String delete(RestClient api, Table resource) {
     String name = TablePlan.fullName(resource);
     if (resource.getSpec().deletionPolicy() == DeletionPolicy.RETAIN) {
       api.find(path(resource))

@@ -2,7 +2,8 @@ package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.ApiErrors;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.table.LoadLocation;
@@ -23,9 +24,9 @@ import java.util.stream.Collectors;
 final class TableUpload {
   private static final long POLL_MILLIS = 100;
 
-  private final WeirApi api;
+  private final RestClient api;
 
-  TableUpload(WeirApi api) {
+  TableUpload(RestClient api) {
     this.api = api;
   }
 
@@ -39,8 +40,7 @@ final class TableUpload {
    */
   List<String> load(String table, TableLoad load, Path file, Consumer<JsonNode> progress) {
     return awaitCompletion(
-        api.upload(
-            "/api/v1/uploads/" + WeirApi.encodeSegment(table) + "?" + query(load, file), file),
+        api.postFile("/api/v1/uploads/" + RestClient.encode(table) + "?" + query(load, file), file),
         load,
         progress);
   }
@@ -48,7 +48,7 @@ final class TableUpload {
   /** Like {@link #load}, for an object in the warehouse's object store. */
   List<String> copy(
       String table, TableLoad load, LoadLocation.BucketObject object, Consumer<JsonNode> progress) {
-    ObjectNode body = WeirApi.object();
+    ObjectNode body = RestClient.object();
     body.put("sql", CopyStatementBuilder.sql(table, load, object)).put("cache", false);
     return awaitCompletion(api.post("/api/v1/queries", body), load, progress);
   }
@@ -57,7 +57,7 @@ final class TableUpload {
       JsonNode initialStatus, TableLoad load, Consumer<JsonNode> progress) {
     try {
       JsonNode status = initialStatus;
-      String path = "/api/v1/queries/" + WeirApi.encodeSegment(status.path("id").asText());
+      String path = "/api/v1/queries/" + RestClient.encode(status.path("id").asText());
       while (!isFinal(status)) {
         progress.accept(status);
         Thread.sleep(POLL_MILLIS);
@@ -65,7 +65,7 @@ final class TableUpload {
       }
       JsonNode error = status.path("error");
       if (error.isObject()) {
-        throw WeirApi.failure(error);
+        throw ApiErrors.toException(error);
       }
       return status.path("warnings").valueStream().map(JsonNode::asText).toList();
     } catch (InterruptedException e) {
@@ -91,9 +91,7 @@ final class TableUpload {
     return options.entrySet().stream()
         .map(
             option ->
-                WeirApi.encodeSegment(option.getKey())
-                    + "="
-                    + WeirApi.encodeSegment(option.getValue()))
+                RestClient.encode(option.getKey()) + "=" + RestClient.encode(option.getValue()))
         .collect(Collectors.joining("&"));
   }
 

@@ -2,7 +2,7 @@ package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.yaml.ResourceWriter;
@@ -26,7 +26,7 @@ final class WebContent {
    * @param collection the REST collection, such as {@code /api/v1/dashboards}
    * @return the status that the web service reports for it
    */
-  static JsonNode apply(WeirApi api, String collection, WeirResource<?, ?> resource) {
+  static JsonNode apply(RestClient api, String collection, WeirResource<?, ?> resource) {
     String path = path(collection, resource);
     JsonNode stored = api.find(path).map(found -> found.path("resource")).orElse(null);
     if (stored != null && isSame(stored, resource)) {
@@ -36,7 +36,7 @@ final class WebContent {
   }
 
   /** Validates the resource like {@link #apply}, without storing it. */
-  static void check(WeirApi api, String collection, WeirResource<?, ?> resource) {
+  static void check(RestClient api, String collection, WeirResource<?, ?> resource) {
     JsonNode unused = api.post(path(collection, resource) + "/check", body(resource));
   }
 
@@ -62,11 +62,11 @@ final class WebContent {
         .orElse(false);
   }
 
-  static boolean delete(WeirApi api, String collection, WeirResource<?, ?> resource) {
-    return api.delete(path(collection, resource));
+  static boolean delete(RestClient api, String collection, WeirResource<?, ?> resource) {
+    return api.deleteIfExists(path(collection, resource));
   }
 
   private static String path(String collection, WeirResource<?, ?> resource) {
-    return collection + "/" + WeirApi.encodeSegment(Slugs.of(resource));
+    return collection + "/" + RestClient.encode(Slugs.of(resource));
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.ApiGroup;
@@ -55,7 +55,7 @@ class ContentAppliersTest {
   private final ResourceLookup lookup =
       (kind, namespace, name) -> Optional.ofNullable(resources.get(kind + "/" + name));
   private TestingWeirServer server;
-  private WeirApi api;
+  private RestClient api;
   private ContentAppliers appliers;
 
   @BeforeEach

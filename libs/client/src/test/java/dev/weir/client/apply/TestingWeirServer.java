@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.weir.client.WeirApi;
+import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -45,9 +45,9 @@ final class TestingWeirServer implements AutoCloseable {
     server.start();
   }
 
-  WeirApi api() {
+  RestClient api() {
     URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-    return new WeirApi(base, () -> TOKEN, Duration.ofSeconds(10));
+    return RestClient.forReconciler(base, () -> TOKEN, Duration.ofSeconds(10), null);
   }
 
   /**
