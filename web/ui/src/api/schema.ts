@@ -18,7 +18,7 @@ export interface AttentionItem {
   link: string;
 }
 
-export interface AuditAnswer {
+export interface AuditResponse {
   entries: AuditItem[];
   next?: string | null;
 }
@@ -32,7 +32,7 @@ export interface AuditItem {
   outcome: string;
 }
 
-export interface CatalogAnswer {
+export interface CatalogResponse {
   namespaces: CatalogNamespace[];
   version: number;
 }
@@ -96,7 +96,7 @@ export interface ColumnDescription {
   tags?: string[] | null;
 }
 
-export interface CommentAnswer {
+export interface CommentResponse {
   id: string;
   thread: string;
   cell: string;
@@ -177,7 +177,7 @@ export interface Dashboard {
   kind: "Dashboard";
 }
 
-export interface DashboardAnswer {
+export interface DashboardResponse {
   slug: string;
   resource: Dashboard;
   favourite: boolean;
@@ -414,7 +414,7 @@ export interface Freshness {
   cacheHit: boolean;
 }
 
-export interface GuestAnswer {
+export interface GuestResponse {
   url: string;
   expiresEpochMillis: number;
 }
@@ -436,7 +436,7 @@ export interface GuestRequest {
 
 export type HitKind = "dashboard" | "notebook" | "table" | "column" | "chart" | "cell" | "person";
 
-export interface HomeAnswer {
+export interface HomeResponse {
   recent: ContentItem[];
   favourites: ContentItem[];
   attention: AttentionItem[];
@@ -444,7 +444,7 @@ export interface HomeAnswer {
   firstVisit: boolean;
 }
 
-export interface JobAnswer {
+export interface JobResponse {
   id: string;
   kind: string;
   subject: string;
@@ -468,7 +468,7 @@ export type JobState = "QUEUED" | "RUNNING" | "SUCCEEDED" | "FAILED" | "CANCELLE
 
 export type Kind = "DASHBOARD" | "NOTEBOOK" | "REPORT" | "CONSOLE" | "CLI" | "REST" | "FLIGHT_SQL" | "JOB" | "SYSTEM";
 
-export interface LineageAnswer {
+export interface LineageResponse {
   table: string;
   from: LineageStep[];
   to: LineageStep[];
@@ -490,7 +490,7 @@ export interface LineageStep {
   sql?: string | null;
 }
 
-export interface NewTokenAnswer {
+export interface NewTokenResponse {
   id: string;
   token: string;
   user: string;
@@ -540,7 +540,7 @@ export interface Notebook {
   kind: "Notebook";
 }
 
-export interface NotebookAnswer {
+export interface NotebookResponse {
   slug: string;
   resource: Notebook;
   favourite: boolean;
@@ -549,7 +549,7 @@ export interface NotebookAnswer {
   editable: boolean;
 }
 
-export interface NotebookRunAnswer {
+export interface NotebookRunResponse {
   job: string;
   owner: string;
   succeeded: boolean;
@@ -654,7 +654,7 @@ export interface PartStatus {
   detail: string;
 }
 
-export interface PersonAnswer {
+export interface PersonResponse {
   name: string;
   displayName: string;
 }
@@ -761,16 +761,16 @@ export interface Report {
   kind: "Report";
 }
 
-export interface ReportAnswer {
+export interface ReportResponse {
   slug: string;
   resource: Report;
   version: number;
   owner: string;
   editable: boolean;
-  runs: ReportRunAnswer[];
+  runs: ReportRunResponse[];
 }
 
-export interface ReportRunAnswer {
+export interface ReportRunResponse {
   job: string;
   state: State;
   startedEpochMillis: number;
@@ -838,7 +838,7 @@ export interface ReportSummary {
   owner: string;
   suspended: boolean;
   nextEpochMillis?: number | null;
-  lastRun?: ReportRunAnswer | null;
+  lastRun?: ReportRunResponse | null;
 }
 
 export interface ResolveRequest {
@@ -872,7 +872,7 @@ export interface ResultPage {
   complete: boolean;
 }
 
-export interface RoleAnswer {
+export interface RoleResponse {
   name: string;
   members: string[];
   grants: RoleGrant[];
@@ -890,7 +890,7 @@ export interface RoleRequest {
   grants: RoleGrant[];
 }
 
-export interface RowsAnswer {
+export interface RowsResponse {
   columns: ResultColumn[];
   rows: unknown[][];
   truncated: boolean;
@@ -900,7 +900,7 @@ export interface RowsAnswer {
   freshness: Freshness;
 }
 
-export interface SavedQueryAnswer {
+export interface SavedQueryResponse {
   id: string;
   title: string;
   sql: string;
@@ -930,7 +930,7 @@ export interface SearchRebuild {
   objects: number;
 }
 
-export interface SessionAnswer {
+export interface SessionResponse {
   tenant: string;
   principal: string;
   displayName: string;
@@ -973,7 +973,7 @@ export interface StatementDescription {
   tableColumns?: Record<string, string[]> | null;
 }
 
-export interface StatusAnswer {
+export interface StatusResponse {
   ready: boolean;
   parts: PartStatus[];
 }
@@ -991,7 +991,7 @@ export interface SubmitQuery {
   async?: boolean | null;
 }
 
-export interface TableAnswer {
+export interface TableResponse {
   namespace: string;
   name: string;
   kind: RelationType;
@@ -1032,7 +1032,7 @@ export interface TableColumn {
   bytes?: number | null;
 }
 
-export interface TableReadersAnswer {
+export interface TableReadersResponse {
   days: number;
   reads: number;
   users: ReadingUser[];
@@ -1045,7 +1045,7 @@ export interface TextPart {
   found: boolean;
 }
 
-export interface TokenAnswer {
+export interface TokenResponse {
   id: string;
   user: string;
   label: string;
@@ -1065,7 +1065,7 @@ export interface UsedBy {
   title: string;
 }
 
-export interface VersionAnswer {
+export interface VersionResponse {
   version: number;
   savedBy: string;
   savedEpochMillis: number;
@@ -1134,7 +1134,7 @@ export interface Operations {
     path: { id: string };
     query: undefined;
     body: undefined;
-    response: JobAnswer;
+    response: JobResponse;
   };
   'DELETE /notebooks/{slug}': {
     path: { slug: string };
@@ -1194,7 +1194,7 @@ export interface Operations {
     path: undefined;
     query: { before?: string; limit?: number; user?: string };
     body: undefined;
-    response: AuditAnswer;
+    response: AuditResponse;
   };
   'GET /backup': {
     path: undefined;
@@ -1212,13 +1212,13 @@ export interface Operations {
     path: undefined;
     query: undefined;
     body: undefined;
-    response: CatalogAnswer;
+    response: CatalogResponse;
   };
   'GET /catalog/{namespace}/{table}': {
     path: { namespace: string; table: string };
     query: undefined;
     body: undefined;
-    response: TableAnswer;
+    response: TableResponse;
   };
   'GET /catalog/{namespace}/{table}/files': {
     path: { namespace: string; table: string };
@@ -1230,19 +1230,19 @@ export interface Operations {
     path: { namespace: string; table: string };
     query: { depth?: number };
     body: undefined;
-    response: LineageAnswer;
+    response: LineageResponse;
   };
   'GET /catalog/{namespace}/{table}/readers': {
     path: { namespace: string; table: string };
     query: undefined;
     body: undefined;
-    response: TableReadersAnswer;
+    response: TableReadersResponse;
   };
   'GET /catalog/{namespace}/{table}/sample': {
     path: { namespace: string; table: string };
     query: { limit?: number };
     body: undefined;
-    response: RowsAnswer;
+    response: RowsResponse;
   };
   'GET /catalog/{namespace}/{table}/snapshots': {
     path: { namespace: string; table: string };
@@ -1272,7 +1272,7 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    response: DashboardAnswer;
+    response: DashboardResponse;
   };
   'GET /dashboards/{slug}/filters/{filter}/options': {
     path: { filter: string; slug: string };
@@ -1296,7 +1296,7 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    response: VersionAnswer[];
+    response: VersionResponse[];
   };
   'GET /dashboards/{slug}/versions/{version}': {
     path: { slug: string; version: number };
@@ -1314,19 +1314,19 @@ export interface Operations {
     path: undefined;
     query: undefined;
     body: undefined;
-    response: HomeAnswer;
+    response: HomeResponse;
   };
   'GET /jobs': {
     path: undefined;
     query: { limit?: number; state?: string };
     body: undefined;
-    response: JobAnswer[];
+    response: JobResponse[];
   };
   'GET /jobs/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    response: JobAnswer;
+    response: JobResponse;
   };
   'GET /notebooks': {
     path: undefined;
@@ -1338,7 +1338,7 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    response: NotebookAnswer;
+    response: NotebookResponse;
   };
   'GET /notebooks/{slug}/background': {
     path: { slug: string };
@@ -1350,13 +1350,13 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    response: CommentAnswer[];
+    response: CommentResponse[];
   };
   'GET /notebooks/{slug}/people': {
     path: { slug: string };
     query: { q?: string };
     body: undefined;
-    response: PersonAnswer[];
+    response: PersonResponse[];
   };
   'GET /notebooks/{slug}/results': {
     path: { slug: string };
@@ -1368,13 +1368,13 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    response: NotebookRunAnswer;
+    response: NotebookRunResponse;
   };
   'GET /notebooks/{slug}/versions': {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    response: VersionAnswer[];
+    response: VersionResponse[];
   };
   'GET /notebooks/{slug}/versions/{version}': {
     path: { slug: string; version: number };
@@ -1416,7 +1416,7 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    response: ReportAnswer;
+    response: ReportResponse;
   };
   'GET /reports/{slug}/file': {
     path: { slug: string };
@@ -1446,25 +1446,25 @@ export interface Operations {
     path: undefined;
     query: undefined;
     body: undefined;
-    response: RoleAnswer[];
+    response: RoleResponse[];
   };
   'GET /roles/{name}': {
     path: { name: string };
     query: undefined;
     body: undefined;
-    response: RoleAnswer;
+    response: RoleResponse;
   };
   'GET /saved-queries': {
     path: undefined;
     query: undefined;
     body: undefined;
-    response: SavedQueryAnswer[];
+    response: SavedQueryResponse[];
   };
   'GET /saved-queries/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    response: SavedQueryAnswer;
+    response: SavedQueryResponse;
   };
   'GET /search': {
     path: undefined;
@@ -1476,25 +1476,25 @@ export interface Operations {
     path: undefined;
     query: undefined;
     body: undefined;
-    response: SessionAnswer;
+    response: SessionResponse;
   };
   'GET /status': {
     path: undefined;
     query: undefined;
     body: undefined;
-    response: StatusAnswer;
+    response: StatusResponse;
   };
   'GET /tokens': {
     path: undefined;
     query: undefined;
     body: undefined;
-    response: TokenAnswer[];
+    response: TokenResponse[];
   };
   'PATCH /catalog/{namespace}/{table}': {
     path: { namespace: string; table: string };
     query: undefined;
     body: DescriptionRequest;
-    response: TableAnswer;
+    response: TableResponse;
   };
   'POST /dashboards/{slug}/charts/{chart}/csv': {
     path: { chart: string; slug: string };
@@ -1506,7 +1506,7 @@ export interface Operations {
     path: { chart: string; slug: string };
     query: undefined;
     body: ChartDataRequest;
-    response: RowsAnswer;
+    response: RowsResponse;
   };
   'POST /dashboards/{slug}/charts/{chart}/excel': {
     path: { chart: string; slug: string };
@@ -1518,7 +1518,7 @@ export interface Operations {
     path: { chart: string; slug: string };
     query: undefined;
     body: Dashboard;
-    response: RowsAnswer;
+    response: RowsResponse;
   };
   'POST /dashboards/{slug}/check': {
     path: { slug: string };
@@ -1530,7 +1530,7 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: GuestRequest;
-    response: GuestAnswer;
+    response: GuestResponse;
   };
   'POST /dashboards/{slug}/pdf': {
     path: { slug: string };
@@ -1542,13 +1542,13 @@ export interface Operations {
     path: undefined;
     query: undefined;
     body: ExportRequest;
-    response: JobAnswer;
+    response: JobResponse;
   };
   'POST /jobs/{id}/retry': {
     path: { id: string };
     query: undefined;
     body: undefined;
-    response: JobAnswer;
+    response: JobResponse;
   };
   'POST /notebooks/{slug}/cells/{cell}/run': {
     path: { cell: string; slug: string };
@@ -1566,7 +1566,7 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: CommentRequest;
-    response: CommentAnswer;
+    response: CommentResponse;
   };
   'POST /queries': {
     path: undefined;
@@ -1596,13 +1596,13 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: undefined;
-    response: JobAnswer;
+    response: JobResponse;
   };
   'POST /saved-queries': {
     path: undefined;
     query: undefined;
     body: SavedQueryRequest;
-    response: SavedQueryAnswer;
+    response: SavedQueryResponse;
   };
   'POST /search/rebuild': {
     path: undefined;
@@ -1614,13 +1614,13 @@ export interface Operations {
     path: undefined;
     query: undefined;
     body: SessionRequest;
-    response: SessionAnswer;
+    response: SessionResponse;
   };
   'POST /tokens': {
     path: undefined;
     query: undefined;
     body: TokenRequest;
-    response: NewTokenAnswer;
+    response: NewTokenResponse;
   };
   'POST /uploads/preview': {
     path: undefined;
@@ -1644,7 +1644,7 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: Dashboard;
-    response: DashboardAnswer;
+    response: DashboardResponse;
   };
   'PUT /favourites/{kind}/{slug}': {
     path: { kind: ContentKind; slug: string };
@@ -1656,7 +1656,7 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: Notebook;
-    response: NotebookAnswer;
+    response: NotebookResponse;
   };
   'PUT /notebooks/{slug}/comments/{id}/resolved': {
     path: { id: string; slug: string };
@@ -1668,7 +1668,7 @@ export interface Operations {
     path: { slug: string };
     query: undefined;
     body: Report;
-    response: ReportAnswer;
+    response: ReportResponse;
   };
   'PUT /resources': {
     path: undefined;
@@ -1680,12 +1680,12 @@ export interface Operations {
     path: { name: string };
     query: undefined;
     body: RoleRequest;
-    response: RoleAnswer;
+    response: RoleResponse;
   };
   'PUT /saved-queries/{id}': {
     path: { id: string };
     query: undefined;
     body: SavedQueryRequest;
-    response: SavedQueryAnswer;
+    response: SavedQueryResponse;
   };
 }

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useLocation, useSearchParams } from 'wouter';
 import { loadDashboard } from '../../api/index.ts';
-import type { ChartSpec, DashboardAnswer, DashboardSpec } from '../../api/types.ts';
+import type { ChartSpec, DashboardResponse, DashboardSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
@@ -68,7 +68,7 @@ export function DashboardEditor({ slug }: { slug?: string }) {
 interface DraftEditorProps {
   user: string;
   /** The saved dashboard; undefined for a new dashboard. */
-  stored: DashboardAnswer | undefined;
+  stored: DashboardResponse | undefined;
   spec: DashboardSpec;
 }
 

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { WeirError } from '../../api/client.ts';
 import { checkDashboard, saveDashboard } from '../../api/index.ts';
-import type { DashboardAnswer } from '../../api/types.ts';
+import type { DashboardResponse } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { FileText, Plus, Redo2, Settings2, Type, Undo2 } from '../../ui/icons.ts';
@@ -17,7 +17,7 @@ import type { DashboardDraft } from './useDashboardDraft.ts';
 
 interface EditorHeaderProps {
   draft: DashboardDraft;
-  stored: DashboardAnswer | undefined;
+  stored: DashboardResponse | undefined;
   onAddChart: () => void;
   onAddText: () => void;
   onClose: () => void;
@@ -30,7 +30,7 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
   const [, navigate] = useLocation();
   const [yaml, setYaml] = useState(false);
   const slug = stored?.slug ?? '';
-  const leave = (response: DashboardAnswer) => {
+  const leave = (response: DashboardResponse) => {
     draft.discard();
     cacheSavedDashboard(client, response);
     navigate(`/d/${encodeURIComponent(response.slug)}`);

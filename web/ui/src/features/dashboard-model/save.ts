@@ -1,7 +1,7 @@
 import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query';
 import { WeirError } from '../../api/client.ts';
 import { listDashboards, loadDashboard, saveDashboard } from '../../api/index.ts';
-import type { ChartSpec, DashboardAnswer, DashboardSpec } from '../../api/types.ts';
+import type { ChartSpec, DashboardResponse, DashboardSpec } from '../../api/types.ts';
 import { createUnique, warehouseName } from '../resources/create.ts';
 import { nameFrom } from '../resources/names.ts';
 import { dashboardKey } from './keys.ts';
@@ -9,7 +9,7 @@ import { tabOf } from './layout.ts';
 import { addChart, emptySpec, resourceOf } from './spec.ts';
 
 /** Creates a dashboard under a name derived from its title. */
-export async function createDashboard(spec: DashboardSpec): Promise<DashboardAnswer> {
+export async function createDashboard(spec: DashboardSpec): Promise<DashboardResponse> {
   const taken = (await listDashboards()).map((dashboard) => dashboard.slug);
   return createUnique(nameFrom(spec.title, 'dashboard'), taken, (slug) =>
     saveDashboard(slug, resourceOf(slug, spec), 0),
@@ -17,7 +17,7 @@ export async function createDashboard(spec: DashboardSpec): Promise<DashboardAns
 }
 
 /** Updates the query cache after a save. Chart data is cached by chart name, and the SQL may have changed. */
-export function cacheSavedDashboard(client: QueryClient, response: DashboardAnswer) {
+export function cacheSavedDashboard(client: QueryClient, response: DashboardResponse) {
   client.removeQueries({ queryKey: ['chart', response.slug] });
   client.removeQueries({ queryKey: ['filter-options', response.slug] });
   client.setQueryData(dashboardKey(response.slug), response);
@@ -29,7 +29,7 @@ export function cacheSavedDashboard(client: QueryClient, response: DashboardAnsw
 export function useAddToDashboard() {
   const client = useQueryClient();
   return async (chart: ChartSpec, target: { slug: string } | { title: string }): Promise<string> => {
-    let response: DashboardAnswer;
+    let response: DashboardResponse;
     if ('slug' in target) {
       const old = await loadDashboard(target.slug);
       if (old.editable === false)

@@ -3,10 +3,10 @@ import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { loadHome } from '../../api/index.ts';
-import type { DashboardAnswer } from '../../api/types.ts';
+import type { DashboardResponse } from '../../api/types.ts';
 import { DashboardHeader } from './DashboardHeader.tsx';
 
-const DASHBOARD: DashboardAnswer = {
+const DASHBOARD: DashboardResponse = {
   slug: 'flights',
   favourite: false,
   version: 1,

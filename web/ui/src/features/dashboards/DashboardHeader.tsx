@@ -2,7 +2,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { Fragment, lazy, Suspense } from 'react';
 import { Link } from 'wouter';
 import { setFavourite } from '../../api/index.ts';
-import type { DashboardAnswer } from '../../api/types.ts';
+import type { DashboardResponse } from '../../api/types.ts';
 import { dateTime } from '../../ui/format.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { ChevronDown, Clock, Info, RefreshCw, Star } from '../../ui/icons.ts';
@@ -14,7 +14,7 @@ import { DashboardMenu } from './DashboardMenu.tsx';
 const AsOfPicker = lazy(() => import('./pickers.tsx').then((m) => ({ default: m.AsOfPicker })));
 
 interface DashboardHeaderProps {
-  dashboard: DashboardAnswer;
+  dashboard: DashboardResponse;
   asOf: string | null;
   onAsOf: (time: string | null) => void;
   onRefresh: () => void;

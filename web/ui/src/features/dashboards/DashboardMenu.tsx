@@ -2,7 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
 import { Link, useLocation, useSearchParams } from 'wouter';
 import { deleteDashboard, loadDashboardPdf } from '../../api/index.ts';
-import type { DashboardAnswer } from '../../api/types.ts';
+import type { DashboardResponse } from '../../api/types.ts';
 import { DeleteDialog } from '../../ui/DeleteDialog.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import {
@@ -29,7 +29,7 @@ const DashboardVersions = lazy(() =>
 );
 
 /** The actions on a dashboard: edit, copy, share, export and delete. */
-export function DashboardMenu({ dashboard }: { dashboard: DashboardAnswer }) {
+export function DashboardMenu({ dashboard }: { dashboard: DashboardResponse }) {
   const { slug, resource, editable } = dashboard;
   const [open, setOpen] = useState<'yaml' | 'versions' | 'share' | 'delete' | null>(null);
   const [, navigate] = useLocation();

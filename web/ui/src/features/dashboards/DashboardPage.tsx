@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { useSearchParams } from 'wouter';
 import { loadDashboard } from '../../api/index.ts';
-import type { ChartData, ChartSpec, DashboardAnswer, DashboardSpec, FilterSpec } from '../../api/types.ts';
+import type { ChartData, ChartSpec, DashboardResponse, DashboardSpec, FilterSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { Loading } from '../../ui/Loading.tsx';
@@ -50,7 +50,7 @@ export function DashboardPage({ slug, embedded = false }: DashboardPageProps) {
   return <DashboardView dashboard={dashboard.data} embedded={embedded} />;
 }
 
-function DashboardView({ dashboard, embedded }: { dashboard: DashboardAnswer; embedded: boolean }) {
+function DashboardView({ dashboard, embedded }: { dashboard: DashboardResponse; embedded: boolean }) {
   const { slug } = dashboard;
   const { spec } = dashboard.resource;
   const tab = useTab(spec);

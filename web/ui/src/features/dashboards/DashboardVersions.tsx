@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { listDashboardVersions, loadDashboardVersion, saveDashboard } from '../../api/index.ts';
-import type { DashboardAnswer } from '../../api/types.ts';
+import type { DashboardResponse } from '../../api/types.ts';
 import { cacheSavedDashboard } from '../dashboard-model/save.ts';
 import { changesBetween, resourceOf } from '../dashboard-model/spec.ts';
 import { VersionsDialog } from '../resources/VersionsDialog.tsx';
@@ -9,7 +9,7 @@ export function DashboardVersions({
   dashboard: { slug, resource, version, editable },
   onClose,
 }: {
-  dashboard: DashboardAnswer;
+  dashboard: DashboardResponse;
   onClose: () => void;
 }) {
   const client = useQueryClient();

@@ -1,7 +1,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { addGuest, removeGuests, saveDashboard } from '../../api/index.ts';
-import type { DashboardAnswer } from '../../api/types.ts';
+import type { DashboardResponse } from '../../api/types.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
@@ -12,7 +12,7 @@ import { RoleGrants } from '../sharing/RoleGrants.tsx';
 import { useCanShare, useRoles } from '../sharing/roles.ts';
 
 /** Edits the role grants of a dashboard and embeds it in other sites. */
-export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardAnswer; onClose: () => void }) {
+export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardResponse; onClose: () => void }) {
   const roles = useRoles();
   const client = useQueryClient();
   const { slug, resource, version } = dashboard;
@@ -45,7 +45,7 @@ export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardAnswer
 }
 
 interface EmbedFormProps {
-  dashboard: DashboardAnswer;
+  dashboard: DashboardResponse;
   roles: string[];
 }
 

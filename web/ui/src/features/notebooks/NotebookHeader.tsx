@@ -1,6 +1,6 @@
 import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { Notebook, NotebookAnswer, NotebookSpec } from '../../api/types.ts';
+import type { Notebook, NotebookResponse, NotebookSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime, timeOfDay } from '../../ui/format.ts';
 import { CircleCheck, Redo2, Undo2, X } from '../../ui/icons.ts';
@@ -28,7 +28,7 @@ function RunTimes({ status }: { status: Notebook['status'] }) {
 }
 
 interface HeaderProps {
-  notebook: NotebookAnswer;
+  notebook: NotebookResponse;
   spec: NotebookSpec;
   /** Null if the notebook is read-only. */
   editor: DraftHandle | null;

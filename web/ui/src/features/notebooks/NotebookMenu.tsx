@@ -2,7 +2,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
 import { useLocation } from 'wouter';
 import { checkNotebook, deleteNotebook } from '../../api/index.ts';
-import type { Notebook, NotebookAnswer, NotebookSpec } from '../../api/types.ts';
+import type { Notebook, NotebookResponse, NotebookSpec } from '../../api/types.ts';
 import { DeleteDialog } from '../../ui/DeleteDialog.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
@@ -24,7 +24,7 @@ const NotebookVersions = lazy(() =>
 );
 
 interface NotebookMenuProps {
-  notebook: NotebookAnswer;
+  notebook: NotebookResponse;
   /** The current spec, including unsaved changes. */
   spec: NotebookSpec;
   /** Replaces the spec; null if the notebook is read-only. */

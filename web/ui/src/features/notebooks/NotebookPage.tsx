@@ -2,7 +2,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Fragment, useCallback, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { useSearchParams } from 'wouter';
 import { loadNotebook } from '../../api/index.ts';
-import type { NotebookAnswer, NotebookCell, NotebookSpec, Session } from '../../api/types.ts';
+import type { NotebookResponse, NotebookCell, NotebookSpec, Session } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { ChartLine, FileText, Play, Plus, Terminal } from '../../ui/icons.ts';
@@ -69,7 +69,7 @@ export function NotebookPage({ slug }: { slug: string }) {
 }
 
 /** Shows the live, shared document, or the saved notebook until the live document has arrived. */
-function LiveNotebook({ notebook, session }: { notebook: NotebookAnswer; session: Session }) {
+function LiveNotebook({ notebook, session }: { notebook: NotebookResponse; session: Session }) {
   const editor = useNotebookDraft(notebook.slug, session);
   const { draft, view } = editor;
   return (
@@ -153,7 +153,7 @@ interface EditedChart {
 }
 
 interface NotebookViewProps {
-  notebook: NotebookAnswer;
+  notebook: NotebookResponse;
   spec: NotebookSpec;
   /** Null if the notebook is read-only. */
   editor: DraftHandle | null;

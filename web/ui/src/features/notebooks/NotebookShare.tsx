@@ -1,6 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { saveNotebook } from '../../api/index.ts';
-import type { NotebookAnswer, NotebookSpec } from '../../api/types.ts';
+import type { NotebookResponse, NotebookSpec } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { RoleGrants } from '../sharing/RoleGrants.tsx';
 import { useCanShare } from '../sharing/roles.ts';
@@ -8,7 +8,7 @@ import { resourceOf } from './notebook.ts';
 import { notebookKey } from './useNotebookDraft.ts';
 
 interface NotebookShareProps {
-  notebook: NotebookAnswer;
+  notebook: NotebookResponse;
   /** The current spec, including unsaved changes. */
   spec: NotebookSpec;
   onClose: () => void;

@@ -1,10 +1,10 @@
 import { listNotebookVersions, loadNotebookVersion } from '../../api/index.ts';
-import type { NotebookAnswer, NotebookSpec } from '../../api/types.ts';
+import type { NotebookResponse, NotebookSpec } from '../../api/types.ts';
 import { VersionsDialog } from '../resources/VersionsDialog.tsx';
 import { changesBetween } from './notebook.ts';
 
 interface NotebookVersionsProps {
-  notebook: NotebookAnswer;
+  notebook: NotebookResponse;
   /** The current spec, including unsaved changes. */
   spec: NotebookSpec;
   /** Replaces the spec; null if the notebook is read-only. */

@@ -7,8 +7,8 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.v1.CallerName;
 import dev.weir.contracts.query.v1.Filter;
-import dev.weir.contracts.query.v1.Question;
 import dev.weir.contracts.query.v1.Source;
+import dev.weir.contracts.query.v1.StatementRequest;
 import dev.weir.contracts.query.v1.Value;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class QueryRequestEncoder {
   private QueryRequestEncoder() {}
 
-  static Question encode(QueryRequest request) {
-    Question.Builder builder =
-        Question.newBuilder()
+  static StatementRequest encode(QueryRequest request) {
+    StatementRequest.Builder builder =
+        StatementRequest.newBuilder()
             .setCaller(caller(request.caller()))
             .setSql(request.sql())
             .setOrigin(source(request.origin()))

@@ -6,7 +6,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.v1.CallerName;
-import dev.weir.contracts.query.v1.Piece;
+import dev.weir.contracts.query.v1.Chunk;
 import dev.weir.contracts.query.v1.QueryDocument;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
 import dev.weir.contracts.query.v1.QueryName;
@@ -167,9 +167,9 @@ final class RemoteQuery implements QueryHandle {
     write(gateway.arrow(name()), out);
   }
 
-  private void write(BlockingClientCall<?, Piece> pieces, OutputStream out) throws IOException {
+  private void write(BlockingClientCall<?, Chunk> pieces, OutputStream out) throws IOException {
     try {
-      for (Piece piece = pieces.read(); piece != null; piece = pieces.read()) {
+      for (Chunk piece = pieces.read(); piece != null; piece = pieces.read()) {
         piece.getContent().writeTo(out);
       }
     } catch (StatusException e) {

@@ -8,9 +8,9 @@ import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.contracts.query.v1.LoadAnswer;
 import dev.weir.contracts.query.v1.LoadHead;
 import dev.weir.contracts.query.v1.LoadPart;
+import dev.weir.contracts.query.v1.LoadResponse;
 import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
@@ -45,7 +45,7 @@ public final class RemoteUploads implements FileUploads {
     return GatewayResponses.preview(send(head, upload.caller(), body).getPreview().getJson());
   }
 
-  private LoadAnswer send(LoadHead head, Caller caller, InputStream body) throws IOException {
+  private LoadResponse send(LoadHead head, Caller caller, InputStream body) throws IOException {
     LoadPart first = LoadPart.newBuilder().setHead(head).build();
     return send(
         body, failover.execute(caller, true, gateway -> open(gateway, first)), head.getPreview());
@@ -55,9 +55,9 @@ public final class RemoteUploads implements FileUploads {
    * Opens the upload call and waits for the gateway to accept it, so that the body remains unread
    * for a retry.
    */
-  private static BlockingClientCall<LoadPart, LoadAnswer> open(
+  private static BlockingClientCall<LoadPart, LoadResponse> open(
       QueryDoorBlockingV2Stub gateway, LoadPart head) throws StatusException {
-    BlockingClientCall<LoadPart, LoadAnswer> call = gateway.load();
+    BlockingClientCall<LoadPart, LoadResponse> call = gateway.load();
     try {
       boolean unused = call.write(head);
       if (call.read() == null) {
@@ -71,8 +71,8 @@ public final class RemoteUploads implements FileUploads {
     }
   }
 
-  private static LoadAnswer send(
-      InputStream body, BlockingClientCall<LoadPart, LoadAnswer> call, boolean preview)
+  private static LoadResponse send(
+      InputStream body, BlockingClientCall<LoadPart, LoadResponse> call, boolean preview)
       throws IOException {
     boolean ended = false;
     boolean accepting = true;
@@ -86,7 +86,7 @@ public final class RemoteUploads implements FileUploads {
                 LoadPart.newBuilder().setContent(UnsafeByteOperations.unsafeWrap(part)).build());
       }
       call.halfClose();
-      LoadAnswer response = call.read();
+      LoadResponse response = call.read();
       ended = true;
       if (response == null) {
         throw missingResponse();

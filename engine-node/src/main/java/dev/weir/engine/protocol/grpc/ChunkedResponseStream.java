@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.grpc;
 
 import com.google.protobuf.ByteString;
-import dev.weir.contracts.query.v1.Piece;
+import dev.weir.contracts.query.v1.Chunk;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -14,12 +14,12 @@ import java.io.OutputStream;
 final class ChunkedResponseStream extends OutputStream {
   private static final int CHUNK_BYTES = 256 << 10;
 
-  private final ServerCallStreamObserver<Piece> client;
+  private final ServerCallStreamObserver<Chunk> client;
   private final byte[] chunk = new byte[CHUNK_BYTES];
   private int filled;
 
   /** Must be called on the gRPC call's thread before the handler returns. */
-  ChunkedResponseStream(ServerCallStreamObserver<Piece> client) {
+  ChunkedResponseStream(ServerCallStreamObserver<Chunk> client) {
     this.client = client;
     client.setOnReadyHandler(this::wake);
     client.setOnCancelHandler(this::wake);
@@ -61,7 +61,7 @@ final class ChunkedResponseStream extends OutputStream {
 
   private void send() throws IOException {
     awaitReady();
-    client.onNext(Piece.newBuilder().setContent(ByteString.copyFrom(chunk, 0, filled)).build());
+    client.onNext(Chunk.newBuilder().setContent(ByteString.copyFrom(chunk, 0, filled)).build());
     filled = 0;
   }
 

@@ -15,19 +15,19 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.v1.CallerName;
 import dev.weir.contracts.query.v1.CancelResponse;
+import dev.weir.contracts.query.v1.Chunk;
 import dev.weir.contracts.query.v1.DescriptionDocument;
 import dev.weir.contracts.query.v1.HistoryDocument;
 import dev.weir.contracts.query.v1.HistoryRequest;
-import dev.weir.contracts.query.v1.LoadAnswer;
 import dev.weir.contracts.query.v1.LoadHead;
 import dev.weir.contracts.query.v1.LoadPart;
-import dev.weir.contracts.query.v1.Piece;
+import dev.weir.contracts.query.v1.LoadResponse;
 import dev.weir.contracts.query.v1.PreviewDocument;
 import dev.weir.contracts.query.v1.QueryDocument;
 import dev.weir.contracts.query.v1.QueryDoorGrpc;
 import dev.weir.contracts.query.v1.QueryName;
-import dev.weir.contracts.query.v1.Question;
 import dev.weir.contracts.query.v1.RowsRequest;
+import dev.weir.contracts.query.v1.StatementRequest;
 import dev.weir.contracts.query.v1.UsesDocument;
 import dev.weir.contracts.query.v1.UsesRequest;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -76,17 +76,17 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
   }
 
   @Override
-  public void submit(Question request, StreamObserver<QueryDocument> client) {
+  public void submit(StatementRequest request, StreamObserver<QueryDocument> client) {
     accept(client, () -> document(gateway.submit(QueryRequestDecoder.request(request)).status()));
   }
 
   @Override
-  public void run(Question request, StreamObserver<QueryDocument> client) {
+  public void run(StatementRequest request, StreamObserver<QueryDocument> client) {
     accept(client, () -> document(gateway.run(QueryRequestDecoder.request(request)).status()));
   }
 
   @Override
-  public void describe(Question request, StreamObserver<DescriptionDocument> client) {
+  public void describe(StatementRequest request, StreamObserver<DescriptionDocument> client) {
     accept(
         client,
         () ->
@@ -163,7 +163,7 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
   }
 
   @Override
-  public void jsonRows(RowsRequest request, StreamObserver<Piece> client) {
+  public void jsonRows(RowsRequest request, StreamObserver<Chunk> client) {
     stream(
         client,
         out ->
@@ -172,7 +172,7 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
   }
 
   @Override
-  public void arrow(QueryName name, StreamObserver<Piece> client) {
+  public void arrow(QueryName name, StreamObserver<Chunk> client) {
     stream(client, out -> find(name).writeArrow(out));
   }
 
@@ -180,8 +180,8 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
     void writeTo(ChunkedResponseStream out) throws IOException;
   }
 
-  private void stream(StreamObserver<Piece> client, ResponseWriter writer) {
-    ServerCallStreamObserver<Piece> call = (ServerCallStreamObserver<Piece>) client;
+  private void stream(StreamObserver<Chunk> client, ResponseWriter writer) {
+    ServerCallStreamObserver<Chunk> call = (ServerCallStreamObserver<Chunk>) client;
     ChunkedResponseStream out = new ChunkedResponseStream(call);
     runAsync(
         call,
@@ -192,8 +192,8 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
   }
 
   @Override
-  public StreamObserver<LoadPart> load(StreamObserver<LoadAnswer> client) {
-    ServerCallStreamObserver<LoadAnswer> call = (ServerCallStreamObserver<LoadAnswer>) client;
+  public StreamObserver<LoadPart> load(StreamObserver<LoadResponse> client) {
+    ServerCallStreamObserver<LoadResponse> call = (ServerCallStreamObserver<LoadResponse>) client;
     LoadReceiver file = new LoadReceiver(call);
     if (draining) {
       client.onError(GatewayDraining.rejection());
@@ -209,7 +209,7 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
                 "the first message of an upload must be its header",
                 "Upload the file with a Weir client.");
           }
-          client.onNext(LoadAnswer.getDefaultInstance());
+          client.onNext(LoadResponse.getDefaultInstance());
           client.onNext(accept(first.getHead(), file));
           client.onCompleted();
           lastRequestNanos = System.nanoTime();
@@ -217,14 +217,14 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
     return file;
   }
 
-  private LoadAnswer accept(LoadHead head, InputStream file) throws IOException {
+  private LoadResponse accept(LoadHead head, InputStream file) throws IOException {
     if (head.getPreview()) {
       ByteString preview = json(uploads.preview(upload(head), file));
-      return LoadAnswer.newBuilder()
+      return LoadResponse.newBuilder()
           .setPreview(PreviewDocument.newBuilder().setJson(preview))
           .build();
     }
-    return LoadAnswer.newBuilder().setQuery(document(uploads.load(upload(head), file))).build();
+    return LoadResponse.newBuilder().setQuery(document(uploads.load(upload(head), file))).build();
   }
 
   private static FileUpload upload(LoadHead head) {

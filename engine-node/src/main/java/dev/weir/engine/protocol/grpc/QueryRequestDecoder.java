@@ -8,8 +8,8 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.v1.CallerName;
 import dev.weir.contracts.query.v1.Filter;
-import dev.weir.contracts.query.v1.Question;
 import dev.weir.contracts.query.v1.Source;
+import dev.weir.contracts.query.v1.StatementRequest;
 import dev.weir.contracts.query.v1.Value;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -31,7 +31,7 @@ final class QueryRequestDecoder {
    *
    * @throws WeirException BAD_REQUEST for a message that no component of this release would send
    */
-  static QueryRequest request(Question message) {
+  static QueryRequest request(StatementRequest message) {
     try {
       return new QueryRequest(
               caller(message.getCaller()),
