@@ -115,7 +115,7 @@ describe('loading a file into a table', () => {
     await page
       .getByLabel('File to load')
       .setInputFiles(csv('id,name,born\n3,Edsger,1930-05-11\n4,Alan,soon\n'));
-    await page.getByRole('alert').getByText("'soon' is no DATE").waitFor();
+    await page.getByRole('alert').getByText("'soon' is not a valid DATE").waitFor();
     await screenshot(page, 'upload-narrow-dark');
     await page.getByRole('combobox', { name: 'On invalid row' }).selectOption('report');
     await page.getByRole('button', { name: 'Load', exact: true }).click();
