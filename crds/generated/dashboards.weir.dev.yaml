@@ -43,40 +43,42 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: Charts over the tables of a warehouse, and the filters that narrow
-          them.
+        description: A set of charts and filters over the tables of a warehouse.
         properties:
           spec:
             properties:
               charts:
-                description: What is shown.
+                description: Charts of the dashboard.
                 items:
                   properties:
                     columns:
-                      description: Columns of a Table, in order; every column when
-                        absent.
+                      description: Columns that a Table chart shows, in order. Defaults
+                        to all columns.
                       items:
                         properties:
                           bar:
                             default: false
-                            description: Draw a bar behind each value.
+                            description: Whether to show a bar behind each value,
+                              proportional to its size.
                             type: boolean
                           format:
-                            description: How its values are written.
+                            description: Display format of the column's values.
                             properties:
                               compact:
                                 default: false
-                                description: Write 2.54 M in place of 2,540,000.
+                                description: Whether to abbreviate large numbers,
+                                  for example 2.54 M instead of 2,540,000.
                                 type: boolean
                               decimals:
-                                description: Digits behind the point; as needed when
-                                  absent.
+                                description: Number of decimal places. Chosen automatically
+                                  if omitted.
                                 maximum: 10.0
                                 minimum: 0.0
                                 type: integer
                               kind:
                                 default: Number
-                                description: What the value means.
+                                description: Kind of value, which determines how it
+                                  is displayed.
                                 enum:
                                 - Bytes
                                 - Date
@@ -87,19 +89,19 @@ spec:
                                 - Percent
                                 type: string
                               unit:
-                                description: Written behind the value. When `kind`
-                                  is Money, the currency as an ISO 4217 code; no currency
-                                  sign when absent.
+                                description: Unit displayed after the value. If `kind`
+                                  is Money, the ISO 4217 currency code; no currency
+                                  symbol is shown if omitted.
                                 maxLength: 20
                                 type: string
                             type: object
                           name:
-                            description: Column of the result.
+                            description: Name of a column in the query result.
                             maxLength: 255
                             minLength: 1
                             type: string
                           title:
-                            description: Heading; the name when absent.
+                            description: Column header. Defaults to the column name.
                             maxLength: 200
                             type: string
                         required:
@@ -108,16 +110,17 @@ spec:
                       maxItems: 100
                       type: array
                     crossFilter:
-                      description: What clicking a mark does; nothing when absent.
+                      description: The dashboard filter to set when a user clicks
+                        a mark. If omitted, clicks have no effect.
                       properties:
                         field:
-                          description: Column of the chart's result whose value is
-                            taken.
+                          description: Column of the chart's result that provides
+                            the filter value.
                           maxLength: 255
                           minLength: 1
                           type: string
                         filter:
-                          description: Name of the filter that is set.
+                          description: Name of the dashboard filter to set.
                           maxLength: 63
                           minLength: 1
                           pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
@@ -127,73 +130,77 @@ spec:
                       - filter
                       type: object
                     encoding:
-                      description: Which column means what. Only a Table needs none.
+                      description: Maps result columns to the chart's axes and other
+                        visual channels. Required for all types except Table and Text.
                       properties:
                         color:
-                          description: Column whose values choose the colour of a
-                            mark.
+                          description: Column whose values determine the color of
+                            each mark.
                           type: string
                         compare:
-                          description: 'Column that the figure is compared with: BigNumber
-                            shows it small behind the subtitle (first row), Bar as
-                            a dashed line (first row), TimeSeries as a dashed line.'
+                          description: Column with a comparison value. BigNumber shows
+                            its first row after the subtitle, Bar shows its first
+                            row as a dashed line, and TimeSeries shows it as a dashed
+                            series.
                           type: string
                         label:
-                          description: Column that is written beside a mark in place
-                            of `x`.
+                          description: Column that labels each mark instead of `x`.
                           type: string
                         series:
                           description: Column whose values split the rows into series.
                           type: string
                         size:
-                          description: Column whose values choose the size of a mark
-                            (Scatter, PointMap).
+                          description: Column whose values determine the size of each
+                            mark (Scatter, PointMap).
                           type: string
                         value:
-                          description: Column of the figure (BigNumber, first row),
-                            of the colour (HeatMap, PointMap, RegionMap) or of the
-                            slice (Pie).
+                          description: 'Column with the measure: the displayed number
+                            (BigNumber, first row), the color scale (HeatMap, PointMap,
+                            RegionMap) or the slice size (Pie).'
                           type: string
                         values:
-                          description: 'Additional measures: a PivotTable shows them
-                            beside `value`, other types report them as not shown.'
+                          description: Additional measure columns. A PivotTable shows
+                            them next to `value`; other chart types list them as not
+                            shown.
                           items:
                             type: string
                           maxItems: 20
                           type: array
                         x:
-                          description: Column along the horizontal axis; where a bin
-                            starts (Histogram); time of the sparkline (BigNumber);
-                            longitude (PointMap); English name or ISO code of a country
-                            (RegionMap).
+                          description: 'Column for the horizontal axis. Histogram:
+                            the lower bound of a bin. BigNumber: the time axis of
+                            the sparkline. PointMap: the longitude. RegionMap: the
+                            English name or ISO code of a country.'
                           type: string
                         "y":
-                          description: 'Columns along the vertical axis: one series
-                            each. HeatMap: the first names the row. Histogram: the
-                            first is the count. TimeSeries with several: the first
-                            is drawn as bars, the others as lines. BigNumber: the
-                            first is the sparkline. PointMap: the first is the latitude.
-                            PivotTable: each is a row header.'
+                          description: 'Columns for the vertical axis, one series
+                            each. HeatMap: the first labels the rows. Histogram: the
+                            first is the count. TimeSeries: with several columns,
+                            the first is shown as bars and the others as lines. BigNumber:
+                            the first is the sparkline. PointMap: the first is the
+                            latitude. PivotTable: each is a row header.'
                           items:
                             type: string
                           maxItems: 20
                           type: array
                       type: object
                     format:
-                      description: How values are written.
+                      description: Display format of the chart's values.
                       properties:
                         compact:
                           default: false
-                          description: Write 2.54 M in place of 2,540,000.
+                          description: Whether to abbreviate large numbers, for example
+                            2.54 M instead of 2,540,000.
                           type: boolean
                         decimals:
-                          description: Digits behind the point; as needed when absent.
+                          description: Number of decimal places. Chosen automatically
+                            if omitted.
                           maximum: 10.0
                           minimum: 0.0
                           type: integer
                         kind:
                           default: Number
-                          description: What the value means.
+                          description: Kind of value, which determines how it is displayed.
                           enum:
                           - Bytes
                           - Date
@@ -204,18 +211,19 @@ spec:
                           - Percent
                           type: string
                         unit:
-                          description: Written behind the value. When `kind` is Money,
-                            the currency as an ISO 4217 code; no currency sign when
-                            absent.
+                          description: Unit displayed after the value. If `kind` is
+                            Money, the ISO 4217 currency code; no currency symbol
+                            is shown if omitted.
                           maxLength: 20
                           type: string
                       type: object
                     horizontal:
                       default: false
-                      description: Draw bars from left to right.
+                      description: Whether bars are horizontal.
                       type: boolean
                     ignoreFilters:
-                      description: Names of filters that do not narrow this chart.
+                      description: Names of dashboard filters that do not apply to
+                        this chart.
                       items:
                         maxLength: 63
                         minLength: 1
@@ -223,60 +231,62 @@ spec:
                       maxItems: 30
                       type: array
                     limit:
-                      description: Show only the first so many values of `x` (Bar,
-                        Line, Area, TimeSeries, HeatMap, PivotTable), slices (Pie)
-                        or rows (other types); the chart reports what it omits.
+                      description: Maximum number of `x` values (Bar, Line, Area,
+                        TimeSeries, HeatMap, PivotTable), slices (Pie) or rows (other
+                        types) to show. The chart indicates when data is omitted.
                       maximum: 100000.0
                       minimum: 1.0
                       type: integer
                     name:
-                      description: Unique among the charts of the dashboard.
+                      description: Name of the chart, unique within the dashboard.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     query:
-                      description: Name of the query whose rows it shows. This or
-                        `sql`.
+                      description: Name of the entry in `queries` that provides the
+                        chart's data. Mutually exclusive with `sql`.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     sql:
-                      description: A query of its own. This or `query`.
+                      description: Inline SQL query that provides the chart's data.
+                        Mutually exclusive with `query`.
                       maxLength: 100000
                       minLength: 1
                       type: string
                     stacked:
                       default: false
-                      description: Stack the series (Area, Bar, TimeSeries).
+                      description: Whether to stack the series (Area, Bar, TimeSeries).
                       type: boolean
                     subtitle:
-                      description: Small print beside the heading.
+                      description: Secondary text shown next to the title.
                       maxLength: 200
                       type: string
                     tab:
-                      description: Name of the tab that it stands on; the first when
-                        absent.
+                      description: Name of the tab that shows the chart. Defaults
+                        to the first tab.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     text:
-                      description: Markdown that is shown (Text).
+                      description: Markdown content of a Text chart.
                       maxLength: 10000
                       minLength: 1
                       type: string
                     threshold:
-                      description: Marks at or beyond it are drawn in the exception
-                        colour, along x (Histogram) or y.
+                      description: Marks at or above this value are highlighted in
+                        the warning color. Applies to `x` for a Histogram and to `y`
+                        otherwise.
                       type: number
                     title:
-                      description: Heading; the name when absent.
+                      description: Title of the chart. Defaults to the name.
                       maxLength: 200
                       type: string
                     type:
-                      description: How the rows are drawn.
+                      description: Type of visualization.
                       enum:
                       - Area
                       - Bar
@@ -305,17 +315,17 @@ spec:
                   x-kubernetes-validations:
                   - message: exactly one of query and sql must be given
                     rule: self.type == 'Text' || has(self.query) != has(self.sql)
-                  - message: text is what a chart of type Text shows, and no other
+                  - message: text is required for a chart of type Text and not allowed
+                      for other types
                     rule: (self.type == 'Text') == has(self.text)
-                  - message: 'a chart of type Text has no rows: leave out query and
-                      sql'
+                  - message: a chart of type Text must not have query or sql
                     rule: self.type != 'Text' || (!has(self.query) && !has(self.sql))
                 maxItems: 100
                 minItems: 1
                 type: array
               computeClusterRef:
-                description: The ComputeCluster that runs the queries; the warehouse's
-                  default when absent.
+                description: The ComputeCluster that runs the queries. Defaults to
+                  the warehouse's default cluster.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -327,49 +337,53 @@ spec:
                 - name
                 type: object
               description:
-                description: What it is for, as Markdown.
+                description: Description of the dashboard, in Markdown.
                 maxLength: 10000
                 type: string
               filters:
-                description: Controls above the charts.
+                description: Filter controls shown above the charts.
                 items:
                   properties:
                     default:
-                      description: 'What it is set to at first; absent: all.'
+                      description: Initial selection. If omitted, the filter initially
+                        matches all rows.
                       properties:
                         max:
-                          description: 'Highest value or last day, included; absent:
-                            no bound.'
+                          description: Inclusive upper bound or last day; unbounded
+                            if omitted.
                           maxLength: 100
                           type: string
                         min:
-                          description: 'Lowest value or first day, included; absent:
-                            no bound. A day may move with the calendar: `today-6d`,
-                            `month`, `month-1m`, `year`.'
+                          description: Inclusive lower bound or first day; unbounded
+                            if omitted. A day can be relative, such as `today-6d`,
+                            `month`, `month-1m` or `year`.
                           maxLength: 100
                           type: string
                         values:
-                          description: Chosen values; none means all (Values).
+                          description: Initially selected values of a Values filter.
+                            An empty list selects all values.
                           items:
                             type: string
                           maxItems: 1000
                           type: array
                       type: object
                     format:
-                      description: How its values are written.
+                      description: Display format of the filter's values.
                       properties:
                         compact:
                           default: false
-                          description: Write 2.54 M in place of 2,540,000.
+                          description: Whether to abbreviate large numbers, for example
+                            2.54 M instead of 2,540,000.
                           type: boolean
                         decimals:
-                          description: Digits behind the point; as needed when absent.
+                          description: Number of decimal places. Chosen automatically
+                            if omitted.
                           maximum: 10.0
                           minimum: 0.0
                           type: integer
                         kind:
                           default: Number
-                          description: What the value means.
+                          description: Kind of value, which determines how it is displayed.
                           enum:
                           - Bytes
                           - Date
@@ -380,31 +394,31 @@ spec:
                           - Percent
                           type: string
                         unit:
-                          description: Written behind the value. When `kind` is Money,
-                            the currency as an ISO 4217 code; no currency sign when
-                            absent.
+                          description: Unit displayed after the value. If `kind` is
+                            Money, the ISO 4217 currency code; no currency symbol
+                            is shown if omitted.
                           maxLength: 20
                           type: string
                       type: object
                     name:
-                      description: Unique among the filters of the dashboard.
+                      description: Name of the filter, unique within the dashboard.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     targets:
-                      description: Columns that it restricts. The choices offered
-                        are those of the first.
+                      description: Table columns that the filter applies to. The selectable
+                        values come from the first column.
                       items:
                         properties:
                           column:
-                            description: Its column.
+                            description: Name of the column to filter on.
                             maxLength: 255
                             minLength: 1
                             type: string
                           table:
-                            description: '`table` in the dashboard''s namespace, or
-                              `namespace.table`.'
+                            description: 'Table name: `namespace.table`, or `table`
+                              in the dashboard''s SQL namespace.'
                             maxLength: 255
                             minLength: 1
                             type: string
@@ -416,11 +430,12 @@ spec:
                       minItems: 1
                       type: array
                     title:
-                      description: Label; the name when absent.
+                      description: Label of the filter. Defaults to the name.
                       maxLength: 200
                       type: string
                     type:
-                      description: What a reader chooses.
+                      description: 'Type of control: a list of values (Values), a
+                        numeric range (Range) or a date range (DateRange).'
                       enum:
                       - DateRange
                       - Range
@@ -434,17 +449,20 @@ spec:
                 maxItems: 30
                 type: array
               folder:
-                description: Folder in which the web app lists it; nested by `/`.
+                description: Folder in which the web app lists the dashboard. Use
+                  `/` for nested folders.
                 maxLength: 200
                 type: string
               grants:
-                description: Roles that may see it, and change it with `Update`. When
-                  absent, everybody sees it and only its owner and administrators
-                  change it. Rows are always those that the reader may see.
+                description: Roles that may view the dashboard, or edit it with `Update`.
+                  If omitted, all users may view it and only its owner and administrators
+                  may edit it. Viewers always see only the rows that their own privileges
+                  allow.
                 items:
                   properties:
                     privileges:
-                      description: '`Select`: see it. `Update`: see and change it.'
+                      description: 'Privileges of the role: `Select` to view, `Update`
+                        to view and edit.'
                       items:
                         enum:
                         - Select
@@ -454,8 +472,7 @@ spec:
                       minItems: 1
                       type: array
                     role:
-                      description: A role, by the name that the warehouse has for
-                        it.
+                      description: Name of a role in the warehouse.
                       maxLength: 255
                       minLength: 1
                       type: string
@@ -466,8 +483,8 @@ spec:
                 maxItems: 100
                 type: array
               layout:
-                description: Where the charts stand; a chart that is not named follows
-                  below, half as wide as the page.
+                description: Position and size of the charts. Charts that are not
+                  listed are placed below, at half the page width.
                 items:
                   properties:
                     chart:
@@ -477,22 +494,22 @@ spec:
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     h:
-                      description: Rows.
+                      description: Height in grid rows.
                       maximum: 1000.0
                       minimum: 1.0
                       type: integer
                     w:
-                      description: Columns.
+                      description: Width in grid columns, of which there are 12.
                       maximum: 12.0
                       minimum: 1.0
                       type: integer
                     x:
-                      description: First column, from 0.
+                      description: Leftmost grid column, from 0 to 11.
                       maximum: 11.0
                       minimum: 0.0
                       type: integer
                     "y":
-                      description: First row, from 0.
+                      description: Topmost grid row, starting at 0.
                       maximum: 10000.0
                       minimum: 0.0
                       type: integer
@@ -504,29 +521,29 @@ spec:
                   - "y"
                   type: object
                   x-kubernetes-validations:
-                  - message: x + w must be at most 12, the columns of the grid
+                  - message: x + w must be at most 12, the number of grid columns
                     rule: self.x + self.w <= 12
                 maxItems: 100
                 type: array
               namespace:
                 default: default
-                description: SQL namespace in which unqualified names are looked up.
+                description: SQL namespace used to resolve unqualified table names.
                 maxLength: 255
                 minLength: 1
                 type: string
               queries:
-                description: Queries that charts share.
+                description: Named queries that several charts can share.
                 items:
                   properties:
                     name:
-                      description: Unique among the queries of the dashboard.
+                      description: Name of the query, unique within the dashboard.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     sql:
-                      description: 'One SELECT, plain SQL. Filters need no place in
-                        it: they narrow the tables it reads.'
+                      description: A single SELECT statement. It needs no placeholders
+                        for filters, which are applied to the tables that it reads.
                       maxLength: 100000
                       minLength: 1
                       type: string
@@ -537,28 +554,29 @@ spec:
                 maxItems: 100
                 type: array
               refresh:
-                description: When an open dashboard asks again.
+                description: Automatic refresh of an open dashboard.
                 properties:
                   everySeconds:
                     default: 0
-                    description: 'Seconds between two rounds; 0: only when a reader
-                      asks or a table has a new snapshot.'
+                    description: Refresh interval in seconds. With 0, the dashboard
+                      refreshes only on request or when a table has a new snapshot.
                     maximum: 86400.0
                     minimum: 0.0
                     type: integer
                 type: object
               tabs:
-                description: Tabs, from left to right; without them there is one page.
+                description: Tabs, from left to right. Without tabs, the dashboard
+                  is a single page.
                 items:
                   properties:
                     name:
-                      description: Unique among the tabs of the dashboard.
+                      description: Name of the tab, unique within the dashboard.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     title:
-                      description: What is written on it; the name when absent.
+                      description: Label of the tab. Defaults to the name.
                       maxLength: 200
                       type: string
                   required:
@@ -567,12 +585,12 @@ spec:
                 maxItems: 20
                 type: array
               title:
-                description: Heading.
+                description: Title of the dashboard.
                 maxLength: 200
                 minLength: 1
                 type: string
               warehouseRef:
-                description: The Warehouse whose tables are read.
+                description: The Warehouse whose tables the dashboard queries.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -597,16 +615,16 @@ spec:
             - message: filters must have different names
               rule: '!has(self.filters) || self.filters.all(a, self.filters.exists_one(b,
                 b.name == a.name))'
-            - message: a chart names a query that is not among queries
+            - message: a chart references a query that is not defined in queries
               rule: self.charts.all(c, !has(c.query) || (has(self.queries) && self.queries.exists(q,
                 q.name == c.query)))
-            - message: layout names a chart that is not among charts
+            - message: layout references a chart that is not defined in charts
               rule: '!has(self.layout) || self.layout.all(l, self.charts.exists(c,
                 c.name == l.chart))'
-            - message: a cross-filter names a filter that is not among filters
+            - message: a cross-filter references a filter that is not defined in filters
               rule: self.charts.all(c, !has(c.crossFilter) || (has(self.filters) &&
                 self.filters.exists(f, f.name == c.crossFilter.filter)))
-            - message: ignoreFilters names a filter that is not among filters
+            - message: ignoreFilters references a filter that is not defined in filters
               rule: self.charts.all(c, !has(c.ignoreFilters) || c.ignoreFilters.all(i,
                 has(self.filters) && self.filters.exists(f, f.name == i)))
           status:
@@ -614,30 +632,32 @@ spec:
               observedGeneration: -1
             properties:
               charts:
-                description: How many charts it shows.
+                description: Number of charts.
                 type: integer
               conditions:
-                description: '`Ready`, `Accepted`, `ResolvedRefs`.'
+                description: 'Current conditions: `Ready`, `Accepted` and `ResolvedRefs`.'
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When `status` last changed, as RFC 3339 in UTC.
+                      description: Time at which `status` last changed, in RFC 3339
+                        format and UTC.
                       type: string
                     message:
-                      description: Why, and what to do, for people.
+                      description: Human-readable explanation of the status, with
+                        the next step if there is one.
                       type: string
                     observedGeneration:
-                      description: The generation of the specification that was observed.
+                      description: The `metadata.generation` that this condition describes.
                       type: integer
                     reason:
-                      description: Why, as one CamelCase word for programs.
+                      description: Machine-readable reason for the status, in CamelCase.
                       type: string
                     status:
-                      description: '`True`, `False` or `Unknown`.'
+                      description: 'Status of the condition: `True`, `False` or `Unknown`.'
                       type: string
                     type:
-                      description: 'What is observed: `Ready` and the parts that it
-                        is made of.'
+                      description: Type of the condition, such as `Ready`, `Accepted`
+                        or `ResolvedRefs`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -648,16 +668,17 @@ spec:
                   type: object
                 type: array
               lastError:
-                description: The last failure of one of its queries.
+                description: Message of the most recent error, such as an invalid
+                  query.
                 type: string
               observedGeneration:
-                description: The generation that this status is about.
+                description: The `metadata.generation` that this status describes.
                 type: integer
               queries:
-                description: How many queries it runs.
+                description: Number of queries, including inline queries.
                 type: integer
               url:
-                description: Where it is seen.
+                description: URL of the dashboard in the web app.
                 type: string
             type: object
         required:

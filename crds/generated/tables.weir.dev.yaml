@@ -43,36 +43,36 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'A table of a warehouse: its columns, its key, how it is stored
-          and for how long.'
+        description: 'A table in a warehouse: its columns, primary key, storage layout
+          and retention.'
         properties:
           spec:
             properties:
               columns:
-                description: In order. One that is added here is added to the table;
-                  one that is removed or retyped is refused, because data would be
-                  lost.
+                description: Columns of the table, in order. Adding a nullable column
+                  here adds it to the table. Removing a column or changing its type
+                  is rejected, because data would be lost.
                 items:
                   properties:
                     default:
                       description: SQL literal for rows that were written without
-                        the column.
+                        this column. Not implemented yet.
                       maxLength: 1000
                       type: string
                     doc:
-                      description: What the column means.
+                      description: Description of the column.
                       maxLength: 10000
                       type: string
                     name:
-                      description: Unique in the table; case does not tell two names
-                        apart.
+                      description: Name of the column, unique within the table ignoring
+                        case.
                       maxLength: 255
                       minLength: 1
                       type: string
                     nullable:
                       default: true
-                      description: Whether a row may lack a value. Never for the primary
-                        key.
+                      description: Whether the column may contain NULL. Primary key
+                        columns are never nullable.
                       type: boolean
                     type:
                       description: 'SQL type: `BOOLEAN`, `INTEGER`, `BIGINT`, `FLOAT`,
@@ -91,29 +91,32 @@ spec:
                 type: array
               deletionPolicy:
                 default: Retain
-                description: What becomes of the data when this resource is deleted.
+                description: Whether the table and its data are kept (Retain) or dropped
+                  (Delete) when this resource is deleted.
                 enum:
                 - Delete
                 - Retain
                 type: string
               description:
-                description: What a row of it is.
+                description: Description of the table, shown in the catalog.
                 maxLength: 10000
                 type: string
               load:
-                description: Files that fill the table while it is empty; loaded once.
+                description: Files with initial data. Each is loaded once, and only
+                  if the table was empty before the first load.
                 items:
                   properties:
                     columns:
-                      description: Columns of the file, in the order of the table's;
-                        by name when absent. For files without a header.
+                      description: Table columns that the file's columns are loaded
+                        into, by position. Use it for files without a header. If omitted,
+                        columns are matched by name.
                       items:
                         type: string
                       maxItems: 10000
                       type: array
                     format:
-                      description: How it is written; by the ending of its name when
-                        absent.
+                      description: File format. Inferred from the file extension if
+                        omitted.
                       enum:
                       - Csv
                       - Json
@@ -123,28 +126,29 @@ spec:
                     options:
                       additionalProperties:
                         type: string
-                      description: 'How to read it, by the names of the COPY statement:
-                        `delimiter`, `header`, `nullstr`, `dateformat`.'
+                      description: Options for reading the file, named as in the COPY
+                        statement, such as `delimiter`, `header`, `nullstr` or `dateformat`.
                       type: object
                     rowNumberColumn:
-                      description: 'Column that the file lacks and that is filled
-                        with the row''s number, from 1: a key for data that comes
-                        without one.'
+                      description: Table column to fill with the row number, starting
+                        at 1. It must not be in the file. Use it as a primary key
+                        for data that has none.
                       maxLength: 255
                       type: string
                     sha256:
-                      description: SHA-256 of the file in hexadecimal; another content
-                        is refused.
+                      description: Expected SHA-256 checksum of the file, in hexadecimal.
+                        The load fails if it does not match.
                       pattern: ^[0-9a-f]{64}$
                       type: string
                     source:
-                      description: 'Where the file is. `npm:PACKAGE@VERSION/PATH`:
-                        a file of a pinned npm package, in a cluster from the registry
-                        that the operator''s chart names. Otherwise a path relative
-                        to the file that holds this resource, which only the laptop
-                        sees. `bucket:KEY`: an object of the warehouse''s own object
-                        store, by its key below the prefix that the Warehouse names;
-                        on a laptop, a file below the folder `objects` of its data.'
+                      description: Location of the file. `bucket:KEY` is an object
+                        in the warehouse's object store, relative to the Warehouse's
+                        prefix; in standalone mode, a file under `objects` in the
+                        data directory. `npm:PACKAGE@VERSION/PATH` is a file in a
+                        pinned npm package; on Kubernetes it is fetched from the registry
+                        configured in the operator's chart. Any other value is a path
+                        relative to the file that defines this resource, and works
+                        only in standalone mode.
                       maxLength: 2000
                       minLength: 1
                       type: string
@@ -155,22 +159,25 @@ spec:
                 type: array
               namespace:
                 default: default
-                description: SQL namespace of the table; made when it is not there.
+                description: SQL namespace of the table. Created if it does not exist.
+                  Immutable.
                 maxLength: 255
                 minLength: 1
                 type: string
               partitioning:
-                description: How files are split; not at all when absent.
+                description: Partition fields of the table. If omitted, the table
+                  is not partitioned.
                 items:
                   properties:
                     column:
-                      description: Column of the table.
+                      description: Name of the column to partition by.
                       maxLength: 255
                       minLength: 1
                       type: string
                     transform:
                       default: Identity
-                      description: How a value becomes that of its partition.
+                      description: Iceberg transform that derives the partition value
+                        from the column.
                       enum:
                       - Bucket
                       - Day
@@ -181,8 +188,8 @@ spec:
                       - Year
                       type: string
                     width:
-                      description: How many buckets (Bucket), or the width of a stripe
-                        (Truncate).
+                      description: Number of buckets for Bucket, or truncation width
+                        for Truncate.
                       maximum: 1000000.0
                       minimum: 1.0
                       type: integer
@@ -190,13 +197,14 @@ spec:
                   - column
                   type: object
                   x-kubernetes-validations:
-                  - message: width belongs to the transforms Bucket and Truncate,
-                      and they need it
+                  - message: width is required for the transforms Bucket and Truncate
+                      and not allowed for others
                     rule: has(self.width) == (self.transform in ['Bucket', 'Truncate'])
                 maxItems: 8
                 type: array
               primaryKey:
-                description: Columns that tell rows apart; files are sorted by them.
+                description: Columns that uniquely identify a row. Data files are
+                  sorted by them unless `sortOrder` is set. Immutable.
                 items:
                   maxLength: 255
                   minLength: 1
@@ -205,19 +213,19 @@ spec:
                 minItems: 1
                 type: array
               retention:
-                description: How long old snapshots and old rows stay.
+                description: Retention of old snapshots and rows.
                 properties:
                   rows:
-                    description: Rows that are deleted by age; none when absent.
+                    description: Deletes rows by age. Not implemented yet.
                     properties:
                       column:
-                        description: Date or timestamp column that says how old a
-                          row is.
+                        description: Date or timestamp column that determines a row's
+                          age.
                         maxLength: 255
                         minLength: 1
                         type: string
                       days:
-                        description: Rows older than so many days go.
+                        description: Age in days after which a row is deleted.
                         maximum: 36500.0
                         minimum: 1.0
                         type: integer
@@ -227,35 +235,38 @@ spec:
                     type: object
                   snapshotDays:
                     default: 7
-                    description: Days after which a snapshot may be forgotten.
+                    description: Age in days after which a snapshot may be expired.
                     maximum: 36500.0
                     minimum: 0.0
                     type: integer
                   snapshotsMin:
                     default: 10
-                    description: Newest snapshots that are kept however old they are.
+                    description: Minimum number of most recent snapshots to retain,
+                      regardless of age.
                     maximum: 100000.0
                     minimum: 1.0
                     type: integer
                 type: object
               rowGroupRows:
                 default: 122880
-                description: Rows of a row group; fewer make look-ups by key cheaper.
+                description: Number of rows per Parquet row group. Smaller row groups
+                  make key lookups cheaper.
                 maximum: 1.0E7
                 minimum: 2048.0
                 type: integer
               sortOrder:
-                description: Order inside files; the primary key when absent.
+                description: Sort order of rows within data files. Defaults to the
+                  primary key.
                 items:
                   properties:
                     column:
-                      description: Column of the table.
+                      description: Name of the column to sort by.
                       maxLength: 255
                       minLength: 1
                       type: string
                     direction:
                       default: Ascending
-                      description: Which end comes first.
+                      description: Sort direction. NULL values always sort last.
                       enum:
                       - Ascending
                       - Descending
@@ -266,14 +277,15 @@ spec:
                 maxItems: 16
                 type: array
               tableName:
-                description: SQL name of the table; the name of the resource when
-                  absent.
+                description: SQL name of the table. Defaults to the resource name.
+                  Immutable.
                 maxLength: 255
                 minLength: 1
                 type: string
               targetFileSizeBytes:
                 default: 500000000
-                description: Compressed size that compaction aims at.
+                description: Target size of data files after compaction, in compressed
+                  bytes.
                 maximum: 1.0E10
                 minimum: 1000000.0
                 type: integer
@@ -295,21 +307,21 @@ spec:
             - warehouseRef
             type: object
             x-kubernetes-validations:
-            - message: primaryKey names a column that is not among columns
+            - message: primaryKey references a column that is not defined in columns
               rule: self.primaryKey.all(k, self.columns.exists(c, c.name == k))
-            - message: primaryKey names a column twice
+            - message: primaryKey must not contain duplicates
               rule: self.primaryKey.all(k, self.primaryKey.exists_one(o, o == k))
-            - message: sortOrder names a column that is not among columns
+            - message: sortOrder references a column that is not defined in columns
               rule: '!has(self.sortOrder) || self.sortOrder.all(s, self.columns.exists(c,
                 c.name == s.column))'
-            - message: partitioning names a column that is not among columns
+            - message: partitioning references a column that is not defined in columns
               rule: '!has(self.partitioning) || self.partitioning.all(p, self.columns.exists(c,
                 c.name == p.column))'
-            - message: primaryKey cannot be changed; make a new table and copy the
+            - message: primaryKey cannot be changed; create a new table and copy the
                 rows
               rule: self.primaryKey == oldSelf.primaryKey
-            - message: namespace and tableName cannot be changed; the data would stay
-                behind
+            - message: namespace and tableName cannot be changed, because the data
+                would not be moved
               rule: self.__namespace__ == oldSelf.__namespace__ && (has(self.tableName)
                 == has(oldSelf.tableName)) && (!has(self.tableName) || self.tableName
                 == oldSelf.tableName)
@@ -318,30 +330,32 @@ spec:
               observedGeneration: -1
             properties:
               bytes:
-                description: Compressed bytes of its data files.
+                description: Total compressed size of the data files, in bytes.
                 type: integer
               conditions:
-                description: '`Ready`, `Accepted`, `ResolvedRefs`.'
+                description: 'Current conditions: `Ready`, `Accepted` and `ResolvedRefs`.'
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When `status` last changed, as RFC 3339 in UTC.
+                      description: Time at which `status` last changed, in RFC 3339
+                        format and UTC.
                       type: string
                     message:
-                      description: Why, and what to do, for people.
+                      description: Human-readable explanation of the status, with
+                        the next step if there is one.
                       type: string
                     observedGeneration:
-                      description: The generation of the specification that was observed.
+                      description: The `metadata.generation` that this condition describes.
                       type: integer
                     reason:
-                      description: Why, as one CamelCase word for programs.
+                      description: Machine-readable reason for the status, in CamelCase.
                       type: string
                     status:
-                      description: '`True`, `False` or `Unknown`.'
+                      description: 'Status of the condition: `True`, `False` or `Unknown`.'
                       type: string
                     type:
-                      description: 'What is observed: `Ready` and the parts that it
-                        is made of.'
+                      description: Type of the condition, such as `Ready`, `Accepted`
+                        or `ResolvedRefs`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -352,27 +366,27 @@ spec:
                   type: object
                 type: array
               files:
-                description: Its data files.
+                description: Number of data files.
                 type: integer
               lastError:
-                description: The last failure.
+                description: Message of the most recent error.
                 type: string
               loaded:
-                description: Sources of `load` that were loaded.
+                description: Sources from `spec.load` that have been loaded.
                 items:
                   type: string
                 type: array
               observedGeneration:
-                description: The generation that this status is about.
+                description: The `metadata.generation` that this status describes.
                 type: integer
               rows:
-                description: Rows of the current snapshot.
+                description: Number of rows in the current snapshot.
                 type: integer
               table:
-                description: '`namespace.table`, as SQL names it.'
+                description: 'Qualified SQL name of the table: `namespace.table`.'
                 type: string
               uuid:
-                description: Identity of the table in the catalog.
+                description: UUID of the table in the catalog.
                 type: string
               warnings:
                 description: Warnings of those loads, such as rounded values, each

@@ -47,33 +47,33 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: What its members may do with which tables, which rows they see,
-          and what is masked.
+        description: 'A role in a warehouse: its members, privileges, row filters
+          and column masks.'
         properties:
           spec:
             properties:
               description:
-                description: What it is for; shown by `kubectl get -o wide`.
+                description: Description of the role, shown by `kubectl get -o wide`.
                 maxLength: 10000
                 type: string
               grants:
-                description: What they may do.
+                description: Privileges of the role, one entry per object.
                 items:
                   properties:
                     columnMasks:
                       additionalProperties:
                         type: string
-                      description: Column to the SQL expression that is seen in its
-                        place.
+                      description: Maps column names to the SQL expressions that members
+                        see instead of the columns' values.
                       type: object
                     object:
-                      description: A namespace (`sales`), a table in it (`sales.orders`),
-                        or `*` for all.
+                      description: 'Object of the grant: a namespace (`sales`), a
+                        table (`sales.orders`), or `*` for all objects.'
                       maxLength: 600
                       minLength: 1
                       type: string
                     privileges:
-                      description: What may be done.
+                      description: Privileges granted on the object.
                       items:
                         enum:
                         - Alter
@@ -88,9 +88,9 @@ spec:
                       minItems: 1
                       type: array
                     rowFilter:
-                      description: 'SQL predicate over the table''s columns: only
-                        rows for which it is true are seen. Roles add up: a row is
-                        seen when any of them shows it.'
+                      description: 'SQL predicate over the table''s columns. Members
+                        see only the rows for which it is true. Roles are additive:
+                        a row is visible if any of the user''s roles allows it.'
                       maxLength: 10000
                       minLength: 1
                       type: string
@@ -99,17 +99,17 @@ spec:
                   - privileges
                   type: object
                   x-kubernetes-validations:
-                  - message: rowFilter and columnMasks need the object to be a table,
-                      namespace.table
+                  - message: rowFilter and columnMasks require object to be a table,
+                      written as namespace.table
                     rule: '!(has(self.rowFilter) || (has(self.columnMasks) && size(self.columnMasks)
                       > 0)) || (self.object != ''*'' && self.object.contains(''.''))'
-                  - message: a privilege is given twice
+                  - message: privileges must not contain duplicates
                     rule: self.privileges.all(p, self.privileges.exists_one(o, o ==
                       p))
                 maxItems: 200
                 type: array
               members:
-                description: Principals that have it, by name.
+                description: Names of the users that are members of the role.
                 items:
                   maxLength: 320
                   minLength: 1
@@ -117,13 +117,13 @@ spec:
                 maxItems: 10000
                 type: array
               roleName:
-                description: How the warehouse names it; the name of the resource
-                  when absent.
+                description: Name of the role in the warehouse. Defaults to the resource
+                  name. Immutable.
                 maxLength: 255
                 minLength: 1
                 type: string
               warehouseRef:
-                description: The Warehouse whose tables it is about.
+                description: The Warehouse in which the role is defined.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -138,10 +138,10 @@ spec:
             - warehouseRef
             type: object
             x-kubernetes-validations:
-            - message: roleName cannot be changed; make a new role
+            - message: roleName cannot be changed; create a new role
               rule: has(self.roleName) == has(oldSelf.roleName) && (!has(self.roleName)
                 || self.roleName == oldSelf.roleName)
-            - message: two grants name the same object
+            - message: each object may appear in only one grant
               rule: '!has(self.grants) || self.grants.all(a, self.grants.exists_one(b,
                 b.object == a.object))'
           status:
@@ -149,27 +149,29 @@ spec:
               observedGeneration: -1
             properties:
               conditions:
-                description: '`Ready` and the parts it is made of.'
+                description: Current conditions. `Ready` summarizes the others.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When `status` last changed, as RFC 3339 in UTC.
+                      description: Time at which `status` last changed, in RFC 3339
+                        format and UTC.
                       type: string
                     message:
-                      description: Why, and what to do, for people.
+                      description: Human-readable explanation of the status, with
+                        the next step if there is one.
                       type: string
                     observedGeneration:
-                      description: The generation of the specification that was observed.
+                      description: The `metadata.generation` that this condition describes.
                       type: integer
                     reason:
-                      description: Why, as one CamelCase word for programs.
+                      description: Machine-readable reason for the status, in CamelCase.
                       type: string
                     status:
-                      description: '`True`, `False` or `Unknown`.'
+                      description: 'Status of the condition: `True`, `False` or `Unknown`.'
                       type: string
                     type:
-                      description: 'What is observed: `Ready` and the parts that it
-                        is made of.'
+                      description: Type of the condition, such as `Ready`, `Accepted`
+                        or `ResolvedRefs`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -180,19 +182,19 @@ spec:
                   type: object
                 type: array
               grants:
-                description: Grants that it has.
+                description: Number of grants.
                 type: integer
               lastError:
-                description: The last failure.
+                description: Message of the most recent error.
                 type: string
               members:
-                description: Principals that have it.
+                description: Number of members.
                 type: integer
               observedGeneration:
-                description: The generation that this status is about.
+                description: The `metadata.generation` that this status describes.
                 type: integer
               role:
-                description: How the warehouse names it.
+                description: Name of the role in the warehouse.
                 type: string
             type: object
         required:

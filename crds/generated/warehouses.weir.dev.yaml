@@ -43,20 +43,20 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'A lakehouse: object store, catalog, door for SQL, web app and
+        description: 'A lakehouse: object store, catalog, SQL gateway, web app and
           workers.'
         properties:
           spec:
             properties:
               auth:
-                description: Who may sign in.
+                description: Authentication settings.
                 properties:
                   adminTokenSecretRef:
-                    description: Token of the first administrator; made and stored
-                      in a Secret when absent.
+                    description: Secret key that holds the first administrator's token.
+                      If omitted, a token is generated and stored in a Secret.
                     properties:
                       key:
-                        description: Key of the entry.
+                        description: Key within the Secret.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -71,19 +71,19 @@ spec:
                     - name
                     type: object
                   oidc:
-                    description: Signing in through an OpenID Connect provider; by
-                      token only when absent.
+                    description: Sign-in through an OpenID Connect provider. Not implemented
+                      yet; users sign in with tokens.
                     properties:
                       clientId:
-                        description: Client of this warehouse.
+                        description: OAuth client ID of this warehouse.
                         maxLength: 255
                         minLength: 1
                         type: string
                       clientSecretRef:
-                        description: Secret of the client.
+                        description: Secret key that holds the OAuth client secret.
                         properties:
                           key:
-                            description: Key of the entry.
+                            description: Key within the Secret.
                             maxLength: 253
                             minLength: 1
                             type: string
@@ -98,19 +98,20 @@ spec:
                         - name
                         type: object
                       issuerUrl:
-                        description: As its discovery document names it.
+                        description: Issuer URL, exactly as in the provider's discovery
+                          document.
                         maxLength: 2000
                         minLength: 1
                         pattern: ^https?://.+
                         type: string
                       rolesClaim:
                         default: groups
-                        description: Claim whose values are names of roles.
+                        description: Token claim that lists the user's role names.
                         maxLength: 255
                         minLength: 1
                         type: string
                       scopes:
-                        description: Scopes beside `openid`.
+                        description: Scopes to request in addition to `openid`.
                         items:
                           type: string
                         maxItems: 20
@@ -122,23 +123,25 @@ spec:
                     type: object
                   sessionLifetime:
                     default: 12h
-                    description: How long a session of the web app lasts; `0s` selects
-                      30 days. A change applies to later sign-ins.
+                    description: Lifetime of a web app session; `0s` selects 30 days.
+                      A change applies to later sign-ins.
                     maxLength: 32
                     minLength: 2
                     pattern: ^([0-9]+h)?([0-9]+m)?([0-9]+s)?$
                     type: string
                 type: object
               database:
-                description: 'PostgreSQL for what the web app stores. Absent: embedded
-                  on the laptop, managed in a cluster.'
+                description: The metadata DB, a PostgreSQL database for dashboards,
+                  notebooks and other web app data. Defaults to a managed database
+                  on Kubernetes and to an embedded one in standalone mode.
                 properties:
                   external:
-                    description: One that is there already.
+                    description: Uses an existing service. Mutually exclusive with
+                      `managed`.
                     properties:
                       secretRef:
                         description: Secret with the keys `username` and `password`,
-                          and `ca.crt` where it has a CA of its own.
+                          and `ca.crt` if the service uses a private CA.
                         properties:
                           name:
                             description: Name of the object, in the same namespace.
@@ -150,8 +153,8 @@ spec:
                         - name
                         type: object
                       url:
-                        description: '`redis://…`, `jdbc:postgresql://…`, `https://…`;
-                          without user and password.'
+                        description: URL of the service without credentials, such
+                          as `redis://…`, `jdbc:postgresql://…` or `https://…`.
                         maxLength: 2000
                         minLength: 1
                         type: string
@@ -159,10 +162,12 @@ spec:
                     - url
                     type: object
                   managed:
-                    description: One that the operator runs; a single pod.
+                    description: Lets the operator run the service as a single pod.
+                      Mutually exclusive with `external`.
                     properties:
                       pod:
-                        description: How its pods are made.
+                        description: Resources, scheduling and metadata of the service's
+                          pod.
                         properties:
                           annotations:
                             additionalProperties:
@@ -177,42 +182,47 @@ spec:
                           nodeSelector:
                             additionalProperties:
                               type: string
-                            description: Labels that a node must have.
+                            description: Labels that a Kubernetes node must have to
+                              run the pods.
                             type: object
                           priorityClassName:
-                            description: Priority class of each pod.
+                            description: Name of the pods' PriorityClass.
                             maxLength: 253
                             type: string
                           resources:
-                            description: What each pod is promised and may use.
+                            description: CPU and memory requests and limits of each
+                              pod.
                             properties:
                               limits:
-                                description: What it may use at most.
+                                description: Maximum CPU and memory that each pod
+                                  may use.
                                 properties:
                                   cpu:
-                                    description: 'Cores: `500m`, `2`.'
+                                    description: CPU in cores, such as `500m` or `2`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                   memory:
-                                    description: 'Bytes: `512Mi`, `4Gi`.'
+                                    description: Memory in bytes, such as `512Mi`
+                                      or `4Gi`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                 type: object
                               requests:
-                                description: What is promised.
+                                description: CPU and memory reserved for each pod.
                                 properties:
                                   cpu:
-                                    description: 'Cores: `500m`, `2`.'
+                                    description: CPU in cores, such as `500m` or `2`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                   memory:
-                                    description: 'Bytes: `512Mi`, `4Gi`.'
+                                    description: Memory in bytes, such as `512Mi`
+                                      or `4Gi`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -220,47 +230,51 @@ spec:
                                 type: object
                             type: object
                           tolerations:
-                            description: Taints that are no obstacle.
+                            description: Tolerations of the pods for node taints.
                             items:
                               properties:
                                 effect:
-                                  description: '`NoSchedule`, `PreferNoSchedule` or
-                                    `NoExecute`; every one when absent.'
+                                  description: 'Taint effect to match: `NoSchedule`,
+                                    `PreferNoSchedule` or `NoExecute`. Matches all
+                                    effects if omitted.'
                                   maxLength: 32
                                   type: string
                                 key:
-                                  description: Key of the taint; every one when absent.
+                                  description: Taint key to match. Matches all keys
+                                    if omitted.
                                   maxLength: 316
                                   type: string
                                 operator:
                                   default: Equal
-                                  description: How the value is compared.
+                                  description: Equal matches taints with the given
+                                    value; Exists matches any value.
                                   enum:
                                   - Equal
                                   - Exists
                                   type: string
                                 value:
-                                  description: Value of the taint.
+                                  description: Taint value to match with operator
+                                    Equal.
                                   maxLength: 63
                                   type: string
                               type: object
                               x-kubernetes-validations:
-                              - message: a toleration with operator Exists has no
-                                  value
+                              - message: a toleration with operator Exists must not
+                                  have a value
                                 rule: self.operator != 'Exists' || !has(self.value)
                             maxItems: 50
                             type: array
                         type: object
                       size:
                         default: 8Gi
-                        description: Its disk.
+                        description: Size of the service's persistent volume.
                         maxLength: 32
                         minLength: 1
                         pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                         type: string
                       storageClassName:
-                        description: Storage class of the disk; the default one when
-                          absent.
+                        description: StorageClass of the volume. Defaults to the cluster's
+                          default class.
                         maxLength: 253
                         type: string
                     type: object
@@ -269,8 +283,8 @@ spec:
                 - message: exactly one of external and managed must be given
                   rule: has(self.external) != has(self.managed)
               defaultComputeClusterRef:
-                description: The ComputeCluster of queries that name none; the only
-                  one when absent.
+                description: The ComputeCluster for queries that do not specify one.
+                  Defaults to the warehouse's oldest cluster.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -283,17 +297,19 @@ spec:
                 type: object
               deletionPolicy:
                 default: Retain
-                description: What becomes of tables and disks when this resource is
-                  deleted.
+                description: Whether the warehouse's tables and volumes are kept (Retain)
+                  or deleted (Delete) when this resource is deleted.
                 enum:
                 - Delete
                 - Retain
                 type: string
               gateway:
-                description: The door for SQL.
+                description: The SQL gateway, which accepts queries and routes them
+                  to compute clusters.
                 properties:
                   pod:
-                    description: How its pods are made.
+                    description: Resources, scheduling and metadata of the gateway
+                      pods.
                     properties:
                       annotations:
                         additionalProperties:
@@ -308,42 +324,44 @@ spec:
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: Labels that a node must have.
+                        description: Labels that a Kubernetes node must have to run
+                          the pods.
                         type: object
                       priorityClassName:
-                        description: Priority class of each pod.
+                        description: Name of the pods' PriorityClass.
                         maxLength: 253
                         type: string
                       resources:
-                        description: What each pod is promised and may use.
+                        description: CPU and memory requests and limits of each pod.
                         properties:
                           limits:
-                            description: What it may use at most.
+                            description: Maximum CPU and memory that each pod may
+                              use.
                             properties:
                               cpu:
-                                description: 'Cores: `500m`, `2`.'
+                                description: CPU in cores, such as `500m` or `2`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                               memory:
-                                description: 'Bytes: `512Mi`, `4Gi`.'
+                                description: Memory in bytes, such as `512Mi` or `4Gi`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                             type: object
                           requests:
-                            description: What is promised.
+                            description: CPU and memory reserved for each pod.
                             properties:
                               cpu:
-                                description: 'Cores: `500m`, `2`.'
+                                description: CPU in cores, such as `500m` or `2`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                               memory:
-                                description: 'Bytes: `512Mi`, `4Gi`.'
+                                description: Memory in bytes, such as `512Mi` or `4Gi`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -351,55 +369,59 @@ spec:
                             type: object
                         type: object
                       tolerations:
-                        description: Taints that are no obstacle.
+                        description: Tolerations of the pods for node taints.
                         items:
                           properties:
                             effect:
-                              description: '`NoSchedule`, `PreferNoSchedule` or `NoExecute`;
-                                every one when absent.'
+                              description: 'Taint effect to match: `NoSchedule`, `PreferNoSchedule`
+                                or `NoExecute`. Matches all effects if omitted.'
                               maxLength: 32
                               type: string
                             key:
-                              description: Key of the taint; every one when absent.
+                              description: Taint key to match. Matches all keys if
+                                omitted.
                               maxLength: 316
                               type: string
                             operator:
                               default: Equal
-                              description: How the value is compared.
+                              description: Equal matches taints with the given value;
+                                Exists matches any value.
                               enum:
                               - Equal
                               - Exists
                               type: string
                             value:
-                              description: Value of the taint.
+                              description: Taint value to match with operator Equal.
                               maxLength: 63
                               type: string
                           type: object
                           x-kubernetes-validations:
-                          - message: a toleration with operator Exists has no value
+                          - message: a toleration with operator Exists must not have
+                              a value
                             rule: self.operator != 'Exists' || !has(self.value)
                         maxItems: 50
                         type: array
                     type: object
                   replicas:
                     default: 1
-                    description: Pods.
+                    description: Number of gateway pods.
                     maximum: 50.0
                     minimum: 1.0
                     type: integer
                   resultCacheBytesMax:
                     default: 50000000
-                    description: Size of the result cache of each gateway; 0 disables
+                    description: Size of each gateway's result cache in bytes; 0 disables
                       the cache.
                     maximum: 1.0E11
                     minimum: 0.0
                     type: integer
                 type: object
               image:
-                description: Which build of Weir runs; that of the operator when absent.
+                description: Container image of the components. Defaults to the operator's
+                  image.
                 properties:
                   pullSecretRefs:
-                    description: Secrets for pulling it.
+                    description: Image pull Secrets.
                     items:
                       properties:
                         name:
@@ -414,37 +436,39 @@ spec:
                     maxItems: 20
                     type: array
                   repository:
-                    description: Image without tag; that of the operator when absent.
+                    description: Image repository, without a tag. Defaults to the
+                      operator's repository.
                     maxLength: 500
                     type: string
                   tag:
-                    description: Version; that of the operator when absent. Changing
-                      it rolls every part.
+                    description: Image tag. Defaults to the operator's version. Changing
+                      it starts a rolling update of all components.
                     maxLength: 128
                     type: string
                 type: object
               mail:
-                description: How reports are mailed; not at all when absent.
+                description: SMTP server for reports and alerts. If omitted, no email
+                  is sent.
                 properties:
                   from:
-                    description: Sender of every mail.
+                    description: Sender address of all emails.
                     maxLength: 320
                     minLength: 3
                     type: string
                   host:
-                    description: Host name.
+                    description: Host name of the SMTP server.
                     maxLength: 253
                     minLength: 1
                     type: string
                   port:
                     default: 587
-                    description: Port.
+                    description: Port of the SMTP server.
                     maximum: 65535.0
                     minimum: 1.0
                     type: integer
                   secretRef:
-                    description: Secret with `username` and `password`, or OAuth2
-                      keys.
+                    description: 'Secret with the SMTP credentials: the keys `username`
+                      and `password`, or OAuth2 keys.'
                     properties:
                       name:
                         description: Name of the object, in the same namespace.
@@ -457,17 +481,18 @@ spec:
                     type: object
                   startTls:
                     default: true
-                    description: Refuse to send without TLS.
+                    description: Whether TLS is required for sending email.
                     type: boolean
                 required:
                 - from
                 - host
                 type: object
               meta:
-                description: The catalog and who may do what.
+                description: The meta service, a Raft group that stores the catalog
+                  and access control.
                 properties:
                   pod:
-                    description: How its pods are made.
+                    description: Resources, scheduling and metadata of the meta pods.
                     properties:
                       annotations:
                         additionalProperties:
@@ -482,42 +507,44 @@ spec:
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: Labels that a node must have.
+                        description: Labels that a Kubernetes node must have to run
+                          the pods.
                         type: object
                       priorityClassName:
-                        description: Priority class of each pod.
+                        description: Name of the pods' PriorityClass.
                         maxLength: 253
                         type: string
                       resources:
-                        description: What each pod is promised and may use.
+                        description: CPU and memory requests and limits of each pod.
                         properties:
                           limits:
-                            description: What it may use at most.
+                            description: Maximum CPU and memory that each pod may
+                              use.
                             properties:
                               cpu:
-                                description: 'Cores: `500m`, `2`.'
+                                description: CPU in cores, such as `500m` or `2`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                               memory:
-                                description: 'Bytes: `512Mi`, `4Gi`.'
+                                description: Memory in bytes, such as `512Mi` or `4Gi`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                             type: object
                           requests:
-                            description: What is promised.
+                            description: CPU and memory reserved for each pod.
                             properties:
                               cpu:
-                                description: 'Cores: `500m`, `2`.'
+                                description: CPU in cores, such as `500m` or `2`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                               memory:
-                                description: 'Bytes: `512Mi`, `4Gi`.'
+                                description: Memory in bytes, such as `512Mi` or `4Gi`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -525,76 +552,82 @@ spec:
                             type: object
                         type: object
                       tolerations:
-                        description: Taints that are no obstacle.
+                        description: Tolerations of the pods for node taints.
                         items:
                           properties:
                             effect:
-                              description: '`NoSchedule`, `PreferNoSchedule` or `NoExecute`;
-                                every one when absent.'
+                              description: 'Taint effect to match: `NoSchedule`, `PreferNoSchedule`
+                                or `NoExecute`. Matches all effects if omitted.'
                               maxLength: 32
                               type: string
                             key:
-                              description: Key of the taint; every one when absent.
+                              description: Taint key to match. Matches all keys if
+                                omitted.
                               maxLength: 316
                               type: string
                             operator:
                               default: Equal
-                              description: How the value is compared.
+                              description: Equal matches taints with the given value;
+                                Exists matches any value.
                               enum:
                               - Equal
                               - Exists
                               type: string
                             value:
-                              description: Value of the taint.
+                              description: Taint value to match with operator Equal.
                               maxLength: 63
                               type: string
                           type: object
                           x-kubernetes-validations:
-                          - message: a toleration with operator Exists has no value
+                          - message: a toleration with operator Exists must not have
+                              a value
                             rule: self.operator != 'Exists' || !has(self.value)
                         maxItems: 50
                         type: array
                     type: object
                   replicas:
                     default: 1
-                    description: 'Members of the group: 1, 3 or 5.'
+                    description: 'Number of members of the Raft group: 1, 3 or 5.'
                     maximum: 5.0
                     minimum: 1.0
                     type: integer
                   size:
                     default: 10Gi
-                    description: Disk of each member.
+                    description: Size of each member's persistent volume.
                     maxLength: 32
                     minLength: 1
                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                     type: string
                   storageClassName:
-                    description: Storage class of the disks; the default one when
-                      absent.
+                    description: StorageClass of the volumes. Defaults to the cluster's
+                      default class.
                     maxLength: 253
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: 'replicas must be 1, 3 or 5: an even group tolerates no
-                    more failures than the odd one below it'
+                - message: 'replicas must be 1, 3 or 5: an even number of members
+                    adds no fault tolerance'
                   rule: self.replicas in [1, 3, 5]
               profile:
                 default: Development
-                description: How much it is relied upon.
+                description: Deployment profile. Production requires `storage`, `database`
+                  and `redis` to be set, at least 3 meta replicas, and at least 4
+                  replicas of managed storage.
                 enum:
                 - Development
                 - Production
                 type: string
               redis:
-                description: 'Carries jobs and messages between web servers. Absent:
-                  the metadata DB does.'
+                description: Redis for the job queue and for messages between web
+                  servers. If omitted, the metadata DB is used instead.
                 properties:
                   external:
-                    description: One that is there already.
+                    description: Uses an existing service. Mutually exclusive with
+                      `managed`.
                     properties:
                       secretRef:
                         description: Secret with the keys `username` and `password`,
-                          and `ca.crt` where it has a CA of its own.
+                          and `ca.crt` if the service uses a private CA.
                         properties:
                           name:
                             description: Name of the object, in the same namespace.
@@ -606,8 +639,8 @@ spec:
                         - name
                         type: object
                       url:
-                        description: '`redis://…`, `jdbc:postgresql://…`, `https://…`;
-                          without user and password.'
+                        description: URL of the service without credentials, such
+                          as `redis://…`, `jdbc:postgresql://…` or `https://…`.
                         maxLength: 2000
                         minLength: 1
                         type: string
@@ -615,10 +648,12 @@ spec:
                     - url
                     type: object
                   managed:
-                    description: One that the operator runs; a single pod.
+                    description: Lets the operator run the service as a single pod.
+                      Mutually exclusive with `external`.
                     properties:
                       pod:
-                        description: How its pods are made.
+                        description: Resources, scheduling and metadata of the service's
+                          pod.
                         properties:
                           annotations:
                             additionalProperties:
@@ -633,42 +668,47 @@ spec:
                           nodeSelector:
                             additionalProperties:
                               type: string
-                            description: Labels that a node must have.
+                            description: Labels that a Kubernetes node must have to
+                              run the pods.
                             type: object
                           priorityClassName:
-                            description: Priority class of each pod.
+                            description: Name of the pods' PriorityClass.
                             maxLength: 253
                             type: string
                           resources:
-                            description: What each pod is promised and may use.
+                            description: CPU and memory requests and limits of each
+                              pod.
                             properties:
                               limits:
-                                description: What it may use at most.
+                                description: Maximum CPU and memory that each pod
+                                  may use.
                                 properties:
                                   cpu:
-                                    description: 'Cores: `500m`, `2`.'
+                                    description: CPU in cores, such as `500m` or `2`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                   memory:
-                                    description: 'Bytes: `512Mi`, `4Gi`.'
+                                    description: Memory in bytes, such as `512Mi`
+                                      or `4Gi`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                 type: object
                               requests:
-                                description: What is promised.
+                                description: CPU and memory reserved for each pod.
                                 properties:
                                   cpu:
-                                    description: 'Cores: `500m`, `2`.'
+                                    description: CPU in cores, such as `500m` or `2`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                   memory:
-                                    description: 'Bytes: `512Mi`, `4Gi`.'
+                                    description: Memory in bytes, such as `512Mi`
+                                      or `4Gi`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -676,47 +716,51 @@ spec:
                                 type: object
                             type: object
                           tolerations:
-                            description: Taints that are no obstacle.
+                            description: Tolerations of the pods for node taints.
                             items:
                               properties:
                                 effect:
-                                  description: '`NoSchedule`, `PreferNoSchedule` or
-                                    `NoExecute`; every one when absent.'
+                                  description: 'Taint effect to match: `NoSchedule`,
+                                    `PreferNoSchedule` or `NoExecute`. Matches all
+                                    effects if omitted.'
                                   maxLength: 32
                                   type: string
                                 key:
-                                  description: Key of the taint; every one when absent.
+                                  description: Taint key to match. Matches all keys
+                                    if omitted.
                                   maxLength: 316
                                   type: string
                                 operator:
                                   default: Equal
-                                  description: How the value is compared.
+                                  description: Equal matches taints with the given
+                                    value; Exists matches any value.
                                   enum:
                                   - Equal
                                   - Exists
                                   type: string
                                 value:
-                                  description: Value of the taint.
+                                  description: Taint value to match with operator
+                                    Equal.
                                   maxLength: 63
                                   type: string
                               type: object
                               x-kubernetes-validations:
-                              - message: a toleration with operator Exists has no
-                                  value
+                              - message: a toleration with operator Exists must not
+                                  have a value
                                 rule: self.operator != 'Exists' || !has(self.value)
                             maxItems: 50
                             type: array
                         type: object
                       size:
                         default: 8Gi
-                        description: Its disk.
+                        description: Size of the service's persistent volume.
                         maxLength: 32
                         minLength: 1
                         pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                         type: string
                       storageClassName:
-                        description: Storage class of the disk; the default one when
-                          absent.
+                        description: StorageClass of the volume. Defaults to the cluster's
+                          default class.
                         maxLength: 253
                         type: string
                     type: object
@@ -725,15 +769,17 @@ spec:
                 - message: exactly one of external and managed must be given
                   rule: has(self.external) != has(self.managed)
               search:
-                description: 'OpenSearch, for one search index of all web servers;
-                  `managed` in profile Development. Absent: each has one of its own.'
+                description: OpenSearch for a search index shared by all web servers.
+                  `managed` works only in profile Development. If omitted, each web
+                  server builds its own index.
                 properties:
                   external:
-                    description: One that is there already.
+                    description: Uses an existing service. Mutually exclusive with
+                      `managed`.
                     properties:
                       secretRef:
                         description: Secret with the keys `username` and `password`,
-                          and `ca.crt` where it has a CA of its own.
+                          and `ca.crt` if the service uses a private CA.
                         properties:
                           name:
                             description: Name of the object, in the same namespace.
@@ -745,8 +791,8 @@ spec:
                         - name
                         type: object
                       url:
-                        description: '`redis://…`, `jdbc:postgresql://…`, `https://…`;
-                          without user and password.'
+                        description: URL of the service without credentials, such
+                          as `redis://…`, `jdbc:postgresql://…` or `https://…`.
                         maxLength: 2000
                         minLength: 1
                         type: string
@@ -754,10 +800,12 @@ spec:
                     - url
                     type: object
                   managed:
-                    description: One that the operator runs; a single pod.
+                    description: Lets the operator run the service as a single pod.
+                      Mutually exclusive with `external`.
                     properties:
                       pod:
-                        description: How its pods are made.
+                        description: Resources, scheduling and metadata of the service's
+                          pod.
                         properties:
                           annotations:
                             additionalProperties:
@@ -772,42 +820,47 @@ spec:
                           nodeSelector:
                             additionalProperties:
                               type: string
-                            description: Labels that a node must have.
+                            description: Labels that a Kubernetes node must have to
+                              run the pods.
                             type: object
                           priorityClassName:
-                            description: Priority class of each pod.
+                            description: Name of the pods' PriorityClass.
                             maxLength: 253
                             type: string
                           resources:
-                            description: What each pod is promised and may use.
+                            description: CPU and memory requests and limits of each
+                              pod.
                             properties:
                               limits:
-                                description: What it may use at most.
+                                description: Maximum CPU and memory that each pod
+                                  may use.
                                 properties:
                                   cpu:
-                                    description: 'Cores: `500m`, `2`.'
+                                    description: CPU in cores, such as `500m` or `2`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                   memory:
-                                    description: 'Bytes: `512Mi`, `4Gi`.'
+                                    description: Memory in bytes, such as `512Mi`
+                                      or `4Gi`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                 type: object
                               requests:
-                                description: What is promised.
+                                description: CPU and memory reserved for each pod.
                                 properties:
                                   cpu:
-                                    description: 'Cores: `500m`, `2`.'
+                                    description: CPU in cores, such as `500m` or `2`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                   memory:
-                                    description: 'Bytes: `512Mi`, `4Gi`.'
+                                    description: Memory in bytes, such as `512Mi`
+                                      or `4Gi`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -815,47 +868,51 @@ spec:
                                 type: object
                             type: object
                           tolerations:
-                            description: Taints that are no obstacle.
+                            description: Tolerations of the pods for node taints.
                             items:
                               properties:
                                 effect:
-                                  description: '`NoSchedule`, `PreferNoSchedule` or
-                                    `NoExecute`; every one when absent.'
+                                  description: 'Taint effect to match: `NoSchedule`,
+                                    `PreferNoSchedule` or `NoExecute`. Matches all
+                                    effects if omitted.'
                                   maxLength: 32
                                   type: string
                                 key:
-                                  description: Key of the taint; every one when absent.
+                                  description: Taint key to match. Matches all keys
+                                    if omitted.
                                   maxLength: 316
                                   type: string
                                 operator:
                                   default: Equal
-                                  description: How the value is compared.
+                                  description: Equal matches taints with the given
+                                    value; Exists matches any value.
                                   enum:
                                   - Equal
                                   - Exists
                                   type: string
                                 value:
-                                  description: Value of the taint.
+                                  description: Taint value to match with operator
+                                    Equal.
                                   maxLength: 63
                                   type: string
                               type: object
                               x-kubernetes-validations:
-                              - message: a toleration with operator Exists has no
-                                  value
+                              - message: a toleration with operator Exists must not
+                                  have a value
                                 rule: self.operator != 'Exists' || !has(self.value)
                             maxItems: 50
                             type: array
                         type: object
                       size:
                         default: 8Gi
-                        description: Its disk.
+                        description: Size of the service's persistent volume.
                         maxLength: 32
                         minLength: 1
                         pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                         type: string
                       storageClassName:
-                        description: Storage class of the disk; the default one when
-                          absent.
+                        description: StorageClass of the volume. Defaults to the cluster's
+                          default class.
                         maxLength: 253
                         type: string
                     type: object
@@ -864,15 +921,17 @@ spec:
                 - message: exactly one of external and managed must be given
                   rule: has(self.external) != has(self.managed)
               storage:
-                description: 'Where tables live. Absent: a folder on the laptop, a
-                  managed store in a cluster.'
+                description: Object store for table data. Defaults to a managed store
+                  on Kubernetes and to a local directory in standalone mode.
                 properties:
                   managed:
-                    description: An object store that the operator runs. On the laptop
-                      it is a folder.
+                    description: Lets the operator run a MinIO object store. Standalone
+                      mode uses a local directory instead. Mutually exclusive with
+                      `s3`.
                     properties:
                       pod:
-                        description: How its pods are made.
+                        description: Resources, scheduling and metadata of the object
+                          store pods.
                         properties:
                           annotations:
                             additionalProperties:
@@ -887,42 +946,47 @@ spec:
                           nodeSelector:
                             additionalProperties:
                               type: string
-                            description: Labels that a node must have.
+                            description: Labels that a Kubernetes node must have to
+                              run the pods.
                             type: object
                           priorityClassName:
-                            description: Priority class of each pod.
+                            description: Name of the pods' PriorityClass.
                             maxLength: 253
                             type: string
                           resources:
-                            description: What each pod is promised and may use.
+                            description: CPU and memory requests and limits of each
+                              pod.
                             properties:
                               limits:
-                                description: What it may use at most.
+                                description: Maximum CPU and memory that each pod
+                                  may use.
                                 properties:
                                   cpu:
-                                    description: 'Cores: `500m`, `2`.'
+                                    description: CPU in cores, such as `500m` or `2`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                   memory:
-                                    description: 'Bytes: `512Mi`, `4Gi`.'
+                                    description: Memory in bytes, such as `512Mi`
+                                      or `4Gi`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                 type: object
                               requests:
-                                description: What is promised.
+                                description: CPU and memory reserved for each pod.
                                 properties:
                                   cpu:
-                                    description: 'Cores: `500m`, `2`.'
+                                    description: CPU in cores, such as `500m` or `2`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                     type: string
                                   memory:
-                                    description: 'Bytes: `512Mi`, `4Gi`.'
+                                    description: Memory in bytes, such as `512Mi`
+                                      or `4Gi`.
                                     maxLength: 32
                                     minLength: 1
                                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -930,87 +994,95 @@ spec:
                                 type: object
                             type: object
                           tolerations:
-                            description: Taints that are no obstacle.
+                            description: Tolerations of the pods for node taints.
                             items:
                               properties:
                                 effect:
-                                  description: '`NoSchedule`, `PreferNoSchedule` or
-                                    `NoExecute`; every one when absent.'
+                                  description: 'Taint effect to match: `NoSchedule`,
+                                    `PreferNoSchedule` or `NoExecute`. Matches all
+                                    effects if omitted.'
                                   maxLength: 32
                                   type: string
                                 key:
-                                  description: Key of the taint; every one when absent.
+                                  description: Taint key to match. Matches all keys
+                                    if omitted.
                                   maxLength: 316
                                   type: string
                                 operator:
                                   default: Equal
-                                  description: How the value is compared.
+                                  description: Equal matches taints with the given
+                                    value; Exists matches any value.
                                   enum:
                                   - Equal
                                   - Exists
                                   type: string
                                 value:
-                                  description: Value of the taint.
+                                  description: Taint value to match with operator
+                                    Equal.
                                   maxLength: 63
                                   type: string
                               type: object
                               x-kubernetes-validations:
-                              - message: a toleration with operator Exists has no
-                                  value
+                              - message: a toleration with operator Exists must not
+                                  have a value
                                 rule: self.operator != 'Exists' || !has(self.value)
                             maxItems: 50
                             type: array
                         type: object
                       replicas:
                         default: 1
-                        description: Pods; 1, or 4 and more for redundancy.
+                        description: 'Number of object store pods: 1, or at least
+                          4 for redundancy. Immutable.'
                         maximum: 32.0
                         minimum: 1.0
                         type: integer
                       size:
                         default: 20Gi
-                        description: Disk of each pod.
+                        description: Size of each pod's persistent volume.
                         maxLength: 32
                         minLength: 1
                         pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                         type: string
                       storageClassName:
-                        description: Storage class of the disks; the default one when
-                          absent.
+                        description: StorageClass of the volumes. Defaults to the
+                          cluster's default class.
                         maxLength: 253
                         type: string
                     type: object
                     x-kubernetes-validations:
-                    - message: 'replicas must be 1, or 4 and more: with 2 or 3 the
+                    - message: 'replicas must be 1 or at least 4: with 2 or 3, the
                         object store cannot repair itself'
                       rule: self.replicas == 1 || self.replicas >= 4
                   s3:
-                    description: A bucket that is there already.
+                    description: Uses an existing S3 bucket. Mutually exclusive with
+                      `managed`.
                     properties:
                       bucket:
-                        description: Name of the bucket; it must be there.
+                        description: Name of an existing bucket. Immutable.
                         maxLength: 63
                         minLength: 3
                         pattern: ^[a-z0-9][a-z0-9.-]*[a-z0-9]$
                         type: string
                       endpoint:
-                        description: '`https://s3.eu-central-1.amazonaws.com`, `http://minio:9000`.'
+                        description: S3 endpoint URL, such as `https://s3.eu-central-1.amazonaws.com`
+                          or `http://minio:9000`.
                         maxLength: 2000
                         minLength: 1
                         pattern: ^https?://.+
                         type: string
                       pathStyle:
                         default: true
-                        description: Put the bucket into the path, as MinIO wants
-                          it, not into the host name.
+                        description: Whether to use path-style addressing, as MinIO
+                          requires, instead of virtual-hosted-style.
                         type: boolean
                       prefix:
-                        description: Keys begin with it; none when absent.
+                        description: Key prefix for all objects of the warehouse.
+                          If omitted, the whole bucket is used. Immutable.
                         maxLength: 1000
                         type: string
                       region:
                         default: us-east-1
-                        description: Region that requests are signed for.
+                        description: Region used to sign requests.
                         maxLength: 64
                         minLength: 1
                         type: string
@@ -1036,23 +1108,25 @@ spec:
                 - message: exactly one of s3 and managed must be given
                   rule: has(self.s3) != has(self.managed)
               tls:
-                description: 'Who signs the certificates of the parts. Absent: an
-                  authority that the operator keeps.'
+                description: Issuer of the certificates for TLS between components.
+                  If omitted, the operator manages its own CA. Immutable.
                 properties:
                   issuerRef:
-                    description: Issuer of cert-manager that signs them; it must have
-                      an authority of its own, as kinds CA and Vault have.
+                    description: The cert-manager issuer that signs the components'
+                      certificates. It must have its own CA, as CA and Vault issuers
+                      do.
                     properties:
                       group:
                         default: cert-manager.io
-                        description: API group of the kind; that of another program
-                          for its issuers.
+                        description: API group of the issuer. Change it only for external
+                          issuers.
                         maxLength: 253
                         minLength: 1
                         type: string
                       kind:
                         default: Issuer
-                        description: Issuer, in the same namespace, or ClusterIssuer.
+                        description: 'Kind of the issuer: Issuer (in the same namespace)
+                          or ClusterIssuer.'
                         maxLength: 63
                         minLength: 1
                         type: string
@@ -1069,31 +1143,33 @@ spec:
                 - issuerRef
                 type: object
               web:
-                description: The web app.
+                description: The web service, which serves the web app and the REST
+                  API.
                 properties:
                   ingress:
-                    description: How it is reached from outside; only inside the cluster
-                      when absent.
+                    description: Ingress for access from outside the Kubernetes cluster.
+                      If omitted, the web service is reachable only inside the cluster.
                     properties:
                       annotations:
                         additionalProperties:
                           type: string
-                        description: Annotations of the Ingress, as cert-manager wants
-                          them.
+                        description: Annotations added to the Ingress, for example
+                          for cert-manager.
                         type: object
                       className:
-                        description: Ingress class; the default one when absent.
+                        description: Name of the IngressClass. Defaults to the cluster's
+                          default class.
                         maxLength: 253
                         type: string
                       host:
-                        description: Host name.
+                        description: Public host name of the web app.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                         type: string
                       tlsSecretRef:
-                        description: Secret of type kubernetes.io/tls; plain HTTP
-                          when absent.
+                        description: Secret of type kubernetes.io/tls with the host's
+                          certificate. If omitted, the Ingress serves plain HTTP.
                         properties:
                           name:
                             description: Name of the object, in the same namespace.
@@ -1108,7 +1184,7 @@ spec:
                     - host
                     type: object
                   pod:
-                    description: How its pods are made.
+                    description: Resources, scheduling and metadata of the web pods.
                     properties:
                       annotations:
                         additionalProperties:
@@ -1123,42 +1199,44 @@ spec:
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: Labels that a node must have.
+                        description: Labels that a Kubernetes node must have to run
+                          the pods.
                         type: object
                       priorityClassName:
-                        description: Priority class of each pod.
+                        description: Name of the pods' PriorityClass.
                         maxLength: 253
                         type: string
                       resources:
-                        description: What each pod is promised and may use.
+                        description: CPU and memory requests and limits of each pod.
                         properties:
                           limits:
-                            description: What it may use at most.
+                            description: Maximum CPU and memory that each pod may
+                              use.
                             properties:
                               cpu:
-                                description: 'Cores: `500m`, `2`.'
+                                description: CPU in cores, such as `500m` or `2`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                               memory:
-                                description: 'Bytes: `512Mi`, `4Gi`.'
+                                description: Memory in bytes, such as `512Mi` or `4Gi`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                             type: object
                           requests:
-                            description: What is promised.
+                            description: CPU and memory reserved for each pod.
                             properties:
                               cpu:
-                                description: 'Cores: `500m`, `2`.'
+                                description: CPU in cores, such as `500m` or `2`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                               memory:
-                                description: 'Bytes: `512Mi`, `4Gi`.'
+                                description: Memory in bytes, such as `512Mi` or `4Gi`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -1166,57 +1244,61 @@ spec:
                             type: object
                         type: object
                       tolerations:
-                        description: Taints that are no obstacle.
+                        description: Tolerations of the pods for node taints.
                         items:
                           properties:
                             effect:
-                              description: '`NoSchedule`, `PreferNoSchedule` or `NoExecute`;
-                                every one when absent.'
+                              description: 'Taint effect to match: `NoSchedule`, `PreferNoSchedule`
+                                or `NoExecute`. Matches all effects if omitted.'
                               maxLength: 32
                               type: string
                             key:
-                              description: Key of the taint; every one when absent.
+                              description: Taint key to match. Matches all keys if
+                                omitted.
                               maxLength: 316
                               type: string
                             operator:
                               default: Equal
-                              description: How the value is compared.
+                              description: Equal matches taints with the given value;
+                                Exists matches any value.
                               enum:
                               - Equal
                               - Exists
                               type: string
                             value:
-                              description: Value of the taint.
+                              description: Taint value to match with operator Equal.
                               maxLength: 63
                               type: string
                           type: object
                           x-kubernetes-validations:
-                          - message: a toleration with operator Exists has no value
+                          - message: a toleration with operator Exists must not have
+                              a value
                             rule: self.operator != 'Exists' || !has(self.value)
                         maxItems: 50
                         type: array
                     type: object
                   replicas:
                     default: 1
-                    description: Pods.
+                    description: Number of web pods.
                     maximum: 50.0
                     minimum: 1.0
                     type: integer
                 type: object
               webhooks:
-                description: Where reports may be posted; to public addresses when
-                  absent.
+                description: Restrictions on report webhooks. If omitted, webhooks
+                  may call only public addresses.
                 properties:
                   allow:
-                    description: Hosts, addresses and networks that webhooks may reach
-                      although they are not public.
+                    description: Non-public hosts, IP addresses and networks that
+                      webhooks may call.
                     items:
                       type: string
                     maxItems: 100
                     type: array
                   secretRefs:
-                    description: Secrets that reports may name for the URL of a webhook;
-                      no other is handed to the pods that send.
+                    description: Secrets that reports may reference in a webhook's
+                      `urlSecretRef`. Only these are made available to the pods that
+                      send reports.
                     items:
                       properties:
                         name:
@@ -1232,11 +1314,12 @@ spec:
                     type: array
                 type: object
               worker:
-                description: 'Pods for background jobs. Absent: the web servers do
-                  them.'
+                description: Dedicated pods for background jobs. If omitted, the web
+                  pods run the jobs.
                 properties:
                   pod:
-                    description: How its pods are made.
+                    description: Resources, scheduling and metadata of the worker
+                      pods.
                     properties:
                       annotations:
                         additionalProperties:
@@ -1251,42 +1334,44 @@ spec:
                       nodeSelector:
                         additionalProperties:
                           type: string
-                        description: Labels that a node must have.
+                        description: Labels that a Kubernetes node must have to run
+                          the pods.
                         type: object
                       priorityClassName:
-                        description: Priority class of each pod.
+                        description: Name of the pods' PriorityClass.
                         maxLength: 253
                         type: string
                       resources:
-                        description: What each pod is promised and may use.
+                        description: CPU and memory requests and limits of each pod.
                         properties:
                           limits:
-                            description: What it may use at most.
+                            description: Maximum CPU and memory that each pod may
+                              use.
                             properties:
                               cpu:
-                                description: 'Cores: `500m`, `2`.'
+                                description: CPU in cores, such as `500m` or `2`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                               memory:
-                                description: 'Bytes: `512Mi`, `4Gi`.'
+                                description: Memory in bytes, such as `512Mi` or `4Gi`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                             type: object
                           requests:
-                            description: What is promised.
+                            description: CPU and memory reserved for each pod.
                             properties:
                               cpu:
-                                description: 'Cores: `500m`, `2`.'
+                                description: CPU in cores, such as `500m` or `2`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                                 type: string
                               memory:
-                                description: 'Bytes: `512Mi`, `4Gi`.'
+                                description: Memory in bytes, such as `512Mi` or `4Gi`.
                                 maxLength: 32
                                 minLength: 1
                                 pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -1294,45 +1379,48 @@ spec:
                             type: object
                         type: object
                       tolerations:
-                        description: Taints that are no obstacle.
+                        description: Tolerations of the pods for node taints.
                         items:
                           properties:
                             effect:
-                              description: '`NoSchedule`, `PreferNoSchedule` or `NoExecute`;
-                                every one when absent.'
+                              description: 'Taint effect to match: `NoSchedule`, `PreferNoSchedule`
+                                or `NoExecute`. Matches all effects if omitted.'
                               maxLength: 32
                               type: string
                             key:
-                              description: Key of the taint; every one when absent.
+                              description: Taint key to match. Matches all keys if
+                                omitted.
                               maxLength: 316
                               type: string
                             operator:
                               default: Equal
-                              description: How the value is compared.
+                              description: Equal matches taints with the given value;
+                                Exists matches any value.
                               enum:
                               - Equal
                               - Exists
                               type: string
                             value:
-                              description: Value of the taint.
+                              description: Taint value to match with operator Equal.
                               maxLength: 63
                               type: string
                           type: object
                           x-kubernetes-validations:
-                          - message: a toleration with operator Exists has no value
+                          - message: a toleration with operator Exists must not have
+                              a value
                             rule: self.operator != 'Exists' || !has(self.value)
                         maxItems: 50
                         type: array
                     type: object
                   replicasMax:
                     default: 3
-                    description: Most pods.
+                    description: Maximum number of worker pods.
                     maximum: 100.0
                     minimum: 1.0
                     type: integer
                   replicasMin:
                     default: 1
-                    description: Fewest pods.
+                    description: Minimum number of worker pods.
                     maximum: 100.0
                     minimum: 0.0
                     type: integer
@@ -1342,32 +1430,34 @@ spec:
                   rule: self.replicasMin <= self.replicasMax
             type: object
             x-kubernetes-validations:
-            - message: 'profile Production needs storage, database and redis to be
-                named: nothing embedded holds data that is relied upon'
+            - message: profile Production requires storage, database and redis to
+                be set, because embedded components are not suitable for production
+                data
               rule: self.profile != 'Production' || (has(self.storage) && has(self.database)
                 && has(self.redis))
-            - message: profile Production needs meta.replicas of 3 or 5
+            - message: profile Production requires meta.replicas to be 3 or 5
               rule: self.profile != 'Production' || (has(self.meta) && self.meta.replicas
                 >= 3)
-            - message: profile Production needs storage.managed.replicas of 4 or more
+            - message: profile Production requires storage.managed.replicas to be
+                at least 4
               rule: self.profile != 'Production' || !has(self.storage) || !has(self.storage.managed)
                 || self.storage.managed.replicas >= 4
-            - message: 'tables cannot be moved to other storage, another bucket or
-                prefix: they would stay behind; make another Warehouse'
+            - message: the storage type, bucket and prefix cannot be changed, because
+                existing tables would not be moved; create another Warehouse
               rule: '(has(self.storage) && has(self.storage.s3)) == (has(oldSelf.storage)
                 && has(oldSelf.storage.s3)) && (!has(self.storage) || !has(self.storage.s3)
                 || (self.storage.s3.bucket == oldSelf.storage.s3.bucket && (has(self.storage.s3.prefix)
                 ? self.storage.s3.prefix : '''') == (has(oldSelf.storage.s3.prefix)
                 ? oldSelf.storage.s3.prefix : '''')))'
-            - message: 'storage.managed.replicas cannot be changed: the object store
-                keeps the number of disks that it began with; make another Warehouse,
-                or let the disks grow with storage.managed.size'
+            - message: storage.managed.replicas cannot be changed, because the object
+                store's number of disks is fixed at creation; increase storage.managed.size
+                or create another Warehouse
               rule: '(has(self.storage) && has(self.storage.s3)) || (has(oldSelf.storage)
                 && has(oldSelf.storage.s3)) || (has(self.storage) ? self.storage.managed.replicas
                 : 1) == (has(oldSelf.storage) ? oldSelf.storage.managed.replicas :
                 1)'
-            - message: tls cannot be changed; parts that know the one authority would
-                not let in those that know the other
+            - message: tls cannot be changed, because components with certificates
+                from different CAs would reject each other
               rule: has(self.tls) == has(oldSelf.tls) && (!has(self.tls) || self.tls
                 == oldSelf.tls)
           status:
@@ -1375,33 +1465,35 @@ spec:
               observedGeneration: -1
             properties:
               bytes:
-                description: Compressed bytes of their data files.
+                description: Total compressed size of the tables' data files, in bytes.
                 type: integer
               catalogUrl:
-                description: Where Iceberg clients connect.
+                description: URL of the Iceberg REST catalog.
                 type: string
               conditions:
-                description: '`Ready` and the parts it is made of.'
+                description: Current conditions. `Ready` summarizes the others.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When `status` last changed, as RFC 3339 in UTC.
+                      description: Time at which `status` last changed, in RFC 3339
+                        format and UTC.
                       type: string
                     message:
-                      description: Why, and what to do, for people.
+                      description: Human-readable explanation of the status, with
+                        the next step if there is one.
                       type: string
                     observedGeneration:
-                      description: The generation of the specification that was observed.
+                      description: The `metadata.generation` that this condition describes.
                       type: integer
                     reason:
-                      description: Why, as one CamelCase word for programs.
+                      description: Machine-readable reason for the status, in CamelCase.
                       type: string
                     status:
-                      description: '`True`, `False` or `Unknown`.'
+                      description: 'Status of the condition: `True`, `False` or `Unknown`.'
                       type: string
                     type:
-                      description: 'What is observed: `Ready` and the parts that it
-                        is made of.'
+                      description: Type of the condition, such as `Ready`, `Accepted`
+                        or `ResolvedRefs`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -1412,19 +1504,20 @@ spec:
                   type: object
                 type: array
               disabledComponents:
-                description: Optional components that are off, and the features that
-                  this disables.
+                description: Optional components that are disabled, and the features
+                  that are unavailable as a result.
                 items:
                   properties:
                     disables:
-                      description: The features that are unavailable without it.
+                      description: The features that are unavailable without the component.
                       type: string
                     enableWith:
                       description: The field or environment variable that enables
-                        it.
+                        the component.
                       type: string
                     name:
-                      description: '`redis`, `worker`, `search`, `mail` or `ingress`.'
+                      description: 'Name of the component: `redis`, `worker`, `search`,
+                        `mail` or `ingress`.'
                       type: string
                   required:
                   - disables
@@ -1433,33 +1526,34 @@ spec:
                   type: object
                 type: array
               flightSqlUrl:
-                description: Where JDBC and ADBC connect.
+                description: Flight SQL endpoint for JDBC and ADBC clients.
                 type: string
               lastError:
-                description: The last failure.
+                description: Message of the most recent error.
                 type: string
               metaFounded:
-                description: The group of the catalog exists, so that no pod founds
-                  another one.
+                description: Whether the meta Raft group has been bootstrapped. Once
+                  true, no pod bootstraps another group.
                 type: boolean
               observedGeneration:
-                description: The generation that this status is about.
+                description: The `metadata.generation` that this status describes.
                 type: integer
               parts:
-                description: Each part.
+                description: Status of each component.
                 items:
                   properties:
                     name:
-                      description: '`meta`, `gateway`, `web`, `worker`, `scheduler`.'
+                      description: Name of the component, such as `meta`, `gateway`,
+                        `web` or `worker`.
                       type: string
                     readyReplicas:
-                      description: Pods that are ready.
+                      description: Number of ready pods.
                       type: integer
                     reason:
-                      description: Why it was last restarted.
+                      description: Reason for the component's last restart.
                       type: string
                     replicas:
-                      description: Pods that are wanted.
+                      description: Desired number of pods.
                       type: integer
                   required:
                   - name
@@ -1468,13 +1562,13 @@ spec:
                   type: object
                 type: array
               tables:
-                description: How many tables it holds.
+                description: Number of tables.
                 type: integer
               url:
-                description: Where the web app is seen.
+                description: URL of the web app.
                 type: string
               version:
-                description: The version that every part runs.
+                description: Weir version that all components are running.
                 type: string
             type: object
         required:

@@ -55,35 +55,39 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: Nodes that run queries, as many as there is work.
+        description: A group of compute nodes that run queries and can scale with
+          the load.
         properties:
           spec:
             properties:
               autoscaling:
-                description: Nodes, when Weir decides.
+                description: Lets Weir scale the number of nodes with the query load.
+                  Mutually exclusive with `replicas`.
                 properties:
                   max:
-                    description: Most nodes.
+                    description: Maximum number of nodes.
                     maximum: 1000.0
                     minimum: 1.0
                     type: integer
                   min:
                     default: 0
-                    description: Fewest nodes; 0 lets the cluster sleep.
+                    description: Minimum number of nodes. 0 allows the cluster to
+                      scale to zero when idle.
                     maximum: 1000.0
                     minimum: 0.0
                     type: integer
                   suspendAfter:
                     default: 10m
-                    description: Idle time after which a cluster with `min` 0 sleeps;
-                      the next query wakes it and is held.
+                    description: Idle time after which a cluster with `min` 0 scales
+                      to zero, such as `10m`. The next query resumes the cluster and
+                      waits for a node.
                     maxLength: 32
                     minLength: 2
                     pattern: ^([0-9]+h)?([0-9]+m)?([0-9]+s)?$
                     type: string
                   targetConcurrentQueries:
                     default: 4
-                    description: Queries that a node should run at once.
+                    description: Target number of concurrent queries per node.
                     maximum: 1000.0
                     minimum: 1.0
                     type: integer
@@ -94,23 +98,25 @@ spec:
                 - message: min must not be more than max
                   rule: self.min <= self.max
               cache:
-                description: What a node keeps on its own disk.
+                description: Local disk cache of each node.
                 properties:
                   size:
                     default: 50Gi
-                    description: Disk of each node.
+                    description: Size of each node's cache disk, such as `50Gi`.
                     maxLength: 32
                     minLength: 1
                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                     type: string
                   storageClassName:
-                    description: Storage class of the disk; the disk of the machine
-                      when absent.
+                    description: StorageClass of the cache disk. If omitted, the Kubernetes
+                      node's local disk is used.
                     maxLength: 253
                     type: string
                   strategy:
                     default: LoadOnDemand
-                    description: What is brought to the disk, and when.
+                    description: 'Which data is cached in advance: nothing (LoadOnDemand),
+                      file footers and indexes (LoadIndexes), or all data of the tables
+                      that the node serves (LoadAll).'
                     enum:
                     - LoadAll
                     - LoadIndexes
@@ -119,24 +125,25 @@ spec:
                 type: object
               engine:
                 default: Native
-                description: What runs the queries.
+                description: Query engine of the nodes. Native is DuckDB; Trino is
+                  not implemented yet.
                 enum:
                 - Native
                 - Trino
                 type: string
               limits:
-                description: Bounds of what queries may take.
+                description: Concurrency, time and resource limits for queries.
                 properties:
                   concurrentQueriesMax:
                     default: 8
-                    description: Queries that a node runs at once.
+                    description: Maximum number of concurrent queries per node.
                     maximum: 1000.0
                     minimum: 1.0
                     type: integer
                   memory:
-                    description: Memory of one query, beyond which it spills to disk
-                      or fails; values below 16Mi count as 16Mi. When absent, queries
-                      share the memory of the node.
+                    description: Memory limit per query, beyond which it spills to
+                      disk or fails. Values below 16Mi are raised to 16Mi. If omitted,
+                      queries share the node's memory.
                     maxLength: 32
                     minLength: 1
                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -150,13 +157,13 @@ spec:
                     type: integer
                   resultRowsMax:
                     description: Maximum number of rows in one result; a query that
-                      returns more fails with RESULT_TOO_LARGE. Unlimited when absent.
+                      returns more fails with RESULT_TOO_LARGE. Unlimited if omitted.
                     maximum: 1.0E10
                     minimum: 1.0
                     type: integer
                   spill:
-                    description: Disk space on each node for data that does not fit
-                      into memory; 20000Mi when absent.
+                    description: Disk space per node for query data that does not
+                      fit in memory. Defaults to 20000Mi.
                     maxLength: 32
                     minLength: 1
                     pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -171,7 +178,7 @@ spec:
                     type: string
                 type: object
               node:
-                description: How its nodes are made.
+                description: Resources, scheduling and metadata of the compute pods.
                 properties:
                   annotations:
                     additionalProperties:
@@ -186,42 +193,43 @@ spec:
                   nodeSelector:
                     additionalProperties:
                       type: string
-                    description: Labels that a node must have.
+                    description: Labels that a Kubernetes node must have to run the
+                      pods.
                     type: object
                   priorityClassName:
-                    description: Priority class of each pod.
+                    description: Name of the pods' PriorityClass.
                     maxLength: 253
                     type: string
                   resources:
-                    description: What each pod is promised and may use.
+                    description: CPU and memory requests and limits of each pod.
                     properties:
                       limits:
-                        description: What it may use at most.
+                        description: Maximum CPU and memory that each pod may use.
                         properties:
                           cpu:
-                            description: 'Cores: `500m`, `2`.'
+                            description: CPU in cores, such as `500m` or `2`.
                             maxLength: 32
                             minLength: 1
                             pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                             type: string
                           memory:
-                            description: 'Bytes: `512Mi`, `4Gi`.'
+                            description: Memory in bytes, such as `512Mi` or `4Gi`.
                             maxLength: 32
                             minLength: 1
                             pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                             type: string
                         type: object
                       requests:
-                        description: What is promised.
+                        description: CPU and memory reserved for each pod.
                         properties:
                           cpu:
-                            description: 'Cores: `500m`, `2`.'
+                            description: CPU in cores, such as `500m` or `2`.
                             maxLength: 32
                             minLength: 1
                             pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
                             type: string
                           memory:
-                            description: 'Bytes: `512Mi`, `4Gi`.'
+                            description: Memory in bytes, such as `512Mi` or `4Gi`.
                             maxLength: 32
                             minLength: 1
                             pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|Ki|Mi|Gi|Ti|Pi)?$
@@ -229,54 +237,58 @@ spec:
                         type: object
                     type: object
                   tolerations:
-                    description: Taints that are no obstacle.
+                    description: Tolerations of the pods for node taints.
                     items:
                       properties:
                         effect:
-                          description: '`NoSchedule`, `PreferNoSchedule` or `NoExecute`;
-                            every one when absent.'
+                          description: 'Taint effect to match: `NoSchedule`, `PreferNoSchedule`
+                            or `NoExecute`. Matches all effects if omitted.'
                           maxLength: 32
                           type: string
                         key:
-                          description: Key of the taint; every one when absent.
+                          description: Taint key to match. Matches all keys if omitted.
                           maxLength: 316
                           type: string
                         operator:
                           default: Equal
-                          description: How the value is compared.
+                          description: Equal matches taints with the given value;
+                            Exists matches any value.
                           enum:
                           - Equal
                           - Exists
                           type: string
                         value:
-                          description: Value of the taint.
+                          description: Taint value to match with operator Equal.
                           maxLength: 63
                           type: string
                       type: object
                       x-kubernetes-validations:
-                      - message: a toleration with operator Exists has no value
+                      - message: a toleration with operator Exists must not have a
+                          value
                         rule: self.operator != 'Exists' || !has(self.value)
                     maxItems: 50
                     type: array
                 type: object
               replicas:
-                description: Nodes, when you or a HorizontalPodAutoscaler decide;
-                  the operator writes 1 when neither this nor `autoscaling` is given.
+                description: Number of nodes, set manually or by a HorizontalPodAutoscaler.
+                  Mutually exclusive with `autoscaling`. The operator sets it to 1
+                  if both are omitted.
                 maximum: 1000.0
                 minimum: 0.0
                 type: integer
               suspend:
                 default: false
-                description: Put the cluster to sleep; queries wait until this is
-                  taken back or their deadline passes.
+                description: Whether to scale the cluster to zero. Queries wait until
+                  the cluster is resumed or their timeout expires.
                 type: boolean
               trinoProperties:
                 additionalProperties:
                   type: string
-                description: Session and server properties (engine Trino).
+                description: Trino session and server properties. Requires engine
+                  Trino.
                 type: object
               warehouseRef:
-                description: The Warehouse whose tables it reads.
+                description: The Warehouse whose tables this cluster queries.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -291,39 +303,40 @@ spec:
             - warehouseRef
             type: object
             x-kubernetes-validations:
-            - message: 'give replicas or autoscaling, not both: two would fight over
-                the number of nodes'
+            - message: replicas and autoscaling are mutually exclusive
               rule: '!(has(self.replicas) && has(self.autoscaling))'
-            - message: trinoProperties belong to engine Trino
+            - message: trinoProperties requires engine Trino
               rule: self.engine == 'Trino' || !has(self.trinoProperties)
-            - message: warehouseRef cannot be changed; make a new cluster
+            - message: warehouseRef cannot be changed; create a new cluster
               rule: self.warehouseRef.name == oldSelf.warehouseRef.name
           status:
             default:
               observedGeneration: -1
             properties:
               conditions:
-                description: '`Ready` and the parts it is made of.'
+                description: Current conditions. `Ready` summarizes the others.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When `status` last changed, as RFC 3339 in UTC.
+                      description: Time at which `status` last changed, in RFC 3339
+                        format and UTC.
                       type: string
                     message:
-                      description: Why, and what to do, for people.
+                      description: Human-readable explanation of the status, with
+                        the next step if there is one.
                       type: string
                     observedGeneration:
-                      description: The generation of the specification that was observed.
+                      description: The `metadata.generation` that this condition describes.
                       type: integer
                     reason:
-                      description: Why, as one CamelCase word for programs.
+                      description: Machine-readable reason for the status, in CamelCase.
                       type: string
                     status:
-                      description: '`True`, `False` or `Unknown`.'
+                      description: 'Status of the condition: `True`, `False` or `Unknown`.'
                       type: string
                     type:
-                      description: 'What is observed: `Ready` and the parts that it
-                        is made of.'
+                      description: Type of the condition, such as `Ready`, `Accepted`
+                        or `ResolvedRefs`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -334,34 +347,34 @@ spec:
                   type: object
                 type: array
               desiredReplicas:
-                description: Nodes that there should be.
+                description: Desired number of nodes.
                 type: integer
               lastError:
-                description: The last failure.
+                description: Message of the most recent error.
                 type: string
               lastQueryTime:
-                description: When the last query ended, as RFC 3339.
+                description: Time at which the last query finished, in RFC 3339 format.
                 type: string
               lastScaleReason:
-                description: Why the number of nodes last changed.
+                description: Reason for the last change in the number of nodes.
                 type: string
               observedGeneration:
-                description: The generation that this status is about.
+                description: The `metadata.generation` that this status describes.
                 type: integer
               queuedQueries:
-                description: Queries that wait.
+                description: Number of queued queries.
                 type: integer
               readyReplicas:
-                description: Nodes that take queries.
+                description: Number of nodes that accept queries.
                 type: integer
               replicas:
-                description: Nodes that there are.
+                description: Current number of nodes.
                 type: integer
               runningQueries:
-                description: Queries that run.
+                description: Number of running queries.
                 type: integer
               selector:
-                description: Labels of its pods, for the scale subresource.
+                description: Label selector of the cluster's pods, for the scale subresource.
                 type: string
             type: object
         required:

@@ -39,76 +39,83 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An analytics database outside Weir that queries may read.
+        description: A connection to an external database whose tables queries can
+          read.
         properties:
           spec:
             properties:
               catalogName:
-                description: How SQL names it, before the namespace; the name of the
-                  resource with `_` for `-` when absent.
+                description: Catalog name in SQL, as in `catalog.schema.table`. Defaults
+                  to the resource name with `-` replaced by `_`.
                 maxLength: 63
                 minLength: 1
                 pattern: ^[a-z][a-z0-9_]*$
                 type: string
               connectionsMax:
                 default: 4
-                description: Connections that each node opens.
+                description: Maximum number of connections that each node opens to
+                  the database.
                 maximum: 100.0
                 minimum: 1.0
                 type: integer
               database:
-                description: Database, or catalog of Trino.
+                description: Name of the database, or of the catalog for Trino.
                 maxLength: 253
                 minLength: 1
                 type: string
               driverClass:
-                description: Class of the driver (Jdbc).
+                description: Class name of the JDBC driver. Only for type Jdbc.
                 maxLength: 500
                 type: string
               host:
-                description: Host name.
+                description: Host name of the database server.
                 maxLength: 253
                 minLength: 1
                 type: string
               jdbcUrl:
-                description: URL without user and password (Jdbc).
+                description: JDBC URL without user name and password. Only for type
+                  Jdbc.
                 maxLength: 2000
                 pattern: ^jdbc:[a-z0-9]+:.+
                 type: string
               port:
-                description: Port; the usual one of its type when absent.
+                description: Port of the database server. Defaults to the standard
+                  port of the type.
                 maximum: 65535.0
                 minimum: 1.0
                 type: integer
               properties:
                 additionalProperties:
                   type: string
-                description: Properties of the driver; no secrets.
+                description: Additional JDBC driver properties. Do not put credentials
+                  here.
                 type: object
               readOnly:
                 default: true
-                description: Refuse statements that write.
+                description: Whether statements that write are rejected. Only `true`
+                  is implemented.
                 type: boolean
               requireTls:
                 default: true
-                description: Refuse to connect without TLS.
+                description: Whether connections without TLS are refused.
                 type: boolean
               rowsMax:
                 default: 10000000
-                description: Rows that one query may fetch of one table, after what
-                  the database filters.
+                description: Maximum number of rows that one query may fetch from
+                  one table, after the filters that the database applies.
                 minimum: 1.0
                 type: integer
               schemas:
-                description: 'Schemas whose tables are in the catalog. When absent:
-                  all; of MySQL, whose databases are its schemas, `database`.'
+                description: Schemas whose tables appear in the catalog. Defaults
+                  to all schemas; for MySQL, where schemas are databases, defaults
+                  to `database`.
                 items:
                   type: string
                 maxItems: 100
                 type: array
               secretRef:
-                description: Secret with the keys `username` and `password`, and `ca.crt`
-                  when the server's certificate is to be checked.
+                description: Secret with the keys `username` and `password`. Add `ca.crt`
+                  to verify the server's certificate.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -121,12 +128,13 @@ spec:
                 type: object
               timeoutSeconds:
                 default: 300
-                description: Seconds that one query of the database may take.
+                description: Timeout in seconds for each query sent to the database.
                 maximum: 86400.0
                 minimum: 1.0
                 type: integer
               type:
-                description: What kind of database it is.
+                description: Type of the external database. MySQL includes MariaDB.
+                  Jdbc is not implemented yet.
                 enum:
                 - Jdbc
                 - MySQL
@@ -134,7 +142,7 @@ spec:
                 - Trino
                 type: string
               warehouseRef:
-                description: The Warehouse whose queries may use it.
+                description: The Warehouse whose queries may use this connection.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -150,9 +158,9 @@ spec:
             - warehouseRef
             type: object
             x-kubernetes-validations:
-            - message: type Jdbc needs jdbcUrl and driverClass and takes no host,
-                port or database; every other type needs host and database and takes
-                no jdbcUrl or driverClass
+            - message: type Jdbc requires jdbcUrl and driverClass and does not allow
+                host, port or database; all other types require host and database
+                and do not allow jdbcUrl or driverClass
               rule: 'self.type == ''Jdbc'' ? has(self.jdbcUrl) && has(self.driverClass)
                 && !has(self.host) && !has(self.port) && !has(self.database) : has(self.host)
                 && has(self.database) && !has(self.jdbcUrl) && !has(self.driverClass)'
@@ -161,30 +169,32 @@ spec:
               observedGeneration: -1
             properties:
               catalogName:
-                description: How SQL names it.
+                description: Catalog name of the connection in SQL.
                 type: string
               conditions:
-                description: '`Ready` and the parts it is made of.'
+                description: Current conditions. `Ready` summarizes the others.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When `status` last changed, as RFC 3339 in UTC.
+                      description: Time at which `status` last changed, in RFC 3339
+                        format and UTC.
                       type: string
                     message:
-                      description: Why, and what to do, for people.
+                      description: Human-readable explanation of the status, with
+                        the next step if there is one.
                       type: string
                     observedGeneration:
-                      description: The generation of the specification that was observed.
+                      description: The `metadata.generation` that this condition describes.
                       type: integer
                     reason:
-                      description: Why, as one CamelCase word for programs.
+                      description: Machine-readable reason for the status, in CamelCase.
                       type: string
                     status:
-                      description: '`True`, `False` or `Unknown`.'
+                      description: 'Status of the condition: `True`, `False` or `Unknown`.'
                       type: string
                     type:
-                      description: 'What is observed: `Ready` and the parts that it
-                        is made of.'
+                      description: Type of the condition, such as `Ready`, `Accepted`
+                        or `ResolvedRefs`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -195,19 +205,20 @@ spec:
                   type: object
                 type: array
               lastCheckTime:
-                description: Not set any more; `Ready` says since when it is reached.
+                description: Deprecated and no longer set. The `Ready` condition shows
+                  since when the database has been reachable.
                 type: string
               lastError:
-                description: The last failure.
+                description: Message of the most recent error.
                 type: string
               observedGeneration:
-                description: The generation that this status is about.
+                description: The `metadata.generation` that this status describes.
                 type: integer
               serverVersion:
-                description: What the database says it is.
+                description: Product name and version that the database reports.
                 type: string
               tables:
-                description: Tables that it has brought into the catalog.
+                description: Number of external tables in the catalog.
                 type: integer
             type: object
         required:

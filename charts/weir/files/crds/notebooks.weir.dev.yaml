@@ -55,49 +55,53 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: Text, queries and charts that tell a story, from top to bottom.
+        description: A document of text, query and chart cells.
         properties:
           spec:
             properties:
               after:
-                description: Tables (`namespace.table`) whose new snapshot has it
-                  run.
+                description: Tables (`namespace.table`) that trigger a run when they
+                  get a new snapshot.
                 items:
                   type: string
                 maxItems: 50
                 type: array
               cells:
-                description: From top to bottom.
+                description: Cells of the notebook, from top to bottom.
                 items:
                   properties:
                     chart:
-                      description: A picture of an earlier query cell (Chart).
+                      description: The chart of a Chart cell, which visualizes the
+                        result of an earlier Query cell.
                       properties:
                         columns:
-                          description: Columns of a Table, in order; every column
-                            when absent.
+                          description: Columns that a Table chart shows, in order.
+                            Defaults to all columns.
                           items:
                             properties:
                               bar:
                                 default: false
-                                description: Draw a bar behind each value.
+                                description: Whether to show a bar behind each value,
+                                  proportional to its size.
                                 type: boolean
                               format:
-                                description: How its values are written.
+                                description: Display format of the column's values.
                                 properties:
                                   compact:
                                     default: false
-                                    description: Write 2.54 M in place of 2,540,000.
+                                    description: Whether to abbreviate large numbers,
+                                      for example 2.54 M instead of 2,540,000.
                                     type: boolean
                                   decimals:
-                                    description: Digits behind the point; as needed
-                                      when absent.
+                                    description: Number of decimal places. Chosen
+                                      automatically if omitted.
                                     maximum: 10.0
                                     minimum: 0.0
                                     type: integer
                                   kind:
                                     default: Number
-                                    description: What the value means.
+                                    description: Kind of value, which determines how
+                                      it is displayed.
                                     enum:
                                     - Bytes
                                     - Date
@@ -108,19 +112,20 @@ spec:
                                     - Percent
                                     type: string
                                   unit:
-                                    description: Written behind the value. When `kind`
-                                      is Money, the currency as an ISO 4217 code;
-                                      no currency sign when absent.
+                                    description: Unit displayed after the value. If
+                                      `kind` is Money, the ISO 4217 currency code;
+                                      no currency symbol is shown if omitted.
                                     maxLength: 20
                                     type: string
                                 type: object
                               name:
-                                description: Column of the result.
+                                description: Name of a column in the query result.
                                 maxLength: 255
                                 minLength: 1
                                 type: string
                               title:
-                                description: Heading; the name when absent.
+                                description: Column header. Defaults to the column
+                                  name.
                                 maxLength: 200
                                 type: string
                             required:
@@ -129,78 +134,80 @@ spec:
                           maxItems: 100
                           type: array
                         encoding:
-                          description: Which column means what. Only a Table needs
-                            none.
+                          description: Maps result columns to the chart's axes and
+                            other visual channels. Required for all types except Table.
                           properties:
                             color:
-                              description: Column whose values choose the colour of
-                                a mark.
+                              description: Column whose values determine the color
+                                of each mark.
                               type: string
                             compare:
-                              description: 'Column that the figure is compared with:
-                                BigNumber shows it small behind the subtitle (first
-                                row), Bar as a dashed line (first row), TimeSeries
-                                as a dashed line.'
+                              description: Column with a comparison value. BigNumber
+                                shows its first row after the subtitle, Bar shows
+                                its first row as a dashed line, and TimeSeries shows
+                                it as a dashed series.
                               type: string
                             label:
-                              description: Column that is written beside a mark in
-                                place of `x`.
+                              description: Column that labels each mark instead of
+                                `x`.
                               type: string
                             series:
                               description: Column whose values split the rows into
                                 series.
                               type: string
                             size:
-                              description: Column whose values choose the size of
-                                a mark (Scatter, PointMap).
+                              description: Column whose values determine the size
+                                of each mark (Scatter, PointMap).
                               type: string
                             value:
-                              description: Column of the figure (BigNumber, first
-                                row), of the colour (HeatMap, PointMap, RegionMap)
-                                or of the slice (Pie).
+                              description: 'Column with the measure: the displayed
+                                number (BigNumber, first row), the color scale (HeatMap,
+                                PointMap, RegionMap) or the slice size (Pie).'
                               type: string
                             values:
-                              description: 'Additional measures: a PivotTable shows
-                                them beside `value`, other types report them as not
-                                shown.'
+                              description: Additional measure columns. A PivotTable
+                                shows them next to `value`; other chart types list
+                                them as not shown.
                               items:
                                 type: string
                               maxItems: 20
                               type: array
                             x:
-                              description: Column along the horizontal axis; where
-                                a bin starts (Histogram); time of the sparkline (BigNumber);
-                                longitude (PointMap); English name or ISO code of
-                                a country (RegionMap).
+                              description: 'Column for the horizontal axis. Histogram:
+                                the lower bound of a bin. BigNumber: the time axis
+                                of the sparkline. PointMap: the longitude. RegionMap:
+                                the English name or ISO code of a country.'
                               type: string
                             "y":
-                              description: 'Columns along the vertical axis: one series
-                                each. HeatMap: the first names the row. Histogram:
-                                the first is the count. TimeSeries with several: the
-                                first is drawn as bars, the others as lines. BigNumber:
-                                the first is the sparkline. PointMap: the first is
-                                the latitude. PivotTable: each is a row header.'
+                              description: 'Columns for the vertical axis, one series
+                                each. HeatMap: the first labels the rows. Histogram:
+                                the first is the count. TimeSeries: with several columns,
+                                the first is shown as bars and the others as lines.
+                                BigNumber: the first is the sparkline. PointMap: the
+                                first is the latitude. PivotTable: each is a row header.'
                               items:
                                 type: string
                               maxItems: 20
                               type: array
                           type: object
                         format:
-                          description: How values are written.
+                          description: Display format of the chart's values.
                           properties:
                             compact:
                               default: false
-                              description: Write 2.54 M in place of 2,540,000.
+                              description: Whether to abbreviate large numbers, for
+                                example 2.54 M instead of 2,540,000.
                               type: boolean
                             decimals:
-                              description: Digits behind the point; as needed when
-                                absent.
+                              description: Number of decimal places. Chosen automatically
+                                if omitted.
                               maximum: 10.0
                               minimum: 0.0
                               type: integer
                             kind:
                               default: Number
-                              description: What the value means.
+                              description: Kind of value, which determines how it
+                                is displayed.
                               enum:
                               - Bytes
                               - Date
@@ -211,47 +218,50 @@ spec:
                               - Percent
                               type: string
                             unit:
-                              description: Written behind the value. When `kind` is
-                                Money, the currency as an ISO 4217 code; no currency
-                                sign when absent.
+                              description: Unit displayed after the value. If `kind`
+                                is Money, the ISO 4217 currency code; no currency
+                                symbol is shown if omitted.
                               maxLength: 20
                               type: string
                           type: object
                         horizontal:
                           default: false
-                          description: Draw bars from left to right.
+                          description: Whether bars are horizontal.
                           type: boolean
                         limit:
-                          description: Show only the first so many values of `x` (Bar,
-                            Line, Area, TimeSeries, HeatMap, PivotTable), slices (Pie)
-                            or rows (other types); the chart reports what it omits.
+                          description: Maximum number of `x` values (Bar, Line, Area,
+                            TimeSeries, HeatMap, PivotTable), slices (Pie) or rows
+                            (other types) to show. The chart indicates when data is
+                            omitted.
                           maximum: 100000.0
                           minimum: 1.0
                           type: integer
                         query:
-                          description: Name of the query cell whose rows are drawn.
+                          description: Name of the earlier Query cell that provides
+                            the chart's data.
                           maxLength: 63
                           minLength: 1
                           pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         stacked:
                           default: false
-                          description: Stack the series (Area, Bar, TimeSeries).
+                          description: Whether to stack the series (Area, Bar, TimeSeries).
                           type: boolean
                         subtitle:
-                          description: Small print beside the heading.
+                          description: Secondary text shown next to the title.
                           maxLength: 200
                           type: string
                         threshold:
-                          description: Marks at or beyond it are drawn in the exception
-                            colour, along x (Histogram) or y.
+                          description: Marks at or above this value are highlighted
+                            in the warning color. Applies to `x` for a Histogram and
+                            to `y` otherwise.
                           type: number
                         title:
-                          description: Heading; none when absent.
+                          description: Optional title of the chart.
                           maxLength: 200
                           type: string
                         type:
-                          description: How the rows are drawn.
+                          description: Type of visualization.
                           enum:
                           - Area
                           - Bar
@@ -278,26 +288,28 @@ spec:
                       - type
                       type: object
                       x-kubernetes-validations:
-                      - message: write text in a cell of type Text
+                      - message: chart type Text is not allowed in a notebook; use
+                          a cell of type Text
                         rule: self.type != 'Text'
                     name:
-                      description: Unique among the cells of the notebook.
+                      description: Name of the cell, unique within the notebook.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     sql:
-                      description: One statement; `$name` stands for a parameter (Query).
+                      description: The single SQL statement of a Query cell. Reference
+                        a parameter as `$name`.
                       maxLength: 100000
                       minLength: 1
                       type: string
                     text:
-                      description: Markdown (Text).
+                      description: Markdown content of a Text cell.
                       maxLength: 100000
                       minLength: 1
                       type: string
                     type:
-                      description: What the cell holds.
+                      description: Type of the cell's content.
                       enum:
                       - Chart
                       - Query
@@ -308,8 +320,8 @@ spec:
                   - type
                   type: object
                   x-kubernetes-validations:
-                  - message: a cell of type Text has text, one of type Query has sql,
-                      one of type Chart has chart
+                  - message: 'a cell must set only the field for its type: text for
+                      Text, sql for Query, chart for Chart'
                     rule: has(self.text) == (self.type == 'Text') && has(self.sql)
                       == (self.type == 'Query') && has(self.chart) == (self.type ==
                       'Chart')
@@ -317,8 +329,8 @@ spec:
                 minItems: 1
                 type: array
               computeClusterRef:
-                description: The ComputeCluster that runs the queries; the warehouse's
-                  default when absent.
+                description: The ComputeCluster that runs the queries. Defaults to
+                  the warehouse's default cluster.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -330,21 +342,24 @@ spec:
                 - name
                 type: object
               description:
-                description: What it is for, as Markdown.
+                description: Description of the notebook, in Markdown.
                 maxLength: 10000
                 type: string
               folder:
-                description: Folder in which the web app lists it; nested by `/`.
+                description: Folder in which the web app lists the notebook. Use `/`
+                  for nested folders.
                 maxLength: 200
                 type: string
               grants:
-                description: Roles that may see it, and write it with `Update`. When
-                  absent, everybody sees it and only its owner and administrators
-                  write it. Rows are always those that the reader may see.
+                description: Roles that may view the notebook, or edit it with `Update`.
+                  If omitted, all users may view it and only its owner and administrators
+                  may edit it. Viewers always see only the rows that their own privileges
+                  allow.
                 items:
                   properties:
                     privileges:
-                      description: '`Select`: see it. `Update`: see and change it.'
+                      description: 'Privileges of the role: `Select` to view, `Update`
+                        to view and edit.'
                       items:
                         enum:
                         - Select
@@ -354,8 +369,7 @@ spec:
                       minItems: 1
                       type: array
                     role:
-                      description: A role, by the name that the warehouse has for
-                        it.
+                      description: Name of a role in the warehouse.
                       maxLength: 255
                       minLength: 1
                       type: string
@@ -367,28 +381,28 @@ spec:
                 type: array
               namespace:
                 default: default
-                description: SQL namespace in which unqualified names are looked up.
+                description: SQL namespace used to resolve unqualified table names.
                 maxLength: 255
                 minLength: 1
                 type: string
               parameters:
-                description: Values that the reader sets.
+                description: Parameters that users can set and queries can reference.
                 items:
                   properties:
                     default:
-                      description: 'As text; dates and times as ISO 8601. Absent:
-                        NULL.'
+                      description: Default value as a string, with dates and timestamps
+                        in ISO 8601 format. NULL if omitted.
                       maxLength: 1000
                       type: string
                     name:
-                      description: Queries write it as `$name`. Lower case, digits
-                        and `_`.
+                      description: Name of the parameter, referenced in queries as
+                        `$name`. Lowercase letters, digits and `_`.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z][a-z0-9_]*$
                       type: string
                     type:
-                      description: What kind of value it takes.
+                      description: Data type of the parameter.
                       enum:
                       - Boolean
                       - Date
@@ -403,18 +417,20 @@ spec:
                 maxItems: 50
                 type: array
               schedule:
-                description: When it runs by itself; never when absent.
+                description: Schedule on which the notebook runs automatically. If
+                  omitted, it has no scheduled runs.
                 properties:
                   cron:
-                    description: 'Five fields as in crontab(5): minute, hour, day
-                      of month, month, day of week; or `@hourly`, `@daily`, `@weekly`,
-                      `@monthly`, `@yearly`, `@every 5m`.'
+                    description: 'Cron expression with five fields, as in crontab(5):
+                      minute, hour, day of month, month, day of week. Also accepts
+                      `@hourly`, `@daily`, `@weekly`, `@monthly`, `@yearly` and intervals
+                      such as `@every 5m`.'
                     maxLength: 100
                     minLength: 1
                     type: string
                   timeZone:
                     default: UTC
-                    description: IANA time zone in which `cron` is read.
+                    description: IANA time zone in which `cron` is evaluated.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -422,12 +438,12 @@ spec:
                 - cron
                 type: object
               title:
-                description: Heading.
+                description: Title of the notebook.
                 maxLength: 200
                 minLength: 1
                 type: string
               warehouseRef:
-                description: The Warehouse whose tables are read.
+                description: The Warehouse whose tables the notebook queries.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -452,30 +468,33 @@ spec:
               observedGeneration: -1
             properties:
               cells:
-                description: How many cells it has.
+                description: Number of cells.
                 type: integer
               conditions:
-                description: '`Ready`, `Accepted`, `ResolvedRefs`.'
+                description: 'Current conditions: `Ready`, `Accepted`, `ResolvedRefs`
+                  and `Degraded`.'
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When `status` last changed, as RFC 3339 in UTC.
+                      description: Time at which `status` last changed, in RFC 3339
+                        format and UTC.
                       type: string
                     message:
-                      description: Why, and what to do, for people.
+                      description: Human-readable explanation of the status, with
+                        the next step if there is one.
                       type: string
                     observedGeneration:
-                      description: The generation of the specification that was observed.
+                      description: The `metadata.generation` that this condition describes.
                       type: integer
                     reason:
-                      description: Why, as one CamelCase word for programs.
+                      description: Machine-readable reason for the status, in CamelCase.
                       type: string
                     status:
-                      description: '`True`, `False` or `Unknown`.'
+                      description: 'Status of the condition: `True`, `False` or `Unknown`.'
                       type: string
                     type:
-                      description: 'What is observed: `Ready` and the parts that it
-                        is made of.'
+                      description: Type of the condition, such as `Ready`, `Accepted`
+                        or `ResolvedRefs`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -486,23 +505,23 @@ spec:
                   type: object
                 type: array
               lastError:
-                description: The last failure of one of its queries.
+                description: Message of the most recent error, such as a failed query.
                 type: string
               lastRunState:
-                description: 'How that run ended: `Succeeded`, or `Failed` when a
-                  cell did.'
+                description: 'Result of the last scheduled run: `Succeeded`, or `Failed`
+                  if a cell failed.'
                 type: string
               lastRunTime:
-                description: When it last ran by its schedule, as RFC 3339.
+                description: Time of the last scheduled run, in RFC 3339 format.
                 type: string
               nextRunTime:
-                description: When it runs next by its schedule, as RFC 3339.
+                description: Time of the next scheduled run, in RFC 3339 format.
                 type: string
               observedGeneration:
-                description: The generation that this status is about.
+                description: The `metadata.generation` that this status describes.
                 type: integer
               url:
-                description: Where it is seen.
+                description: URL of the notebook in the web app.
                 type: string
             type: object
         required:

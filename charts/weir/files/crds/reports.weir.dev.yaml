@@ -51,21 +51,21 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'What is sent to whom, and when: by the clock, after a load,
-          or when a figure is out of bounds.'
+        description: A dashboard, notebook or query result that is sent on a schedule
+          or after a table changes, optionally only if an alert condition holds.
         properties:
           spec:
             properties:
               after:
-                description: Tables (`namespace.table`) whose new snapshot sets it
-                  off.
+                description: Tables (`namespace.table`) that trigger a run when they
+                  get a new snapshot.
                 items:
                   type: string
                 maxItems: 50
                 type: array
               computeClusterRef:
-                description: The ComputeCluster that runs the queries; the warehouse's
-                  default when absent.
+                description: The ComputeCluster that runs the queries. Defaults to
+                  the warehouse's default cluster.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -77,14 +77,18 @@ spec:
                 - name
                 type: object
               condition:
-                description: Send only when this holds; always when absent.
+                description: Turns the report into an alert, which is sent only if
+                  this condition holds for at least one row. If omitted, the report
+                  is sent on every run.
                 properties:
                   onlyOnChange:
                     default: true
-                    description: Send when it becomes true, not every time it is.
+                    description: If true, the report is sent only when the condition
+                      changes from false to true. If false, it is sent on every run
+                      in which the condition holds.
                     type: boolean
                   operator:
-                    description: How the figure is compared.
+                    description: Comparison between each row's value and `threshold`.
                     enum:
                     - Above
                     - AtLeast
@@ -94,13 +98,15 @@ spec:
                     - NotEqual
                     type: string
                   sql:
-                    description: One SELECT with one figure; no row or NULL means
-                      no alert.
+                    description: A SELECT statement with one numeric column and at
+                      most 100,000 rows. Every row is checked, and the condition holds
+                      if any row's value matches. NULL values are skipped, and an
+                      empty result raises no alert.
                     maxLength: 100000
                     minLength: 1
                     type: string
                   threshold:
-                    description: What it is compared with.
+                    description: Number that each row's value is compared with.
                     type: number
                 required:
                 - operator
@@ -108,10 +114,11 @@ spec:
                 - threshold
                 type: object
               content:
-                description: What it shows.
+                description: 'Content of the report: a dashboard, a notebook or a
+                  query result.'
                 properties:
                   dashboardRef:
-                    description: A Dashboard.
+                    description: The Dashboard to render.
                     properties:
                       name:
                         description: Name of the object, in the same namespace.
@@ -125,12 +132,13 @@ spec:
                   filters:
                     additionalProperties:
                       type: string
-                    description: 'What the dashboard''s filters are set to, by name:
+                    description: 'Values of the dashboard''s filters, by filter name:
                       `ORD` or `ORD,JFK` for values, `10..20` or `month-1m..` for
-                      a range. For a notebook: the values of its parameters.'
+                      a range. For a notebook, the values of its parameters.'
                     type: object
                   notebookRef:
-                    description: 'A Notebook: its texts, tables and charts.'
+                    description: The Notebook to render, with its text, tables and
+                      charts.
                     properties:
                       name:
                         description: Name of the object, in the same namespace.
@@ -142,7 +150,7 @@ spec:
                     - name
                     type: object
                   sql:
-                    description: The result of a query.
+                    description: A SQL query whose result is sent.
                     maxLength: 100000
                     minLength: 1
                     type: string
@@ -153,14 +161,14 @@ spec:
                   rule: '(has(self.dashboardRef) ? 1 : 0) + (has(self.notebookRef)
                     ? 1 : 0) + (has(self.sql) ? 1 : 0) == 1'
               failuresTo:
-                description: Address that is told when the report fails; the owner's
-                  name when that is an address.
+                description: Email address to notify when a run fails. Defaults to
+                  the owner's user name if that is an email address.
                 maxLength: 320
                 minLength: 3
                 type: string
               format:
                 default: Pdf
-                description: How it is written.
+                description: File format of the report. Csv requires `content.sql`.
                 enum:
                 - Csv
                 - Excel
@@ -170,19 +178,21 @@ spec:
                 type: string
               namespace:
                 default: default
-                description: SQL namespace in which unqualified names are looked up.
+                description: SQL namespace used to resolve unqualified table names.
                 maxLength: 255
                 minLength: 1
                 type: string
               recipients:
-                description: Who gets it.
+                description: Destinations of the report. Each sets exactly one of
+                  `mail`, `webhook` and `bucket`.
                 items:
                   properties:
                     bucket:
-                      description: A place in the object store.
+                      description: Writes the report to the warehouse's object store.
                       properties:
                         prefix:
-                          description: Keys begin with it; the date and time follow.
+                          description: Key prefix of the report files. The date and
+                            time of the run are appended.
                           maxLength: 1000
                           minLength: 1
                           type: string
@@ -190,16 +200,18 @@ spec:
                       - prefix
                       type: object
                     mail:
-                      description: People.
+                      description: Sends the report by email.
                       properties:
                         subject:
-                          description: Subject; the title when absent.
+                          description: Subject of the email. Defaults to the report's
+                            title.
                           maxLength: 200
                           type: string
                         to:
-                          description: Addresses. One that is the name of a user gets
-                            the rows that this user may see, others those of the report's
-                            owner.
+                          description: Email addresses. If an address is the name
+                            of a Weir user, the report contains the rows that this
+                            user may see; otherwise it contains the rows that the
+                            report's owner may see.
                           items:
                             maxLength: 320
                             minLength: 3
@@ -211,28 +223,32 @@ spec:
                       - to
                       type: object
                     webhook:
-                      description: A service.
+                      description: Posts the report to a webhook.
                       properties:
                         type:
                           default: Json
-                          description: What the service understands.
+                          description: 'Payload format: generic JSON that includes
+                            the file (Json), a Slack-compatible message (Slack) or
+                            a Microsoft Teams adaptive card (Teams).'
                           enum:
                           - Json
                           - Slack
                           - Teams
                           type: string
                         url:
-                          description: Where the JSON is posted.
+                          description: URL that the report is posted to. Mutually
+                            exclusive with `urlSecretRef`.
                           maxLength: 2000
                           minLength: 1
                           pattern: ^https?://.+
                           type: string
                         urlSecretRef:
-                          description: Secret that holds the URL, where the URL itself
-                            is one.
+                          description: Secret key that holds the URL, for URLs that
+                            are confidential. Only reports last changed by an administrator
+                            may use it.
                           properties:
                             key:
-                              description: Key of the entry.
+                              description: Key within the Secret.
                               maxLength: 253
                               minLength: 1
                               type: string
@@ -259,18 +275,20 @@ spec:
                 minItems: 1
                 type: array
               schedule:
-                description: By the clock.
+                description: Schedule on which the report runs. At least one of `schedule`
+                  and `after` is required.
                 properties:
                   cron:
-                    description: 'Five fields as in crontab(5): minute, hour, day
-                      of month, month, day of week; or `@hourly`, `@daily`, `@weekly`,
-                      `@monthly`, `@yearly`, `@every 5m`.'
+                    description: 'Cron expression with five fields, as in crontab(5):
+                      minute, hour, day of month, month, day of week. Also accepts
+                      `@hourly`, `@daily`, `@weekly`, `@monthly`, `@yearly` and intervals
+                      such as `@every 5m`.'
                     maxLength: 100
                     minLength: 1
                     type: string
                   timeZone:
                     default: UTC
-                    description: IANA time zone in which `cron` is read.
+                    description: IANA time zone in which `cron` is evaluated.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -279,15 +297,15 @@ spec:
                 type: object
               suspend:
                 default: false
-                description: Send nothing for now.
+                description: Whether to pause the report, so that it is not sent.
                 type: boolean
               title:
-                description: Heading and subject.
+                description: Title of the report and default email subject.
                 maxLength: 200
                 minLength: 1
                 type: string
               warehouseRef:
-                description: The Warehouse whose tables are read.
+                description: The Warehouse whose tables the report queries.
                 properties:
                   name:
                     description: Name of the object, in the same namespace.
@@ -305,7 +323,7 @@ spec:
             - warehouseRef
             type: object
             x-kubernetes-validations:
-            - message: give schedule or after, or nothing ever sets the report off
+            - message: schedule or after is required, otherwise the report never runs
               rule: has(self.schedule) || (has(self.after) && size(self.after) > 0)
             - message: format Csv needs content.sql
               rule: self.format != 'Csv' || has(self.content.sql)
@@ -314,30 +332,33 @@ spec:
               observedGeneration: -1
             properties:
               alerting:
-                description: Whether its condition held at the last run.
+                description: Whether the alert condition held in the last run.
                 type: boolean
               conditions:
-                description: '`Ready` and the parts it is made of.'
+                description: Current conditions. `Degraded` is true if the last run
+                  failed.
                 items:
                   properties:
                     lastTransitionTime:
-                      description: When `status` last changed, as RFC 3339 in UTC.
+                      description: Time at which `status` last changed, in RFC 3339
+                        format and UTC.
                       type: string
                     message:
-                      description: Why, and what to do, for people.
+                      description: Human-readable explanation of the status, with
+                        the next step if there is one.
                       type: string
                     observedGeneration:
-                      description: The generation of the specification that was observed.
+                      description: The `metadata.generation` that this condition describes.
                       type: integer
                     reason:
-                      description: Why, as one CamelCase word for programs.
+                      description: Machine-readable reason for the status, in CamelCase.
                       type: string
                     status:
-                      description: '`True`, `False` or `Unknown`.'
+                      description: 'Status of the condition: `True`, `False` or `Unknown`.'
                       type: string
                     type:
-                      description: 'What is observed: `Ready` and the parts that it
-                        is made of.'
+                      description: Type of the condition, such as `Ready`, `Accepted`
+                        or `ResolvedRefs`.
                       type: string
                   required:
                   - lastTransitionTime
@@ -348,22 +369,23 @@ spec:
                   type: object
                 type: array
               lastError:
-                description: The last failure.
+                description: Message of the most recent error.
                 type: string
               lastRunState:
-                description: 'How that run ended: `Succeeded` or `Failed`.'
+                description: 'Result of the last run: `Succeeded` or `Failed`.'
                 type: string
               lastRunTime:
-                description: When it last ran, as RFC 3339.
+                description: Time of the last run, in RFC 3339 format.
                 type: string
               nextRunTime:
-                description: When it runs next, as RFC 3339.
+                description: Time of the next scheduled run, in RFC 3339 format.
                 type: string
               observedGeneration:
-                description: The generation that this status is about.
+                description: The `metadata.generation` that this status describes.
                 type: integer
               sent:
-                description: How many recipients got it at the last run.
+                description: Number of recipients that received the report in the
+                  last run.
                 type: integer
             type: object
         required:

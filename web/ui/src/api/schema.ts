@@ -18,11 +18,6 @@ export interface AttentionItem {
   link: string;
 }
 
-export interface AuditResponse {
-  entries: AuditItem[];
-  next?: string | null;
-}
-
 export interface AuditItem {
   id: string;
   epochMillis: number;
@@ -32,9 +27,9 @@ export interface AuditItem {
   outcome: string;
 }
 
-export interface CatalogResponse {
-  namespaces: CatalogNamespace[];
-  version: number;
+export interface AuditResponse {
+  entries: AuditItem[];
+  next?: string | null;
 }
 
 export interface CatalogColumn {
@@ -48,6 +43,11 @@ export interface CatalogColumn {
 export interface CatalogNamespace {
   name: string;
   tables: CatalogTable[];
+}
+
+export interface CatalogResponse {
+  namespaces: CatalogNamespace[];
+  version: number;
 }
 
 export interface CatalogTable {
@@ -96,6 +96,12 @@ export interface ColumnDescription {
   tags?: string[] | null;
 }
 
+export interface CommentRequest {
+  cell?: string | null;
+  text: string;
+  thread?: string | null;
+}
+
 export interface CommentResponse {
   id: string;
   thread: string;
@@ -107,10 +113,10 @@ export interface CommentResponse {
   deletable: boolean;
 }
 
-export interface CommentRequest {
-  cell?: string | null;
-  text: string;
-  thread?: string | null;
+export interface ComponentStatus {
+  name: string;
+  ready: boolean;
+  detail: string;
 }
 
 export interface ConsoleTab {
@@ -177,6 +183,11 @@ export interface Dashboard {
   kind: "Dashboard";
 }
 
+export interface DashboardPdfRequest {
+  filters?: Record<string, FilterValue> | null;
+  asOf?: string | null;
+}
+
 export interface DashboardResponse {
   slug: string;
   resource: Dashboard;
@@ -184,11 +195,6 @@ export interface DashboardResponse {
   version: number;
   owner: string;
   editable: boolean;
-}
-
-export interface DashboardPdfRequest {
-  filters?: Record<string, FilterValue> | null;
-  asOf?: string | null;
 }
 
 export interface DashboardSpec {
@@ -414,9 +420,11 @@ export interface Freshness {
   cacheHit: boolean;
 }
 
-export interface GuestResponse {
-  url: string;
-  expiresEpochMillis: number;
+export interface GrantEntry {
+  object: string;
+  privileges: ("SELECT" | "INSERT" | "UPDATE" | "DELETE" | "CREATE" | "ALTER" | "DROP")[];
+  rowFilter?: string | null;
+  columnMasks?: Record<string, string> | null;
 }
 
 export interface GuestEntry {
@@ -432,6 +440,11 @@ export interface GuestRequest {
   role: string;
   sites: string[];
   lifetimeSeconds?: number | null;
+}
+
+export interface GuestResponse {
+  url: string;
+  expiresEpochMillis: number;
 }
 
 export type HitKind = "dashboard" | "notebook" | "table" | "column" | "chart" | "cell" | "person";
@@ -468,16 +481,16 @@ export type JobState = "QUEUED" | "RUNNING" | "SUCCEEDED" | "FAILED" | "CANCELLE
 
 export type Kind = "DASHBOARD" | "NOTEBOOK" | "REPORT" | "CONSOLE" | "CLI" | "REST" | "FLIGHT_SQL" | "JOB" | "SYSTEM";
 
+export interface LineageColumn {
+  column: string;
+  from: string[];
+}
+
 export interface LineageResponse {
   table: string;
   from: LineageStep[];
   to: LineageStep[];
   complete: boolean;
-}
-
-export interface LineageColumn {
-  column: string;
-  from: string[];
 }
 
 export interface LineageStep {
@@ -647,12 +660,6 @@ export interface Origin {
 }
 
 export type Outcome = "created" | "configured" | "unchanged";
-
-export interface PartStatus {
-  name: string;
-  ready: boolean;
-  detail: string;
-}
 
 export interface PersonResponse {
   name: string;
@@ -872,22 +879,15 @@ export interface ResultPage {
   complete: boolean;
 }
 
+export interface RoleRequest {
+  members: string[];
+  grants: GrantEntry[];
+}
+
 export interface RoleResponse {
   name: string;
   members: string[];
-  grants: RoleGrant[];
-}
-
-export interface RoleGrant {
-  object: string;
-  privileges: ("SELECT" | "INSERT" | "UPDATE" | "DELETE" | "CREATE" | "ALTER" | "DROP")[];
-  rowFilter?: string | null;
-  columnMasks?: Record<string, string> | null;
-}
-
-export interface RoleRequest {
-  members: string[];
-  grants: RoleGrant[];
+  grants: GrantEntry[];
 }
 
 export interface RowsResponse {
@@ -900,6 +900,12 @@ export interface RowsResponse {
   freshness: Freshness;
 }
 
+export interface SavedQueryRequest {
+  title: string;
+  sql: string;
+  shared: boolean;
+}
+
 export interface SavedQueryResponse {
   id: string;
   title: string;
@@ -908,12 +914,6 @@ export interface SavedQueryResponse {
   owner: string;
   editable: boolean;
   updatedEpochMillis: number;
-}
-
-export interface SavedQueryRequest {
-  title: string;
-  sql: string;
-  shared: boolean;
 }
 
 export interface SearchHit {
@@ -930,6 +930,10 @@ export interface SearchRebuild {
   objects: number;
 }
 
+export interface SessionRequest {
+  token: string;
+}
+
 export interface SessionResponse {
   tenant: string;
   principal: string;
@@ -937,10 +941,6 @@ export interface SessionResponse {
   roles: string[];
   admin: boolean;
   version: string;
-}
-
-export interface SessionRequest {
-  token: string;
 }
 
 export interface SnapshotEntry {
@@ -975,7 +975,7 @@ export interface StatementDescription {
 
 export interface StatusResponse {
   ready: boolean;
-  parts: PartStatus[];
+  parts: ComponentStatus[];
 }
 
 export interface SubmitQuery {
@@ -989,6 +989,29 @@ export interface SubmitQuery {
   cache?: boolean | null;
   origin?: "CONSOLE" | "CLI" | "REST" | null;
   async?: boolean | null;
+}
+
+export interface TableColumn {
+  id: number;
+  name: string;
+  type: string;
+  nullable: boolean;
+  key: boolean;
+  doc?: string | null;
+  docManaged: boolean;
+  tags: string[];
+  min?: string | null;
+  max?: string | null;
+  nullCount?: number | null;
+  bytes?: number | null;
+}
+
+export interface TableReadersResponse {
+  days: number;
+  reads: number;
+  users: ReadingUser[];
+  objects: ReadingObject[];
+  queries: FrequentQuery[];
 }
 
 export interface TableResponse {
@@ -1017,32 +1040,15 @@ export interface TableResponse {
   sql?: string | null;
 }
 
-export interface TableColumn {
-  id: number;
-  name: string;
-  type: string;
-  nullable: boolean;
-  key: boolean;
-  doc?: string | null;
-  docManaged: boolean;
-  tags: string[];
-  min?: string | null;
-  max?: string | null;
-  nullCount?: number | null;
-  bytes?: number | null;
-}
-
-export interface TableReadersResponse {
-  days: number;
-  reads: number;
-  users: ReadingUser[];
-  objects: ReadingObject[];
-  queries: FrequentQuery[];
-}
-
 export interface TextPart {
   text: string;
   found: boolean;
+}
+
+export interface TokenRequest {
+  user?: string | null;
+  lifetimeSeconds?: number | null;
+  label?: string | null;
 }
 
 export interface TokenResponse {
@@ -1051,12 +1057,6 @@ export interface TokenResponse {
   label: string;
   createdEpochMillis: number;
   expiresEpochMillis?: number | null;
-}
-
-export interface TokenRequest {
-  user?: string | null;
-  lifetimeSeconds?: number | null;
-  label?: string | null;
 }
 
 export interface UsedBy {

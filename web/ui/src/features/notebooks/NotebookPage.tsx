@@ -2,7 +2,7 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Fragment, useCallback, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { useSearchParams } from 'wouter';
 import { loadNotebook } from '../../api/index.ts';
-import type { NotebookResponse, NotebookCell, NotebookSpec, Session } from '../../api/types.ts';
+import type { NotebookCell, NotebookResponse, NotebookSpec, Session } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { ChartLine, FileText, Play, Plus, Terminal } from '../../ui/icons.ts';

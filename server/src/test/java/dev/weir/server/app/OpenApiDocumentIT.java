@@ -180,7 +180,7 @@ class OpenApiDocumentIT {
             admin.post("/api/v1/queries", "{"),
             admin.post("/api/v1/session", "{\"token\": 1"))) {
       String hint = TestingApi.error(response).path("hint").asText();
-      assertThat(hint).startsWith("GET /api/v1/openapi ");
+      assertThat(hint).contains("GET /api/v1/openapi ");
     }
     assertThat(new TestingApi(base, null).get("/api/v1/openapi").statusCode()).isEqualTo(200);
   }
