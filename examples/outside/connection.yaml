@@ -1,4 +1,4 @@
-# A PostgreSQL of yours, whose tables queries then call crm.SCHEMA.TABLE. docs/connections.md has the table
+# A PostgreSQL of yours, whose tables queries then call crm.SCHEMA.TABLE. docs/using/connections.md has the table
 # that the dashboard beside this file reads, and says where the secret is written.
 apiVersion: weir.dev/v1alpha1
 kind: Connection

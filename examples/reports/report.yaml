@@ -1,4 +1,4 @@
-# What is sent, when and to whom. Works on top of `flights`; docs/reports.md says how mails and webhooks are set up.
+# What is sent, when and to whom. Works on top of `flights`; docs/using/reports.md says how mails and webhooks are set up.
 apiVersion: weir.dev/v1alpha1
 kind: Report
 metadata:

@@ -301,7 +301,7 @@ class HelmReleaseIT {
     helm.run("uninstall", "weir", IN_OWN);
   }
 
-  /** Follows the procedure in docs/install.md. */
+  /** Follows the procedure in docs/operating/install.md. */
   @Test
   @Order(7)
   void shouldReinstallUnderAnotherNameOnRequest() {
@@ -317,7 +317,8 @@ class HelmReleaseIT {
   }
 
   /**
-   * Follows the procedure in docs/install.md for migrating from the plain manifest to the chart.
+   * Follows the procedure in docs/operating/install.md for migrating from the plain manifest to the
+   * chart.
    */
   @Test
   @Order(8)

@@ -100,7 +100,7 @@ class KubectlWeirIT {
         "frobnicate | 2 | Commands are status, logs, suspend, resume, sql, explain, lineage, load",
         "apply -f x.yaml | 2 | In a cluster: kubectl apply -f PATH",
         "get tables | 2 | In a cluster: kubectl get weir",
-        "backup | 2 | docs/install.md",
+        "backup | 2 | docs/operating/backup.md",
         "jobs ls --url http://127.0.0.1:1 | 2 | --url does not apply to a cluster",
         "status lake | 2 | Name the Warehouse with --warehouse",
         "logs everything | 2 | Parts are meta, gateway, web, worker, compute",
@@ -134,7 +134,7 @@ class KubectlWeirIT {
 
     assertThatThrownBy(() -> plugin.run("logs", "operator"))
         .hasMessageContaining("exited with code 1")
-        .hasMessageContaining("Install it: docs/install.md");
+        .hasMessageContaining("Install it: docs/operating/install.md");
   }
 
   @Test

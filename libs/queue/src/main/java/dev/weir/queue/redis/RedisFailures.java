@@ -81,7 +81,7 @@ final class RedisFailures {
           : "is in a failover";
     }
     if (reply.startsWith("NOPERM") || reply.contains("The user executing the script")) {
-      return "denies a command (" + reply + "): grant the ACL rules in docs/redis.md";
+      return "denies a command (" + reply + "): grant the ACL rules in docs/operating/redis.md";
     }
     return "returned an error: " + reply;
   }
