@@ -19,43 +19,61 @@ import java.util.OptionalLong;
  * weir.storage.path-style}) or else from the environment variable ({@code
  * WEIR_STORAGE_PATH_STYLE}). {@link PodEnvironment} documents the variables that the operator sets.
  * {@link ServerSettings} loads and validates it.
+ *
+ * <p>The comments of the settings are published in docs/reference/configuration.md. A final
+ * sentence that begins with "Defaults to" fills the default column.
  */
 @ConfigMapping(prefix = "weir")
 public interface ServerConfig {
-  /** The role, which selects the components that the process starts. */
+  /**
+   * The components that the process starts: {@code meta}, {@code gateway}, {@code compute}, {@code
+   * web}, {@code worker}, or {@code all} for standalone mode.
+   */
   @WithDefault("all")
   String role();
 
-  /** The data directory. */
+  /** The directory for all files that the process writes. Required in a pod. */
   Optional<Path> data();
 
   /** The directory under which a pod's Secrets and ConfigMaps are mounted. */
   @WithDefault("/")
   Path root();
 
-  /** The name of the pod. */
+  /** The name of the pod. Required for meta and compute. */
   Optional<String> pod();
 
-  /** The address of the pod. */
+  /** The address at which other pods reach this pod. Required for compute. */
   Optional<String> address();
 
   /** Set to {@code required} to enable TLS between components. */
   Optional<String> tls();
 
-  /** The ComputeCluster of a compute node. */
+  /** The ComputeCluster of a compute node. Required for compute. */
   Optional<String> cluster();
 
-  /** The ComputeCluster that runs statements that do not specify one. */
+  /**
+   * The ComputeCluster for statements that specify none, until the warehouse settings are stored in
+   * meta.
+   */
   @WithDefault("default")
   String defaultCluster();
 
-  /** The maximum duration of a statement, such as {@code 1h30m}. */
+  /**
+   * The maximum duration of a statement, such as {@code 90s} or {@code 1h30m}. If a ComputeCluster
+   * also sets a timeout, the shorter one applies. Defaults to 10 minutes.
+   */
   Optional<String> statementTimeout();
 
-  /** The URL of the web app as browsers reach it. */
+  /**
+   * The URL at which browsers reach the web app, for links in reports. Required for web and worker.
+   * Defaults to {@code http://127.0.0.1:PORT} in standalone mode.
+   */
   Optional<String> publicUrl();
 
-  /** The resource files and directories to apply and watch, separated like a class path. */
+  /**
+   * The resource files and directories that standalone mode applies and watches, separated like a
+   * class path. Set by {@code weir up -f}.
+   */
   Optional<String> apply();
 
   /** Whether the process is a training run that only creates the JVM's AOT cache. */
@@ -105,8 +123,10 @@ public interface ServerConfig {
 
   Database database();
 
+  /** Redis, for jobs, locks and messages. */
   Service redis();
 
+  /** OpenSearch, for the shared search index. */
   Service search();
 
   Flight flight();
@@ -119,104 +139,148 @@ public interface ServerConfig {
 
   /** The addresses of the meta group. */
   interface Meta {
-    /** {@code host:port} of this member. */
+    /** The {@code host:port} at which other members reach this member. Required for meta. */
     Optional<String> member();
 
-    /** The gRPC target of the group. */
+    /**
+     * The gRPC target of the meta group, such as {@code dns:///lake-meta.analytics.svc:7420}.
+     * Required in all pods except meta.
+     */
     Optional<String> target();
 
-    /** The base URL of Iceberg REST. */
+    /** The base URL of the Iceberg REST catalog. Required for gateway, web and worker. */
     Optional<String> url();
   }
 
   /** The addresses of the gateways, as {@code host:port}. */
   interface Gateway {
-    /** An address that resolves to the ready gateways. */
+    /** A {@code host:port} that resolves to the ready gateways. Required for web and worker. */
     Optional<String> target();
 
-    /** An address that resolves to all gateways, including those that are stopping. */
+    /**
+     * A {@code host:port} that resolves to all gateways, including those that are stopping.
+     * Required for web and worker.
+     */
     Optional<String> allTarget();
   }
 
   /** The settings for connecting to compute nodes. */
   interface Compute {
-    /** The host name in the certificates of compute nodes. */
+    /** The host name in the certificates of compute nodes. Required for a gateway with TLS. */
     Optional<String> name();
   }
 
   /** The bucket that stores table data. */
   interface Storage {
+    /** The URL of the S3-compatible object store. Required in a pod. */
     Optional<String> endpoint();
 
+    /** The region with which requests are signed. Defaults to {@code us-east-1}. */
     Optional<String> region();
 
+    /**
+     * The bucket for table data. Required in a pod; without it, standalone mode uses the data
+     * directory.
+     */
     Optional<String> bucket();
 
+    /** The key prefix within the bucket. */
     Optional<String> prefix();
 
     /**
-     * Whether to use path-style requests. Declared as a string because the standard boolean
-     * converter reads any misspelling as false.
+     * Set to {@code false} for virtual-hosted-style instead of path-style requests. Defaults to
+     * {@code true}.
      */
+    // A string, because the standard boolean converter reads any misspelling as false.
     Optional<String> pathStyle();
   }
 
   /** The SQL engine. */
   interface Sql {
-    /** The memory limit in bytes. Defaults to a share of the machine's or pod's memory. */
+    /**
+     * The memory limit of the SQL engine in bytes. Defaults to 45% of the memory of a compute pod,
+     * 20% of a gateway pod, and 25% of the machine (1 to 8 GiB) in standalone mode.
+     */
     OptionalLong memory();
   }
 
   /** The disk cache of data files. */
   interface Cache {
+    /**
+     * The disk space in bytes for cached data files (60%) and the hot tier (40%). Defaults to 10
+     * GiB in a pod, and 20,000 MiB of data files in standalone mode.
+     */
     OptionalLong bytes();
 
+    /** The data that a compute pod prefetches. Defaults to {@code LOAD_ON_DEMAND}. */
     Optional<FileCacheStrategy> strategy();
   }
 
   /** The hot tier. */
   interface Hot {
-    /** The capacity of the hot tier in bytes; 0 disables it. */
+    /**
+     * The capacity of the hot tier in bytes; 0 disables it. Defaults to 40% of {@code
+     * WEIR_CACHE_BYTES}, or 8,000 MiB in standalone mode without that variable.
+     */
     OptionalLong bytes();
   }
 
   /** The admission limits for queries. */
   interface Queries {
+    /**
+     * The maximum number of concurrent writes, and of concurrent queries while there is no
+     * ComputeCluster. Defaults to 8 on a gateway, otherwise the number of cores but at least 4.
+     */
     OptionalInt runningMax();
 
+    /**
+     * The maximum number of queued writes, and of queued queries while there is no ComputeCluster.
+     * Defaults to 200.
+     */
     OptionalInt queuedMax();
   }
 
   /** The metadata DB of a pod. */
   interface Database {
-    /** The JDBC URL. */
+    /**
+     * The JDBC URL of a pod's metadata DB. Required for web and worker; without it, meta and
+     * gateway store activity records on their own disk.
+     */
     Optional<String> url();
   }
 
   /** An optional service that several warehouses can share. */
   interface Service {
-    /**
-     * The service URL. Declared as a string so that a conversion error cannot leak its password.
-     */
+    /** The URL of the optional service. It may contain credentials in standalone mode. */
+    // A string, so that a conversion error cannot leak the password.
     Optional<String> url();
 
-    /** The prefix of this warehouse's keys or indexes. */
+    /**
+     * The prefix of this warehouse's keys or indexes. Warehouses that share the service need
+     * different prefixes. Defaults to {@code weir}.
+     */
     Optional<String> prefix();
   }
 
   /** The Flight SQL endpoint. */
   interface Flight {
-    /** The port to listen on; 0 selects any free port. */
+    /**
+     * The Flight SQL port; 0 selects any free port. {@code weir up} overrides it with the HTTP port
+     * plus 10.
+     */
     @WithDefault("7410")
     int port();
   }
 
   /** The mail server. */
   interface Mail {
-    /** {@code smtp://HOST:587}, {@code smtps://HOST:465} or {@code smtp://HOST:25?tls=none}. */
+    /**
+     * The SMTP server: {@code smtp://HOST:587} (STARTTLS), {@code smtps://HOST:465} or {@code
+     * smtp://HOST:25?tls=none}.
+     */
     Optional<URI> server();
 
-    /** The sender's address. */
+    /** The sender address of emails. */
     Optional<String> from();
   }
 
@@ -228,19 +292,19 @@ public interface ServerConfig {
 
   /** WebSockets of the web app. */
   interface Live {
-    /** The maximum number of open sockets across all users. */
+    /** The maximum number of open WebSockets on a web server. */
     @WithDefault("1000")
     int socketsMax();
 
-    /** The maximum number of open sockets per user. */
+    /** The maximum number of open WebSockets per user. */
     @WithDefault("20")
     int socketsOfUserMax();
 
-    /** The maximum number of messages per socket that may be awaiting a response. */
+    /** The maximum number of messages per WebSocket that may be awaiting a response. */
     @WithDefault("64")
     int messagesWaitingMax();
 
-    /** The idle time after which a client is pinged. */
+    /** The idle time after which a WebSocket client is pinged. */
     @WithDefault("30s")
     @WithConverter(DurationConverter.class)
     Duration pingEvery();

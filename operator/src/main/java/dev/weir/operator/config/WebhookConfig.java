@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The configuration of the admission webhook.
  *
- * @param host the bind address, {@code 0.0.0.0} in a pod
- * @param port the port to listen on
+ * @param host the bind address of the admission webhook
+ * @param port the port of the admission webhook
  * @param url the URL, without a path, at which the API server reaches the webhook; null to use the
  *     Service {@code weir-operator} in the operator's namespace
  */
