@@ -14,7 +14,7 @@ class ComputeObjectsTest {
   private static final String FOLDER = "computecluster";
 
   @ParameterizedTest
-  @ValueSource(strings = {"replicas", "autoscaling", "suspended", "lasting"})
+  @ValueSource(strings = {"replicas", "autoscaling", "suspended", "persistent-cache"})
   void shouldBuildTheObjectsOfTheGoldenFile(String name) {
     ComputeCluster cluster = GoldenYaml.in(FOLDER, name, ComputeCluster.class);
     Warehouse warehouse = GoldenYaml.in("warehouse", "development", Warehouse.class);

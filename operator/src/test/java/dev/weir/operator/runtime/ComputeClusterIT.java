@@ -258,7 +258,7 @@ class ComputeClusterIT {
     createWarehouse(namespace);
     try (RunningOperator running =
         new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
-      create("nobody", namespace);
+      create("external-autoscaler", namespace);
       awaitReplicas(namespace, 1);
       assertThat(read(namespace).getSpec().replicas()).isEqualTo(1);
 

@@ -45,7 +45,7 @@ class HorizontalPodAutoscalerIT {
     TestingResources.createWarehouse(client, "development", namespace);
     try (RunningOperator running =
         new RunningOperator(controlPlane, namespace, ComponentAddresses.inCluster())) {
-      TestingResources.createCluster(client, "nobody", namespace);
+      TestingResources.createCluster(client, "external-autoscaler", namespace);
       Eventually.holds(
           () -> assertThat(replicasOf(deployment(namespace))).as("nodes").isEqualTo(1));
       try (ReplicaHistory<ComputeCluster> requested =

@@ -331,7 +331,7 @@ class PermissionsIT {
     TestingResources.createWarehouse(admin, "managed", namespace);
     web.acceptToken("of-a-person");
     try (TestingKubelet unused = new TestingKubelet(admin, namespace)) {
-      for (String kind : List.of("replicas", "nobody", "lasting")) {
+      for (String kind : List.of("replicas", "external-autoscaler", "persistent-cache")) {
         create(kind, kind, namespace);
       }
       content(namespace);
@@ -407,7 +407,7 @@ class PermissionsIT {
     List<String> specs =
         List.of(
             "kind: Dashboard\n"
-                + "spec: {warehouseRef: {name: team}, computeClusterRef: {name: lasting}, title: T,"
+                + "spec: {warehouseRef: {name: team}, computeClusterRef: {name: persistent-cache}, title: T,"
                 + " charts: [{name: c, type: BigNumber, sql: SELECT 1 AS n, encoding: {value:"
                 + " n}}]}",
             "kind: Notebook\n"
