@@ -1,6 +1,6 @@
 apiVersion: v2
 name: weir
-description: The operator of Weir, which makes and keeps warehouses, compute clusters and their content.
+description: The Weir operator, which manages warehouses, compute clusters and their content.
 type: application
 version: 0.1.0
 appVersion: 0.1.0-SNAPSHOT

@@ -1,67 +1,68 @@
-# The custom resource definitions, which an upgrade of the release brings up to date and which stay when it is uninstalled.
-# False where somebody else keeps them; they must then be of the chart's version.
+# Whether to install the CRDs. They are updated on upgrade and kept on uninstall. If false, install the CRDs of the chart's
+# version yourself.
 crds:
   install: true
 
-# Operators that run beside one another; one of them reconciles.
+# The number of operator pods. One is elected leader and reconciles.
 replicas: 1
 
-# The operator's own image.
+# The operator image.
 image:
   repository: weir-operator
-  tag: "" # the chart's appVersion when empty
+  tag: "" # defaults to the chart's appVersion
   pullPolicy: IfNotPresent
   pullSecrets: [] # names of Secrets in the release's namespace
 
-# The image of every part of a warehouse, unless the Warehouse names another.
+# The data plane image, which all components run. A Warehouse can override it with spec.image.
 dataPlane:
   repository: weir
-  tag: "" # the chart's appVersion when empty
+  tag: "" # defaults to the chart's appVersion
 
-# Images of what the operator runs beside Weir's own parts: an object store, a database, a Redis, an OpenSearch; its own defaults when empty.
+# The images of the managed object store, database, Redis and OpenSearch. Empty selects the operator's default.
 managed:
   minioImage: ""
   postgresImage: ""
   redisImage: ""
   openSearchImage: ""
 
-# Address of the npm registry in which Tables' `npm:` sources are, for example https://registry.example.com/npm/. Tables with
-# such sources are not loaded while it is empty.
+# The URL of the npm registry for the `npm:` sources of Tables, for example https://registry.example.com/npm/. If empty, such
+# sources are not loaded.
 npmRegistry: ""
 
-# Namespaces whose resources are made true; all when empty. With names, no right reaches beyond them but that to its own webhook, and
-# those to read Weir's resources and to take their finalizers away: a namespace that is deleted loses its Role before them. They must exist.
+# The namespaces to reconcile, which must exist; empty for all. If set, the operator's only cluster-wide permissions are to
+# update its own webhook configuration, and to read Weir's resources and remove their finalizers. It needs the latter because
+# a namespace that is being deleted loses its Role before its resources.
 watchedNamespaces: []
 
-# The API server asks the operator before it stores a resource, so that kubectl apply, with --dry-run=server too, says what is wrong
-# with it. Without an answer in five seconds it is stored, and its status says the same.
+# The validating admission webhook, which makes kubectl apply (also with --dry-run=server) reject invalid resources. If it
+# does not respond in five seconds, the resource is stored and its status reports the problem.
 webhook:
   enabled: true
 
-# What the operator's pods are promised and may use.
+# Resource requests and limits of the operator's pods.
 resources:
   requests: { cpu: 100m, memory: 384Mi }
   limits: { memory: 384Mi }
 
-# Where the operator's pods run, and how important they are. They leave a lost machine after seconds; without the two
-# tolerations Kubernetes waits for five minutes, in which nothing is healed and no sleeping cluster wakes.
+# Scheduling of the operator's pods. The two tolerations evict them from a lost node after five seconds. By default
+# Kubernetes waits five minutes, during which nothing is reconciled and no suspended cluster resumes.
 nodeSelector: {}
 tolerations:
   - { key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 5 }
   - { key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 5 }
 priorityClassName: ""
 
-# Annotations of the operator's pods, for example for a scraper of metrics (port 7400, path /metrics).
+# Annotations of the operator's pods, for example for a metrics scraper (port 7400, path /metrics).
 podAnnotations: {}
 
-# Objects of the Prometheus operator and of Grafana, whose definitions must be in the cluster first. Labels are what your
-# Prometheus or Grafana selects by, for example { release: prometheus }.
+# Monitoring objects. The monitors and rules require the CRDs of the Prometheus operator. Set the labels that your Prometheus
+# or Grafana selects by, for example { release: prometheus }.
 monitoring:
-  # Metrics of the operator.
+  # Scrapes the operator.
   serviceMonitor: { enabled: false, interval: 30s, labels: {} }
-  # Metrics of the gateways and compute nodes of every Warehouse.
+  # Scrapes the gateways and compute nodes of every Warehouse.
   podMonitor: { enabled: false, interval: 30s, labels: {} }
-  # Alerts over both.
+  # Alerting rules for these metrics.
   rules: { enabled: false, labels: {} }
-  # Dashboards over both, as a ConfigMap that Grafana's sidecar finds by its label.
+  # Grafana dashboards for these metrics, in a ConfigMap that the Grafana sidecar discovers by its label.
   dashboards: { enabled: false, labels: { grafana_dashboard: "1" } }

@@ -1,4 +1,4 @@
-# Who sees what. Roles add up; an administrator sees everything whatever the roles.
+# Two roles. The grants of a user's roles are additive; administrators see everything regardless of their roles.
 apiVersion: weir.dev/v1alpha1
 kind: WarehouseRole
 metadata:
@@ -6,7 +6,7 @@ metadata:
   namespace: default
 spec:
   warehouseRef: { name: local }
-  description: The team in Chicago reads its own departures, without the flight's number.
+  description: The Chicago team reads its own departures, with the flight ID masked.
   members: [ada, grace]
   grants:
     - object: default.flights

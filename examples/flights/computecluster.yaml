@@ -1,4 +1,4 @@
-# Where the queries run. On the laptop there is exactly one node: this process.
+# The cluster that runs the queries. In standalone mode, its only node is the server process.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

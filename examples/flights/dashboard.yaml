@@ -1,4 +1,4 @@
-# The queries are plain SQL: a filter narrows the table that they read, so they need no template.
+# The queries are plain SQL. They need no templating, because a filter is applied to the table that they read.
 apiVersion: weir.dev/v1alpha1
 kind: Dashboard
 metadata:
@@ -10,7 +10,7 @@ spec:
   computeClusterRef:
     name: default
   title: On-time performance
-  description: How late flights are, where and when. A flight is late from 15 minutes on.
+  description: Arrival delays by time, airport and route. A flight is late if it is delayed by 15 minutes or more.
   folder: Operations
   namespace: default
 
@@ -34,7 +34,7 @@ spec:
       format: { unit: mi }
 
   queries:
-    # One row for each week, and the figures of the whole beside them: five charts share one query.
+    # One row per week, with the overall totals in each row, so that five charts can share one query.
     - name: key-figures
       sql: |
         WITH weeks AS (
@@ -61,7 +61,7 @@ spec:
         FROM weeks CROSS JOIN total
         ORDER BY week
 
-    # The data ends with six flights at midnight of 1 July, which are not a day.
+    # The data ends with six flights at midnight on 1 July; that partial day is excluded.
     - name: by-day
       sql: |
         WITH days AS (
@@ -79,7 +79,7 @@ spec:
         FROM days
         ORDER BY day
 
-    # The 14 busiest airports, the latest first.
+    # The 14 busiest airports, by descending share of late flights.
     - name: by-origin
       sql: |
         WITH airports AS (
@@ -100,7 +100,7 @@ spec:
         QUALIFY row_number() OVER (ORDER BY flights DESC, origin) <= 14
         ORDER BY late_share DESC, origin
 
-    # Hours in which hardly anybody flies are left out: a share of twelve flights says nothing.
+    # Hours before 05:00 are excluded: they have too few flights for a meaningful share.
     - name: by-hour
       sql: |
         WITH hours AS (
@@ -122,7 +122,7 @@ spec:
         FROM hours
         ORDER BY day_number, hour_number
 
-    # The first and the last bin hold everything beyond, so that the shares are those of all flights.
+    # The first and last bins include all outliers, so that the histogram covers every flight.
     - name: delays
       sql: |
         SELECT

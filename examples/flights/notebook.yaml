@@ -5,14 +5,14 @@ metadata:
   namespace: default
 spec:
   title: Why are evenings late?
-  description: A delay in the morning travels through the day. How far, and where does it end?
+  description: How morning delays propagate through the day.
   folder: Operations
   warehouseRef:
     name: local
   computeClusterRef:
     name: default
   namespace: default
-  # It runs whenever there are new flights, so that who opens it sees results.
+  # Runs whenever the flights table changes, so that readers see current results.
   after: [flights]
   parameters:
     - { name: late_from, type: Number, default: "15" }
@@ -22,9 +22,9 @@ spec:
       text: |
         # Why are evenings late?
 
-        The dashboard *On-time performance* shows it at once: the later the hour, the darker the
-        heat map. A flight at six in the morning is late one time in twelve, one at nine in the
-        evening one time in three. Do the airports get fuller, or does the morning's delay travel
+        The heat map of the *On-time performance* dashboard gets darker through the day. One in
+        twelve flights is late at six in the morning, and one in three at nine in the evening.
+        Do airports get more congested, or do morning delays propagate
         with the aircraft?
     - name: by-hour
       type: Query
@@ -51,10 +51,10 @@ spec:
       text: |
         ## It is not the traffic
 
-        If crowded hours were the cause, the share would follow the number of flights. It does not:
-        traffic is nearly level from seven in the morning to seven in the evening, and lateness
-        grows all the same, by about one and a half points an hour. The median flight is on time
-        until six in the evening; what grows is the tail.
+        If congestion were the cause, the late share would follow the number of flights. It does not:
+        traffic is nearly level from seven in the morning to seven in the evening, yet the late share
+        grows by about 1.5 percentage points an hour. The median flight is on time until six in
+        the evening; the growth is in the tail of the distribution.
     - name: traffic-chart
       type: Chart
       chart:
@@ -104,10 +104,10 @@ spec:
       text: |
         ## The morning decides
 
-        At the same airport on the same day, the later the morning, the later the evening: an
-        early morning is followed by seven minutes, one that is ten to twenty minutes late by more
-        than twenty-five. Only after the very worst mornings does the day catch up a little.
-        Whoever wants punctual evenings has to protect the first departures.
+        At the same airport on the same day, morning delays predict evening delays. The mean evening
+        delay is 7 minutes after an early morning, and over 25 minutes after a morning that was 10
+        to 20 minutes late. Only after the worst mornings does the schedule recover slightly.
+        Punctual evenings depend on punctual first departures.
     - name: worst-days
       type: Query
       sql: |

@@ -1,6 +1,6 @@
-# Three million real flights inside the USA, January to June 2001, as the Bureau of Transportation
-# Statistics published them and the npm package vega-datasets (BSD-3-Clause) ships them.
-# The file has no key; the loader numbers its rows, which are in order of time.
+# Three million US domestic flights from January to June 2001, published by the Bureau of
+# Transportation Statistics and distributed in the npm package vega-datasets (BSD-3-Clause).
+# The file has no key, so the loader numbers its rows, which are in chronological order.
 apiVersion: weir.dev/v1alpha1
 kind: Table
 metadata:

@@ -1,5 +1,5 @@
-# A warehouse for trying things out: one of everything, nothing outside.
-# On the laptop ./weir up makes it from a folder; in a cluster the operator runs the parts.
+# A development warehouse with one replica of each component and no external services.
+# In standalone mode it maps to the server process; in a cluster the operator runs its pods.
 apiVersion: weir.dev/v1alpha1
 kind: Warehouse
 metadata:

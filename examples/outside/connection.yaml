@@ -1,5 +1,5 @@
-# A PostgreSQL of yours, whose tables queries then call crm.SCHEMA.TABLE. docs/using/connections.md has the table
-# that the dashboard beside this file reads, and says where the secret is written.
+# An external PostgreSQL database, whose tables are queried as crm.SCHEMA.TABLE. docs/using/connections.md shows how to
+# create the secret, and the table that dashboard.yaml reads.
 apiVersion: weir.dev/v1alpha1
 kind: Connection
 metadata:
@@ -11,4 +11,4 @@ spec:
   host: localhost
   database: crm
   secretRef: { name: crm-reader } # keys username and password
-  requireTls: false # it is on this machine
+  requireTls: false # the database is local

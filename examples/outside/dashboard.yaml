@@ -1,4 +1,4 @@
-# Flights are in the warehouse, the cities of airports in the database outside. Works on top of `flights`.
+# Joins the flights in the warehouse with the airports in the external database. Requires examples/flights.
 apiVersion: weir.dev/v1alpha1
 kind: Dashboard
 metadata:

@@ -1,4 +1,4 @@
-# What is sent, when and to whom. Works on top of `flights`; docs/using/reports.md says how mails and webhooks are set up.
+# A weekly report. Requires examples/flights; docs/using/reports.md describes the mail and webhook setup.
 apiVersion: weir.dev/v1alpha1
 kind: Report
 metadata:
@@ -18,7 +18,7 @@ spec:
     - mail: { to: [operations@example.com] }
     - bucket: { prefix: reports/on-time }
 ---
-# An alert: set off by each load, sent when the share of late flights becomes too high.
+# An alert, evaluated after each load and sent when the share of late flights exceeds the threshold.
 apiVersion: weir.dev/v1alpha1
 kind: Report
 metadata:

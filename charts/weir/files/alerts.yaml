@@ -6,27 +6,27 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: No operator of Weir answers.
+          summary: The Weir operator is down.
           description: >-
-            Warehouses go on serving, and nothing is changed, healed or scaled. Look at the pods and what they print:
+            Warehouses keep serving, but are not updated, repaired or scaled. Check the operator's pods and their logs:
             kubectl get pods -A -l app.kubernetes.io/name=weir-operator
       - alert: WeirReconcilesFail
         expr: sum by (kind) (increase(weir_operator_errors_total[15m])) > 3
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "Resources of kind {{ $labels.kind }} cannot be made true."
+          summary: "Reconciliation of {{ $labels.kind }} resources is failing."
           description: >-
-            Each is tried again. Condition Ready of the resource says what is wrong and what to do:
+            The operator keeps retrying. The Ready condition of each resource gives the cause and the remedy:
             kubectl get {{ $labels.kind }} -A -o wide
       - alert: WeirReconcilesPileUp
         expr: sum by (kind) (weir_operator_queue) > 100
         for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "More than 100 resources of kind {{ $labels.kind }} wait for the operator."
+          summary: "More than 100 {{ $labels.kind }} resources are waiting for reconciliation."
           description: >-
-            Changes take effect late. The operator may lack processor time, or the API server be slow: compare
+            Changes are delayed. The operator may be short of CPU, or the API server may be slow. Compare
             weir_operator_reconcile_seconds with its usual values.
       - alert: WeirScheduledRunFails
         expr: max by (kind, resource_namespace, name) (weir_operator_last_run_failed) > 0
@@ -35,7 +35,7 @@ groups:
         annotations:
           summary: "The last run of {{ $labels.kind }} {{ $labels.name }} failed."
           description: >-
-            The alert ends with the next successful run. The cause is in status.lastError:
+            The alert resolves with the next successful run. The cause is in status.lastError:
             kubectl -n {{ $labels.resource_namespace }} describe {{ $labels.kind }}.weir.dev {{ $labels.name }}
   - name: weir-queries
     rules:
@@ -44,18 +44,18 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "Queries of ComputeCluster {{ $labels.cluster }} wait for a node, and none comes."
+          summary: "ComputeCluster {{ $labels.cluster }} has waiting queries but no ready node."
           description: >-
-            It is suspended, its pods cannot be scheduled, or they do not become ready:
+            The cluster is suspended, or its pods are unschedulable or not ready. Check its conditions:
             kubectl -n {{ $labels.namespace }} describe computecluster {{ $labels.cluster }}
       - alert: WeirQueriesQueue
         expr: sum by (namespace, warehouse, cluster) (weir_cluster_queries_queued) > 10
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "Queries have been waiting for ComputeCluster {{ $labels.cluster }} for ten minutes."
+          summary: "ComputeCluster {{ $labels.cluster }} has had more than 10 queued queries for ten minutes."
           description: >-
-            Give it more nodes: raise autoscaling.max, or
+            Add nodes by raising autoscaling.max, or with:
             kubectl -n {{ $labels.namespace }} scale computecluster {{ $labels.cluster }} --replicas=N
       - alert: WeirQueriesFail
         expr: >-
@@ -64,6 +64,6 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "More than a fifth of the queries of Warehouse {{ $labels.warehouse }} fail."
+          summary: "More than 20% of the queries of Warehouse {{ $labels.warehouse }} are failing."
           description: >-
-            The errors are in the history of queries: page Activity of the web app.
+            Check the errors in the query history, on the Activity page of the web app.

@@ -1,5 +1,5 @@
-{{- /* Templates and not Helm's folder `crds`, which no upgrade looks at. They stay when the release is uninstalled: with
-       a definition Kubernetes deletes every resource of its kind. */ -}}
+{{- /* The CRDs are templates, because Helm never upgrades the `crds` directory. They are kept on uninstall, because
+       deleting a CRD deletes every resource of its kind. */ -}}
 {{- if .Values.crds.install }}
 {{- $kept := "metadata:\n  annotations:\n    helm.sh/resource-policy: keep" }}
 {{- range $path, $text := .Files.Glob "files/crds/*.yaml" }}

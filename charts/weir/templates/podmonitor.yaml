@@ -15,7 +15,7 @@ spec:
     {{- end }}
   selector:
     matchLabels: { app.kubernetes.io/name: weir }
-    # The parts that count something.
+    # The components whose metrics the chart's alerts and dashboards use.
     matchExpressions:
       - { key: app.kubernetes.io/component, operator: In, values: [gateway, compute] }
   podMetricsEndpoints:

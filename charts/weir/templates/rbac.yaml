@@ -24,7 +24,7 @@ subjects:
   - { kind: ServiceAccount, name: weir-operator, namespace: {{ $operator }} }
 {{- end }}
 {{- if .Values.webhook.enabled }}
-{{- /* A namespace that is deleted loses its Role first, and is not gone before the finalizers in it are. */}}
+{{- /* Deleting a namespace removes its Role first, but cannot finish until the operator has removed its finalizers. */}}
 {{- $finalizers := printf "weir-operator-finalizers-%s" $operator }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

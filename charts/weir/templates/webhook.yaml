@@ -1,7 +1,7 @@
-{{- /* The API server asks the operator before it stores a resource. caBundle and the path are the operator's: they are left
-       out here, so that no upgrade takes them away. */ -}}
+{{- /* The validating admission webhook. The operator sets caBundle and the path at run time; they are omitted here so
+       that an upgrade does not reset them. */ -}}
 {{- if .Values.webhook.enabled }}
-{{- $everywhere := printf "weir-operator-webhook-%s" .Release.Namespace }}
+{{- $clusterRole := printf "weir-operator-webhook-%s" .Release.Namespace }}
 {{- $configuration := printf "weir-operator-%s" .Release.Namespace }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -26,7 +26,7 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: {{ $everywhere }}
+  name: {{ $clusterRole }}
   labels: { app.kubernetes.io/name: weir-operator }
 rules:
   - apiGroups: [admissionregistration.k8s.io]
@@ -37,9 +37,9 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: {{ $everywhere }}
+  name: {{ $clusterRole }}
   labels: { app.kubernetes.io/name: weir-operator }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $everywhere }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $clusterRole }} }
 subjects:
   - { kind: ServiceAccount, name: weir-operator, namespace: {{ .Release.Namespace }} }
 ---
@@ -69,7 +69,7 @@ webhooks:
         resources: [warehouses, computeclusters, connections, tables, warehouseroles, dashboards, notebooks, reports]
         scope: Namespaced
     matchConditions:
-      # Finalizers, labels and deletions are nothing to ask about.
+      # Skip metadata-only updates and resources that are being deleted.
       - name: other-specification
         expression: "!has(object.metadata.deletionTimestamp) && (oldObject == null || object.spec != oldObject.spec)"
 {{- end }}

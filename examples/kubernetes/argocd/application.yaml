@@ -1,4 +1,4 @@
-# The operator and the resources by Argo CD. Apply health.yaml first.
+# Deploys the operator and the resources with Argo CD. Install health.yaml first.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:
@@ -18,7 +18,7 @@ spec:
         dataPlane: { repository: registry.example.com/weir }
   syncPolicy:
     automated: { prune: true, selfHeal: true }
-    # The definitions are too large for the annotation of a client-side apply.
+    # The CRDs are too large for the annotation that client-side apply writes.
     syncOptions: [CreateNamespace=true, ServerSideApply=true]
 ---
 apiVersion: argoproj.io/v1alpha1
@@ -32,7 +32,7 @@ spec:
   source:
     repoURL: https://git.example.com/analytics
     targetRevision: main
-    # Folders warehouse and dashboards.
+    # Contains the directories warehouse and dashboards.
     path: .
     directory: { recurse: true }
   syncPolicy:

@@ -1,4 +1,4 @@
-# Argo CD's settings, to be merged into those that are there; checks of other kinds stay:
+# Argo CD health checks for Weir's resources. Merge them into the existing ConfigMap, which preserves other checks:
 #
 #   kubectl -n argocd patch configmap argocd-cm --type=merge --patch-file=health.yaml
 apiVersion: v1
@@ -8,7 +8,7 @@ metadata:
   namespace: argocd
 data:
   resource.customizations.health.weir.dev_Warehouse: &health |
-    local health = { status = "Progressing", message = "Weir has not looked at it yet" }
+    local health = { status = "Progressing", message = "Waiting for the operator to reconcile the resource" }
     if obj.status == nil or obj.status.conditions == nil then
       return health
     end
@@ -19,17 +19,17 @@ data:
     local function is(kind, status)
       return conditions[kind] ~= nil and conditions[kind].status == status
     end
-    -- Tried again by itself: no reason to call somebody.
-    local passing = { ReferenceNotReady = true, Unavailable = true, Conflict = true, Loading = true }
+    -- The operator retries after these reasons, so they count as Progressing.
+    local transient = { ReferenceNotReady = true, Unavailable = true, Conflict = true, Loading = true }
     local ready = conditions["Ready"]
     if ready == nil or (ready.observedGeneration or 0) < (obj.metadata.generation or 0) then
       return health
     end
     health.message = ready.reason .. ": " .. (ready.message or "")
-    -- Not "Suspended" for a cluster that sleeps: the next wave would wait until it wakes.
+    -- A suspended cluster is Healthy: "Suspended" would block the next sync wave until it resumes.
     if ready.status == "True" or is("Suspended", "True") then
       health.status = "Healthy"
-    elseif is("Reconciling", "True") or passing[ready.reason] then
+    elseif is("Reconciling", "True") or transient[ready.reason] then
       health.status = "Progressing"
     elseif ready.status == "False" then
       health.status = "Degraded"

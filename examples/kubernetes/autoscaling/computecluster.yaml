@@ -1,4 +1,4 @@
-# The operator keeps as many nodes as queries ask for, and none when nobody asks for ten minutes.
+# The operator scales this cluster with the query load, and to zero after ten idle minutes.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:
@@ -17,8 +17,8 @@ spec:
     targetConcurrentQueries: 4
     suspendAfter: 10m
 ---
-# Without replicas and without autoscaling it starts with one node, and from then on the number is that of whoever scales the
-# resource: here the HorizontalPodAutoscaler in hpa.yaml.
+# Without replicas and autoscaling, the cluster starts with one node and an external autoscaler sets the count: here the
+# HorizontalPodAutoscaler in hpa.yaml.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

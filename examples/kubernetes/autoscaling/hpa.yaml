@@ -1,4 +1,4 @@
-# Kubernetes' own autoscaler, by the processor time of the nodes. It needs metrics-server.
+# Scales the ComputeCluster by the CPU utilization of its nodes. Requires metrics-server.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
@@ -18,4 +18,4 @@ spec:
         target: { type: Utilization, averageUtilization: 70 }
   behavior:
     scaleDown:
-      stabilizationWindowSeconds: 300 # a node that goes takes its cache along
+      stabilizationWindowSeconds: 300 # removing a node discards its cache

@@ -1,4 +1,4 @@
-# The operator by Flux. First a source with Weir's chart, called weir, and one with your resources, called analytics:
+# Deploys the operator with Flux. First create the sources weir (the chart) and analytics (your resources):
 #
 #   flux create source git weir --url=https://git.example.com/weir --branch=main
 #   flux create source git analytics --url=https://git.example.com/analytics --branch=main

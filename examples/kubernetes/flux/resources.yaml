@@ -1,8 +1,8 @@
-# Warehouses, tables, dashboards and the rest from Git. Flux waits until each resource is Ready: Weir's conditions are those
-# that Flux knows, so that no health check has to be written. What somebody changes by hand is taken back, and what is deleted
-# in Git is deleted. Namespace analytics has to be there.
+# Deploys Weir's resources from Git. Flux waits until each resource is Ready; it understands Weir's conditions without a
+# custom health check. It reverts manual changes and prunes resources that are removed from Git. The namespace analytics must
+# exist.
 #
-# First what takes minutes and what dashboards read: Warehouse, ComputeClusters, Connections, Tables.
+# First, the resources that dashboards depend on, which take minutes: Warehouse, ComputeClusters, Connections, Tables.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -18,7 +18,8 @@ spec:
   prune: true
   wait: true
 ---
-# Then what is checked against it: Dashboards, Notebooks, WarehouseRoles. One that is broken keeps this from being ready.
+# Then the resources that are validated against them: Dashboards, Notebooks, WarehouseRoles. One invalid resource keeps this
+# Kustomization from becoming ready.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -29,7 +30,7 @@ spec:
     - name: warehouse
   interval: 10m
   retryInterval: 1m
-  # Flux looks at no other commit while it waits, so that the one that mends a dashboard waits no longer than this.
+  # Flux ignores newer commits while it waits, so this bounds the delay of a commit that fixes a dashboard.
   timeout: 1m
   sourceRef: { kind: GitRepository, name: analytics }
   path: ./dashboards

@@ -1,4 +1,4 @@
-# Its number of nodes is KEDA's, see scaledobject.yaml.
+# KEDA sets the node count; see scaledobject.yaml.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

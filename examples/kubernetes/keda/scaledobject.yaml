@@ -1,4 +1,4 @@
-# KEDA, by what the gateways say: four queries for each node, none while nobody asks, one as soon as somebody does.
+# Scales by the query demand that the gateways report: one node per four queries, and zero nodes while idle.
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
 metadata:

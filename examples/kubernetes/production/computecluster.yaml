@@ -23,7 +23,7 @@ spec:
     statementTimeout: 1m
     resultRowsMax: 1000000
 ---
-# Sleeps while nobody asks; the next query wakes it and is held meanwhile.
+# Suspends while idle. The next query resumes it and waits for a node.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

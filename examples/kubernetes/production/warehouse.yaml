@@ -1,5 +1,5 @@
-# A warehouse that is relied upon: its data in S3, three members of the catalog, PostgreSQL and
-# Redis that somebody else looks after, signing in through the company's identity provider.
+# A production warehouse: data in S3, three meta members, and external PostgreSQL, Redis and OpenSearch.
+# auth.oidc is not implemented and is ignored; users sign in with tokens.
 apiVersion: weir.dev/v1alpha1
 kind: Warehouse
 metadata:
@@ -31,11 +31,11 @@ spec:
       className: nginx
       tlsSecretRef: { name: weir-tls }
       annotations:
-        cert-manager.io/cluster-issuer: letsencrypt # makes the Secret
-        # Files that are loaded are large, and a query that waits for nodes to start is one call.
+        cert-manager.io/cluster-issuer: letsencrypt # creates the TLS Secret
+        # Allow large uploads, and long requests such as a query that waits for nodes to start.
         nginx.ingress.kubernetes.io/proxy-body-size: "0"
         nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
-  # Background jobs: scheduled notebooks, long statements, upkeep of tables. Without pods of their own the web servers do them.
+  # Dedicated pods for scheduled notebooks, background statements and table maintenance. Without them, web pods run the jobs.
   worker:
     replicasMin: 2
   redis:
@@ -50,7 +50,7 @@ spec:
     external:
       url: https://opensearch.analytics:9200
       secretRef: { name: lake-opensearch }
-  # The operator signs the certificates between the parts; an issuer of cert-manager can do it instead.
+  # The operator signs the certificates for TLS between components. To use a cert-manager issuer instead:
   # tls: { issuerRef: { name: internal, kind: ClusterIssuer } }
   auth:
     sessionLifetime: 12h

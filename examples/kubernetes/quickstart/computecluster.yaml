@@ -1,4 +1,4 @@
-# Where the queries run. `kubectl scale computecluster default --replicas=4` changes the number.
+# The cluster that runs the queries. Scale it with `kubectl scale computecluster default --replicas=4`.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

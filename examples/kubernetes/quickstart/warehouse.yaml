@@ -1,5 +1,5 @@
-# A warehouse for trying things out in a cluster. The operator runs its object store and its
-# database too; both keep their disks when this resource is deleted.
+# A development warehouse for a cluster. The operator also runs its object store and database,
+# whose volumes are retained when this resource is deleted.
 apiVersion: weir.dev/v1alpha1
 kind: Warehouse
 metadata:
@@ -12,5 +12,5 @@ spec:
   web:
     ingress:
       host: weir.example.com
-      tlsSecretRef: { name: weir-tls } # of type kubernetes.io/tls; leave it out for plain HTTP
+      tlsSecretRef: { name: weir-tls } # of type kubernetes.io/tls; omit it for plain HTTP
   defaultComputeClusterRef: { name: default }

@@ -1,4 +1,4 @@
-# expect: Progressing Weir has not looked at it yet
+# expect: Progressing Waiting for the operator to reconcile the resource
 apiVersion: weir.dev/v1alpha1
 kind: Dashboard
 metadata: {name: sales, namespace: data, generation: 1}
