@@ -103,10 +103,10 @@ class KubectlWeirIT {
         "backup | 2 | docs/operating/backup.md",
         "jobs ls --url http://127.0.0.1:1 | 2 | --url does not apply to a cluster",
         "status lake | 2 | Name the Warehouse with --warehouse",
-        "logs everything | 2 | Parts are meta, gateway, web, worker, compute",
+        "logs everything | 2 | Components are meta, gateway, web, worker, compute",
         "suspend one two | 2 | one ComputeCluster at a time",
         "explain | 2 | explain takes one statement",
-        "explain SELECT 1 | 2 | In quotes",
+        "explain SELECT 1 | 2 | Quote the statement",
         "status --warehouse | 2 | --warehouse needs a name",
         "status --warehouse missing | 1 | there is no Warehouse missing",
         "suspend missing | 1 | there is no ComputeCluster missing"
@@ -176,13 +176,13 @@ class KubectlWeirIT {
 
     assertThat(plugin.run("suspend", "-n", namespace)).contains("kubectl weir resume analysts");
     assertThat(isSuspended("analysts")).isTrue();
-    assertThat(plugin.run("resume", "analysts", "-n", namespace)).contains("analysts wakes");
+    assertThat(plugin.run("resume", "analysts", "-n", namespace)).contains("analysts is resuming");
     assertThat(isSuspended("analysts")).isFalse();
 
     createCluster("dashboards", "lake");
     assertThatThrownBy(() -> plugin.run("suspend", "-n", namespace))
         .hasMessageContaining("there are several ComputeClusters")
-        .hasMessageContaining("Say which: kubectl weir suspend NAME");
+        .hasMessageContaining("Select one: kubectl weir suspend NAME");
     assertThat(isSuspended("analysts")).isFalse();
   }
 
@@ -190,7 +190,7 @@ class KubectlWeirIT {
   void shouldRequestLogsFromTheMatchingPods() {
     createWarehouse("lake", "True");
     assertThatThrownBy(() -> plugin.run("logs", "gateway", "-n", namespace))
-        .hasMessageContaining("Warehouse lake has no pods of gateway")
+        .hasMessageContaining("Warehouse lake has no gateway pods")
         .hasMessageContaining("kubectl weir status --warehouse lake");
     client.resource(pod("mine", "lake", "gateway")).create();
     client.resource(pod("foreign", "other", "gateway")).create();
@@ -222,7 +222,7 @@ class KubectlWeirIT {
     createWarehouse("lake", "True");
 
     assertThatThrownBy(() -> plugin.run("sql", "SELECT 1", "-n", namespace))
-        .hasMessageContaining("you may not read the administrator's token")
+        .hasMessageContaining("cannot read the administrator's token")
         .hasMessageContaining("export WEIR_TOKEN=");
     assertThatThrownBy(
             () ->
