@@ -44,7 +44,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Fixed so that two builds of one commit give the same jars. -->
+    <!-- A fixed timestamp makes the JARs reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <quarkus.version>3.32.1</quarkus.version>
     <arrow.version>18.3.0</arrow.version>
@@ -73,23 +73,23 @@
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>1.35.0</google-java-format.version>
     <checkstyle.version>12.3.1</checkstyle.version>
-    <!-- Tests with this tag run only with the option "all" of ./weir test, which empties the property; see CONTRIBUTING.md. -->
+    <!-- Tests with this tag run only with the "all" option of ./weir test, which clears this property; see CONTRIBUTING.md. -->
     <excludedGroups>long</excludedGroups>
-    <!-- true where only the product is wanted, as by ./weir up: tests are a third of what there is to compile. -->
+    <!-- Set to true to skip compiling tests, as ./weir up does. Tests are a third of the compilation. -->
     <weir.tests.uncompiled>false</weir.tests.uncompiled>
-    <!-- For Error Prone: what is surely wrong fails the build; its other checks cost a third of a compilation. With -XepDisableAllChecks Java
-         compiles in a third of the time: for ./weir up, and while one tries things out. -->
+    <!-- Error Prone runs only its error checks; its warnings would add a third to the compile time. -XepDisableAllChecks compiles three
+         times faster, for ./weir up and quick iterations. -->
     <errorprone.options>-XepDisableAllWarnings</errorprone.options>
-    <!-- What the JVMs of tests are started with: Arrow needs java.nio, and gRPC 1.79 breaks Flight's zero-copy reads. The second compiler
-         would take two fifths of their processor time, and comes too late for most. With the default sizes a tenth of it went into collecting
-         garbage that was none. Huge pages (an option that only Linux knows) and unverified classes save more; tests that start the
-         packaged product run it with its own options, which verify. -->
+    <!-- Options of the test JVMs. Arrow needs java.nio opened, and gRPC 1.79 breaks Flight's zero-copy reads. The C2 compiler would use 40%
+         of the CPU time and finish too late for most tests. With the default heap sizes, unproductive garbage collection used another 10%.
+         Huge pages (Linux only) and skipping bytecode verification save more; tests that start the packaged product use its own options,
+         which verify. -->
     <weir.jvm.args>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms768m -Xmn384m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=192m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote --add-opens=java.base/java.nio=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Darrow.flight.enable_zero_copy_read=false</weir.jvm.args>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- Pins that settle what the libraries below disagree on; enforced by requireUpperBoundDeps. -->
+      <!-- Resolves version conflicts between the libraries below; enforced by requireUpperBoundDeps. -->
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${errorprone.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.7.2-jre</version></dependency>
@@ -109,10 +109,10 @@
         <artifactId>opensearch-java</artifactId>
         <version>${opensearch-java.version}</version>
         <exclusions>
-          <!-- Jackson reads and writes its JSON. -->
+          <!-- JSON-B is unused: the client's JSON is mapped with Jackson. -->
           <exclusion><groupId>org.eclipse</groupId><artifactId>yasson</artifactId></exclusion>
           <exclusion><groupId>jakarta.json.bind</groupId><artifactId>jakarta.json.bind-api</artifactId></exclusion>
-          <!-- Annotations that only its own build reads. -->
+          <!-- Annotations that are needed only to build the library. -->
           <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>jsr305</artifactId></exclusion>
           <exclusion><groupId>jakarta.annotation</groupId><artifactId>jakarta.annotation-api</artifactId></exclusion>
         </exclusions>
@@ -178,7 +178,7 @@
       <dependency><groupId>de.rototor.pdfbox</groupId><artifactId>graphics2d</artifactId><version>3.0.5</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>2.0.5</version></dependency>
       <dependency><groupId>io.airlift</groupId><artifactId>aircompressor</artifactId><version>2.0.3</version></dependency>
-      <!-- Older ones hand files to a server that asks for them, whatever the option says. -->
+      <!-- Older versions send local files to a server that requests them, even if that option is disabled. -->
       <dependency><groupId>org.mariadb.jdbc</groupId><artifactId>mariadb-java-client</artifactId><version>3.5.11</version></dependency>
       <dependency><groupId>io.trino</groupId><artifactId>trino-jdbc</artifactId><version>476</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
@@ -200,7 +200,7 @@
         <exclusions>
           <!-- An empty jar since OkHttp 5; the classes are in okhttp-jvm. -->
           <exclusion><groupId>com.squareup.okhttp3</groupId><artifactId>okhttp</artifactId></exclusion>
-          <!-- No class of it refers to this one. A provider of security on the class path is loaded, and its signatures checked, by the first OkHttp client. -->
+          <!-- Unused by the library. The first OkHttp client would load this security provider and verify its JAR signatures. -->
           <exclusion><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></exclusion>
         </exclusions>
       </dependency>
@@ -212,7 +212,7 @@
         <artifactId>operator-framework-core</artifactId>
         <version>${josdk.version}</version>
         <exclusions>
-          <!-- The JDK's own HTTP client does, and starts faster. -->
+          <!-- The JDK's HTTP client is sufficient and starts faster. -->
           <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion>
         </exclusions>
       </dependency>
@@ -221,7 +221,7 @@
         <artifactId>cel</artifactId>
         <version>${cel.version}</version>
         <exclusions>
-          <!-- Annotations that only its own build reads. -->
+          <!-- Annotations that are needed only to build the library. -->
           <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>annotations</artifactId></exclusion>
         </exclusions>
       </dependency>
@@ -310,7 +310,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>0.6.1</version>
           <configuration>
-            <!-- Sources that are written anew make every module above be compiled anew. -->
+            <!-- Regenerating unchanged sources would recompile every dependent module. -->
             <checkStaleness>true</checkStaleness>
           </configuration>
         </plugin>

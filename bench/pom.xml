@@ -5,9 +5,9 @@
   <artifactId>bench</artifactId>
   <packaging>jar</packaging>
   <name>Weir: bench</name>
-  <description>Figures as ratios against a peer in the same run.</description>
+  <description>Benchmarks that report ratios to a peer in the same run.</description>
   <dependencies>
-    <!-- Only for the order of the build: the bench talks to the process, it shares no class with it. -->
+    <!-- Only for the build order: the benchmarks call the server process and share no classes with it. -->
     <dependency>
       <groupId>dev.weir</groupId>
       <artifactId>server</artifactId>
@@ -15,7 +15,6 @@
       <type>pom</type>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- The S3 server that tests have; not the classes that speak to it. -->
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <!-- Only RestClient, which needs none of the libraries of the appliers. -->
     <dependency>
@@ -23,12 +22,13 @@
       <artifactId>client</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- Only the S3 server of the tests, without its client classes. -->
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><type>test-jar</type></dependency>
     <dependency>
       <groupId>org.gaul</groupId>
       <artifactId>s3proxy</artifactId>
       <exclusions>
-        <!-- Other clouds, and metrics that nobody looks at. -->
+        <!-- Excludes other cloud providers and unused metrics libraries. -->
         <exclusion><groupId>com.azure</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>com.google.cloud</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.apache.sshd</groupId><artifactId>*</artifactId></exclusion>
@@ -64,7 +64,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The class path that ./weir bench starts with, so that a run needs no Maven. -->
+        <!-- Writes the class path of ./weir bench, so that running it needs no Maven. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.8.1</version>
         <executions>

@@ -1,6 +1,6 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- What the formatter and Error Prone do not see: who may import whom, names that say nothing, and missing Javadoc. -->
+<!-- Checks that the formatter and Error Prone do not cover: allowed imports, file length, vague type names and missing Javadoc. -->
 <module name="Checker">
   <property name="severity" value="error"/>
   <module name="FileLength"><property name="max" value="700"/></module>

@@ -7,7 +7,7 @@
   <name>Weir: code style</name>
   <description>The rules that the build enforces: Checkstyle, the import allow-list, no package cycles.</description>
   <dependencies>
-    <!-- Only for the order of the build: these two are built after all others, and the test reads the class files of every module. -->
+    <!-- Only for the build order: these two modules are built last, and the test reads the class files of every module. -->
     <dependency>
       <groupId>dev.weir</groupId>
       <artifactId>bench</artifactId>

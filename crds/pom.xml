@@ -5,7 +5,7 @@
   <artifactId>crds</artifactId>
   <packaging>jar</packaging>
   <name>Weir: custom resources</name>
-  <description>The eight kinds: specification, status, validation and YAML.</description>
+  <description>The eight custom resources: specification, status, validation and YAML parsing.</description>
   <dependencies>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>crd-generator-api-v2</artifactId><scope>provided</scope></dependency>
@@ -23,7 +23,7 @@
   <build>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
-      <!-- The CRDs are read at run time too: the parser checks against what a cluster is given. -->
+      <!-- The CRDs are also read at run time, so that the parser validates against the same schema as a cluster. -->
       <resource><directory>generated</directory><targetPath>weir/crds</targetPath></resource>
     </resources>
   </build>

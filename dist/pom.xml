@@ -29,7 +29,7 @@
         <configuration><systemPropertyVariables><java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager></systemPropertyVariables></configuration>
       </plugin>
       <plugin>
-        <!-- The class path that ./weir cluster starts with, so that a run needs no Maven. -->
+        <!-- Writes the class path of ./weir cluster, so that running it needs no Maven. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.8.1</version>
         <executions>

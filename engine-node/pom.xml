@@ -5,7 +5,7 @@
   <artifactId>engine-node</artifactId>
   <packaging>jar</packaging>
   <name>Weir: engine node</name>
-  <description>Gateway and compute: the door for SQL, planning of file access, and the SQL engine.</description>
+  <description>Gateway and compute: the SQL endpoints, scan planning and query execution.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -47,7 +47,7 @@
     <plugins>
       <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
       <plugin>
-        <!-- Modules local and operator wait for these tests, and one JVM uses only one core. -->
+        <!-- Downstream modules wait for these tests, and one JVM uses only one core. -->
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration><forkCount>2</forkCount></configuration>
       </plugin>

@@ -5,7 +5,7 @@
   <artifactId>operator</artifactId>
   <packaging>quarkus</packaging>
   <name>Weir: operator</name>
-  <description>Makes the custom resources true in a Kubernetes cluster.</description>
+  <description>Reconciles the custom resources in a Kubernetes cluster.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -21,7 +21,7 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>simpleclient_common</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>cluster</artifactId><scope>test</scope></dependency>
-    <!-- A catalog whose members follow the replicas for real. -->
+    <!-- A real meta group, for tests of membership changes. -->
     <dependency><groupId>dev.weir</groupId><artifactId>meta-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-node</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -38,21 +38,21 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Making keys takes ten times as long without the second compiler. -->
+          <!-- Key generation is ten times slower without the C2 compiler. -->
           <argLine>${weir.jvm.args} -XX:TieredStopAtLevel=4 -Xmx1g</argLine>
         </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- These tests mostly wait for controllers. Each JVM has an API server of its own and runs one class at a time. -->
+          <!-- These tests mostly wait for controllers. Each JVM has its own API server and runs one class at a time. -->
           <forkCount>2</forkCount>
           <argLine>${weir.jvm.args} -Xmx2g</argLine>
           <systemPropertyVariables>
             <weir.root>${maven.multiModuleProjectDirectory}</weir.root>
-            <!-- ManyDashboardsIT makes fewer in the quick run. -->
+            <!-- ManyDashboardsIT creates fewer dashboards unless the long tests run. -->
             <weir.tests.excluded>${excludedGroups}</weir.tests.excluded>
-            <!-- As in the processes of pods: TLS of the JDK. -->
+            <!-- Use the JDK's TLS implementation, as the pods do. -->
             <io.netty.handler.ssl.noOpenSsl>true</io.netty.handler.ssl.noOpenSsl>
           </systemPropertyVariables>
         </configuration>

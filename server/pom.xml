@@ -52,7 +52,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- As in the packaged app: Raft finds our transport by its name, in its own class loader. -->
+            <!-- As in the packaged application, Ratis must load Weir's transport by name from its own class loader. -->
             <quarkus.test.flat-class-path>true</quarkus.test.flat-class-path>
           </systemPropertyVariables>
         </configuration>

@@ -50,7 +50,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <!-- What reads and writes notebooks as Yjs documents, for the server. -->
+          <!-- Builds the script with which the server reads and writes notebooks as Yjs documents. -->
           <execution>
             <id>notebook</id>
             <phase>process-resources</phase>
@@ -64,7 +64,7 @@
               </arguments>
             </configuration>
           </execution>
-          <!-- Not before packaging: the Java tests of this module do not need the app. -->
+          <!-- Runs in the packaging phase, because this module's Java tests do not need the web app. -->
           <execution>
             <id>ui</id>
             <phase>prepare-package</phase>

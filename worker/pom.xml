@@ -5,7 +5,7 @@
   <artifactId>worker</artifactId>
   <packaging>jar</packaging>
   <name>Weir: worker</name>
-  <description>Does jobs: what takes longer than a click. The scheduler queues them at their times.</description>
+  <description>Runs background jobs, and the scheduler that queues them.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>
@@ -30,7 +30,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- No Quarkus here, so not its log manager either. -->
+        <!-- This module has no Quarkus, so its tests cannot use the JBoss log manager. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><systemPropertyVariables><java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager></systemPropertyVariables></configuration>
       </plugin>

@@ -5,9 +5,9 @@
   <artifactId>acceptance</artifactId>
   <packaging>jar</packaging>
   <name>Weir: acceptance</name>
-  <description>Tests of the finished product: its images on real pods, its archive, a fresh clone.</description>
+  <description>Tests of the packaged product: the images on real pods, the archive and a fresh clone.</description>
   <dependencies>
-    <!-- Only for the order of the build: the images and the archive are made of what these modules have built. -->
+    <!-- Only for the build order: the images and the archive contain the output of these modules. -->
     <dependency>
       <groupId>dev.weir</groupId>
       <artifactId>server</artifactId>
@@ -36,12 +36,12 @@
             <include>**/*IT.java</include>
             <include>**/*E2E.java</include>
           </includes>
-          <!-- Hashes of images and TLS handshakes are slow without the second compiler. -->
+          <!-- Image hashing and TLS handshakes are slow without the C2 compiler. -->
           <argLine>${weir.jvm.args} -XX:TieredStopAtLevel=4 -Xmx2g</argLine>
           <systemPropertyVariables>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
             <weir.root>${maven.multiModuleProjectDirectory}</weir.root>
-            <!-- The cluster is as large as the tests that run need it. -->
+            <!-- The test cluster is sized for the selected tests. -->
             <weir.tests.excluded>${excludedGroups}</weir.tests.excluded>
           </systemPropertyVariables>
         </configuration>

@@ -5,14 +5,14 @@
   <artifactId>cluster</artifactId>
   <packaging>jar</packaging>
   <name>Weir: test cluster</name>
-  <description>A single-node Kubernetes cluster on the local machine, and the base images of its pods.</description>
+  <description>A Kubernetes cluster on the local machine, and the base images of its pods.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
       <exclusions>
-        <!-- The JDK's own HTTP client does, and starts faster. -->
+        <!-- The JDK's HTTP client is sufficient and starts faster. -->
         <exclusion><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-vertx</artifactId></exclusion>
       </exclusions>
     </dependency>

@@ -4,7 +4,7 @@
   <parent><groupId>dev.weir</groupId><artifactId>weir</artifactId><version>0.1.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>contracts</artifactId>
   <name>Weir: contracts</name>
-  <description>What the parts say to one another: protobuf, ports, error codes, configuration records. No logic.</description>
+  <description>The contracts between components: protobuf messages, interfaces, error codes and configuration records.</description>
   <dependencies>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
@@ -21,7 +21,7 @@
       <extension><groupId>kr.motd.maven</groupId><artifactId>os-maven-plugin</artifactId><version>1.7.1</version></extension>
     </extensions>
     <plugins>
-      <!-- So that the OpenAPI document can describe these records. -->
+      <!-- OpenAPI annotations on these records. -->
       <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
       <plugin>
         <!-- TestingPorts, for the tests of other modules. -->

@@ -9,7 +9,7 @@
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
-    <!-- Not the Quarkus extensions: those fix the kind of database when the app is built. -->
+    <!-- Plain libraries, because the Quarkus extensions fix the database type at build time. -->
     <dependency><groupId>io.agroal</groupId><artifactId>agroal-pool</artifactId></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId></dependency>
     <dependency><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId></dependency>
@@ -27,10 +27,10 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- So that the OpenAPI document can describe what web answers. -->
+      <!-- OpenAPI annotations on the types that the REST API returns. -->
       <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
       <plugin>
-        <!-- No Quarkus here, so not its log manager either. -->
+        <!-- This module has no Quarkus, so its tests cannot use the JBoss log manager. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><systemPropertyVariables><java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager></systemPropertyVariables></configuration>
       </plugin>

@@ -5,7 +5,7 @@
   <artifactId>queue</artifactId>
   <packaging>jar</packaging>
   <name>Weir: queue</name>
-  <description>Jobs, locks and messages between processes: one port, over the metadata DB or Redis.</description>
+  <description>Jobs, locks and messages between processes, backed by the metadata DB or Redis.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -15,7 +15,7 @@
     <dependency>
       <groupId>org.redisson</groupId><artifactId>redisson</artifactId><version>4.7.0</version>
       <exclusions>
-        <!-- For kinds of objects and calls of it that are not used. -->
+        <!-- Needed only by Redisson codecs and APIs that Weir does not use. -->
         <exclusion><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></exclusion>
         <exclusion><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId></exclusion>
         <exclusion><groupId>io.reactivex.rxjava3</groupId><artifactId>rxjava</artifactId></exclusion>
@@ -37,15 +37,15 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- So that the OpenAPI document can describe what web answers. -->
+      <!-- OpenAPI annotations on the types that the REST API returns. -->
       <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
       <plugin>
-        <!-- A real Redis, for modules that run web servers over one. -->
+        <!-- Provides a real Redis to the tests of other modules. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <!-- No Quarkus here, so not its log manager either. -->
+        <!-- This module has no Quarkus, so its tests cannot use the JBoss log manager. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><systemPropertyVariables><java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager></systemPropertyVariables></configuration>
       </plugin>

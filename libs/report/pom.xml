@@ -35,7 +35,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <!-- The chart code of the web app and the fonts, as resources; the tests here draw with them. -->
+          <!-- Packages the web app's chart code and the fonts as resources. This module's tests render with them. -->
           <execution>
             <id>pictures</id>
             <phase>process-resources</phase>
@@ -52,7 +52,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- No Quarkus here, so not its log manager either. -->
+        <!-- This module has no Quarkus, so its tests cannot use the JBoss log manager. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><systemPropertyVariables><java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager></systemPropertyVariables></configuration>
       </plugin>

@@ -5,7 +5,7 @@
   <artifactId>storage</artifactId>
   <packaging>jar</packaging>
   <name>Weir: storage</name>
-  <description>The object store port: S3 and a plain folder behind one contract, and Iceberg FileIO over it.</description>
+  <description>The object store interface with S3 and directory implementations, and an Iceberg FileIO over it.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId></dependency>
@@ -24,7 +24,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- No Quarkus here, so not its log manager either. -->
+        <!-- This module has no Quarkus, so its tests cannot use the JBoss log manager. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><systemPropertyVariables><java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager></systemPropertyVariables></configuration>
       </plugin>
@@ -33,12 +33,12 @@
         <configuration><systemPropertyVariables><java.util.logging.manager>java.util.logging.LogManager</java.util.logging.manager></systemPropertyVariables></configuration>
       </plugin>
       <plugin>
-        <!-- Other modules use its tests: they are always compiled. -->
+        <!-- Always compile the tests, because other modules depend on them. -->
         <artifactId>maven-compiler-plugin</artifactId>
         <executions><execution><id>default-testCompile</id><configuration><skip>false</skip></configuration></execution></executions>
       </plugin>
       <plugin>
-        <!-- The contract suite of ObjectStore, for modules with a store of their own. -->
+        <!-- The ObjectStore contract tests, for modules with their own implementation. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>

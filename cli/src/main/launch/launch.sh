@@ -1,27 +1,27 @@
-# How Weir's command line is started, for the launcher of a clone and that of the archive. They set: root, the folder with
-# examples; app, the folder of the application; state, a folder for what makes the next start quick; data, the data
-# folder unless the user names another; JAVA_HOME.
+# Starts the CLI. Sourced by the launchers of a clone and of the archive, which set these variables:
+# root: the directory that contains the examples; app: the application directory; state: a directory for startup caches;
+# data: the default data directory; JAVA_HOME.
 
-# Of every JVM of Weir on a laptop.
+# Options for every JVM in standalone mode.
 jvm_flags=(--add-opens=java.base/java.nio=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
   -Darrow.flight.enable_zero_copy_read=false)
 
 say() { printf '%s\n' "$*" >&2; }
 
-# Start-up is everything here: one compiler tier, the serial collector, a shared class archive made on first use.
+# Tuned for startup time: one compiler tier, the serial collector, and a CDS archive that is created on first use.
 cli() {
   local jars=("$app"/lib/main/dev.weir.{cli,client,datadir}-*.jar "$app"/lib/main/info.picocli.picocli-*.jar "$app"/lib/main/com.fasterxml.jackson.core.*.jar
     "$app"/lib/main/dev.weir.{contracts,sql}-*.jar "$app"/lib/main/org.jspecify.*.jar
     "$app"/lib/main/org.apache.commons.commons-{compress,lang3}-*.jar "$app"/lib/main/commons-{codec,io}.*.jar)
   local archive="$state/weir-cli.jsa" memory=256m
   case "${1:-}" in
-    backup | restore | diff) # bring a client of S3 or the rules of resources, and write what only their user may read
+    backup | restore | diff) # these need the S3 client or resource validation, and write files that must be private
       jars=("$app"/app/*.jar "$app"/quarkus/generated-bytecode.jar "$app"/lib/main/*.jar "$app"/lib/boot/*.jar)
       archive="$state/weir-backup.jsa" memory=1g
       umask 077
       ;;
   esac
-  local typed="$0" # bash has the whole path here when the launcher was found on the PATH
+  local typed="$0" # the full path if the launcher was found on the PATH
   [ "$typed" != "$(type -P weir || true)" ] || typed=weir
   exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+AutoCreateSharedArchive \
     -XX:SharedArchiveFile="$archive" -Xshare:auto -Xlog:disable -Xlog:all=off -Xmx$memory \

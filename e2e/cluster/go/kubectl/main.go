@@ -1,4 +1,4 @@
-// Command kubectl is Kubernetes' own client, of the version that the clusters of this module's neighbours run.
+// Command kubectl is the Kubernetes CLI, at the same version as the test cluster.
 package main
 
 import (
@@ -8,7 +8,7 @@ import (
 )
 
 func main() {
-	// It prints its errors itself, and knows the exit code of each.
+	// CheckErr prints the error and exits with the matching code.
 	if err := cli.RunNoErrOutput(cmd.NewDefaultKubectlCommand()); err != nil {
 		util.CheckErr(err)
 	}

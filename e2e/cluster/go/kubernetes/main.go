@@ -1,5 +1,5 @@
-// Command kubernetes is every part of a Kubernetes cluster in one binary, because they share most of their code: it is
-// built once and linked once. Like busybox, it runs the part that it is called as.
+// Command kubernetes contains all Kubernetes components in one binary, so that their shared code is compiled and linked
+// once. Like busybox, it selects the component by the name that it is invoked with.
 package main
 
 import (
@@ -24,8 +24,8 @@ import (
 	kubelet "k8s.io/kubernetes/cmd/kubelet/app"
 )
 
-// parts maps the name that the binary is called as to what it then runs.
-var parts = map[string]func(){
+// components maps each invocation name to its entry point.
+var components = map[string]func(){
 	"etcd":                    func() { etcdmain.Main(os.Args) },
 	"kube-apiserver":          func() { run(apiserver.NewAPIServerCommand()) },
 	"kube-controller-manager": func() { run(controllermanager.NewControllerManagerCommand()) },
@@ -35,13 +35,13 @@ var parts = map[string]func(){
 }
 
 func main() {
-	part, known := parts[filepath.Base(os.Args[0])]
+	component, known := components[filepath.Base(os.Args[0])]
 	if !known {
-		names := slices.Sorted(maps.Keys(parts))
-		fmt.Fprintln(os.Stderr, "Call this binary by a link with one of these names:", strings.Join(names, ", "))
+		names := slices.Sorted(maps.Keys(components))
+		fmt.Fprintln(os.Stderr, "Invoke this binary through a link with one of these names:", strings.Join(names, ", "))
 		os.Exit(2)
 	}
-	part()
+	component()
 }
 
 func run(command *cobra.Command) {

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- An OpenSearch for tests. It runs in a JVM of its own: its libraries are not those of Weir. -->
+<!-- An OpenSearch server for tests. It runs in a separate JVM, because its libraries differ from Weir's. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.weir</groupId>

@@ -1,9 +1,9 @@
-// Command forward lets programs on the host reach an address inside of a network namespace that has no route to it:
+// Command forward relays TCP connections from the host to an address in a network namespace that the host has no route to:
 //
 //	forward NETNS LISTEN TARGET
 //
-// It listens on the host, then moves into the namespace with the open listener in its hands, and dials from there. So
-// nothing on the host but one port on loopback knows of the cluster's network.
+// It listens on the host, enters the namespace with the listener still open, and dials from there. The cluster's network is
+// therefore exposed through one loopback port only.
 package main
 
 import (
@@ -18,11 +18,11 @@ import (
 	"time"
 )
 
-// inheritedMark is what the second run is told apart by.
+// inheritedMark is the argument that identifies the second execution, inside the namespace.
 const inheritedMark = "--inherited"
 
-// connectTimeout stands in for the client's own, which has succeeded at the listener already. A Service may route a
-// connection to a pod that has just terminated, whose address drops packets.
+// connectTimeout replaces the client's connect timeout, which ended when the listener accepted the connection. A Service may
+// route a connection to a pod that has just terminated, whose address drops packets.
 const connectTimeout = 5 * time.Second
 
 func main() {
@@ -37,7 +37,7 @@ func main() {
 	}
 }
 
-// moveInto listens, and runs this program again inside of the namespace, as the same process.
+// moveInto opens the listener, then re-executes this program inside the namespace, keeping the process ID.
 func moveInto(namespace, listen, target string) {
 	listener, err := net.Listen("tcp", listen)
 	if err != nil {
@@ -47,7 +47,7 @@ func moveInto(namespace, listen, target string) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	// Go marks every file to be closed when another program starts; this one has to stay open.
+	// Go sets close-on-exec on every descriptor, but the listener must survive the exec.
 	if _, _, errno := syscall.Syscall(syscall.SYS_FCNTL, file.Fd(), syscall.F_SETFD, 0); errno != 0 {
 		log.Fatal(errno)
 	}
@@ -102,8 +102,8 @@ func relay(near *net.TCPConn, target string) {
 	both.Wait()
 }
 
-// copyUntilEnd passes the end of one direction on, whether it is a good one or not, and leaves the other open: what is
-// on its way there has to arrive, and when there is nobody left that direction finds out by itself.
+// copyUntilEnd copies one direction and half-closes it on EOF or error. The other direction stays open so that its data in
+// flight is delivered; it ends by itself if the peer is gone.
 func copyUntilEnd(to, from *net.TCPConn, done *sync.WaitGroup) {
 	defer done.Done()
 	io.Copy(to, from)

@@ -1,5 +1,5 @@
-// Command pause is the first process of a pod. It holds the pod's namespaces while containers come and go, and reaps
-// the processes that they leave behind when they share its PID namespace.
+// Command pause is the first process of a pod. It holds the pod's namespaces across container restarts, and reaps orphaned
+// processes if the containers share its PID namespace.
 package main
 
 import (
@@ -19,7 +19,7 @@ func main() {
 	}
 }
 
-// reap takes every dead child: several signals that come at once are delivered as one.
+// reap waits for all terminated children, because simultaneous SIGCHLD signals are delivered as one.
 func reap() {
 	for {
 		if pid, err := syscall.Wait4(-1, nil, syscall.WNOHANG, nil); pid <= 0 || err != nil {

@@ -1,4 +1,4 @@
-# What the API server allows in the metadata of an object. A CRD's own schema does not say it.
+# The schema of the object metadata that the API server accepts. A CRD's own schema does not describe it.
 type: object
 required: [name]
 properties:

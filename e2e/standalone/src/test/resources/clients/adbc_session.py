@@ -1,4 +1,4 @@
-"""What an ADBC user does over Flight SQL, each step checked."""
+"""Runs a typical ADBC session over Flight SQL and checks each step."""
 
 import os
 import threading
@@ -30,7 +30,7 @@ def one(cursor, sql, parameters=None):
 
 
 with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cursor:
-    # values of every kind
+    # values of every type
     row = one(
         cursor,
         "SELECT 1::INTEGER, 2::BIGINT, 1.5::DOUBLE, 12.34::DECIMAL(10,2), 'ü😀', TRUE, DATE '2001-02-03',"
@@ -44,14 +44,14 @@ with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cur
     assert one(cursor, "SELECT ? + ?", (40, 2))[0] == 42
     assert one(cursor, "SELECT count(*) FROM flights WHERE origin = ?", ("ORD",))[0] == 166341
 
-    # tables: made, filled, changed, dropped
+    # create, insert, update and drop
     cursor.execute("CREATE TABLE adbc_people (id BIGINT, name VARCHAR, PRIMARY KEY (id))")
     cursor.execute("INSERT INTO adbc_people VALUES (1, 'Ada'), (2, 'Grace')")
     cursor.execute("UPDATE adbc_people SET name = 'Grace Hopper' WHERE id = 2")
     cursor.execute("SELECT * FROM adbc_people ORDER BY id")
     assert cursor.fetch_arrow_table().to_pylist() == [{"id": 1, "name": "Ada"}, {"id": 2, "name": "Grace Hopper"}]
 
-    # parameters in changes: many rows at once, and a bad one among them
+    # parameterized writes: a batch, and a batch with an invalid row
     many = "INSERT INTO adbc_people VALUES (?, ?)"
     cursor.executemany(many, [(3, "Edsger"), (4, None), (5, "Barbara")])
     assert one(cursor, "SELECT count(*), count(name) FROM adbc_people") == (5, 4)
@@ -71,7 +71,7 @@ with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cur
     assert connection.adbc_get_table_schema("adbc_people").names == ["id", "name"]
     cursor.execute("DROP TABLE adbc_people")
 
-    # whole tables: made, added to, replaced
+    # bulk ingestion: create, append and replace
     readings = pa.table({"place": ["Oslo", "Lima"], "value": [0.5, None]})
     assert cursor.adbc_ingest("readings", readings, mode="create") == 2
     fails(lambda: cursor.adbc_ingest("readings", readings, mode="create"), "ALREADY_EXISTS", "readings")
@@ -93,11 +93,11 @@ with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cur
         assert len(read) == rows and str(read["day"][0]) == "2025-07-01 10:00:00" and read["kind"][0] == "a", read
     cursor.execute("DROP TABLE frames")
 
-    # a large result, whole
+    # a large result arrives complete
     cursor.execute("SELECT range AS id FROM range(1000000)")
     assert pa.compute.sum(cursor.fetch_arrow_table()["id"]).as_py() == 499999500000
 
-    # cancel, and the connection lives on
+    # the connection remains usable after a cancellation
     def cancel_soon():
         time.sleep(0.5)
         cursor.adbc_cancel()
@@ -105,7 +105,7 @@ with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cur
     canceller = threading.Thread(target=cancel_soon)
     started = time.monotonic()
     canceller.start()
-    # A product of 10^12 pairs that no index or hash can shorten.
+    # A cross join of 10^12 pairs that the optimizer cannot shortcut.
     slow = "SELECT sum(a.range % (b.range + 1)) FROM range(10000000) a, range(100000) b"
     fails(lambda: one(cursor, slow))
     canceller.join()
@@ -139,10 +139,10 @@ fails(lambda: on_cluster(COOKIES, {CLUSTER_OPTION: "nope"}), "there is no cluste
 fails(lambda: on_cluster({}, sql="USE CLUSTER default"), "with_cookie_middleware")
 
 
-def strange():
+def query_with_wrong_token():
     with connect("weir_wrong") as connection, connection.cursor() as cursor:
         one(cursor, "SELECT 1")
 
 
-fails(strange, "UNAUTHENTICATED")
+fails(query_with_wrong_token, "UNAUTHENTICATED")
 print("all steps passed")

@@ -1,4 +1,4 @@
-"""What a PyIceberg user does with a table of Weir's, each step checked."""
+"""Runs a typical PyIceberg session against Weir's catalog and checks each step."""
 
 import os
 
@@ -74,7 +74,7 @@ assert rows(catalog.load_table(name))[3] == {"id": 4, "title": "plum", "price": 
 table.delete(EqualTo("id", 2))
 assert [row["id"] for row in rows(catalog.load_table(name))] == [1, 3, 4]
 
-# conflict: of two who start from the same version, the second is refused and nothing of it is there
+# conflict: of two commits based on the same version, the second is rejected and changes nothing
 mine = catalog.load_table(name)
 theirs = catalog.load_table(name)
 with mine.update_schema() as update:

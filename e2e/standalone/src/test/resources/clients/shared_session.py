@@ -1,5 +1,5 @@
-"""Tables that Weir, DuckDB, PyIceberg and, where WEIR_TRINO says where it is, Trino change in turns: after each
-step all of them read the same rows."""
+"""Changes tables alternately with Weir, DuckDB, PyIceberg and, if WEIR_TRINO is set, Trino. After each step, checks
+that all engines read the same rows."""
 
 import importlib
 import os
@@ -24,7 +24,7 @@ for name in ("avro", "httpfs", "iceberg"):
     duck.execute(f"LOAD '{next(folder.rglob('*.duckdb_extension'))}'")
 duck.execute(f"CREATE SECRET weir (TYPE iceberg, TOKEN '{token}')")
 duck.execute(f"ATTACH '' AS weir (TYPE iceberg, ENDPOINT '{url}/iceberg', SECRET weir)")
-# DuckDB does not sort what it inserts, and wants to be told that this is fine.
+# DuckDB does not sort inserted rows, and needs this setting to write to a table with a sort order.
 duck.execute("SET unsafe_iceberg_ignore_sort_order = true")
 
 
@@ -35,23 +35,23 @@ def sql(text):
 
 
 def trino(text):
-    """Runs a statement in Trino and answers with its rows."""
-    answer = requests.post(
+    """Runs a statement in Trino and returns its rows."""
+    response = requests.post(
         os.environ["WEIR_TRINO"] + "/v1/statement",
         data=text.encode(),
         headers={"X-Trino-User": "test", "X-Trino-Catalog": "weir", "X-Trino-Schema": "shared"},
     ).json()
     rows = []
     while True:
-        assert "error" not in answer, text + ": " + answer["error"]["message"]
-        rows += answer.get("data", [])
-        if "nextUri" not in answer:
+        assert "error" not in response, text + ": " + response["error"]["message"]
+        rows += response.get("data", [])
+        if "nextUri" not in response:
             return rows
-        answer = requests.get(answer["nextUri"]).json()
+        response = requests.get(response["nextUri"]).json()
 
 
 def expect(table, *rows):
-    """The rows, as each of them reads them."""
+    """Asserts that every engine reads exactly these rows."""
     found = {
         "Weir": sql(f"SELECT id, v FROM shared.{table}"),
         "DuckDB": duck.execute(f"SELECT id, v FROM weir.shared.{table}").fetchall(),
@@ -92,7 +92,7 @@ for version in (2, 3):
     sql(f"OPTIMIZE TABLE shared.{name}")
     expect(name, (1, "again"), (2, "duck!"), (3, "c!"), (6, "f"))
 
-# PyIceberg rewrites files, and writes none of format 3.
+# PyIceberg deletes by rewriting files, and cannot write format 3.
 table = catalog.load_table("shared.v2")
 table.delete(In("id", [1, 2]))
 table.append(arrow((7, "py")))
@@ -112,7 +112,7 @@ expect("parts", (1, "zaa"), (2, "zab"), (6, "zac"))
 sql("OPTIMIZE TABLE shared.parts")
 expect("parts", (1, "zaa"), (2, "zab"), (6, "zac"))
 
-# A file that is added as it is has no field ids.
+# A file registered with add_files has no field IDs.
 sql("CREATE TABLE shared.adopted (id BIGINT PRIMARY KEY, v VARCHAR)")
 table = catalog.load_table("shared.adopted")
 path = table.location() + "/data/written-elsewhere.parquet"
@@ -124,7 +124,7 @@ sql("UPDATE shared.adopted SET v = 'Bergen' WHERE id = 1")
 expect("adopted", (1, "Bergen"), (2, "Lima"))
 
 if "WEIR_TRINO" in os.environ:
-    # Trino deletes by position, in files of Weir's and in its own.
+    # Trino writes position deletes, both for Weir's files and for its own.
     trino("DELETE FROM parts WHERE id = 1")
     trino("INSERT INTO parts VALUES (7, 'trino'), (8, NULL)")
     expect("parts", (2, "zab"), (6, "zac"), (7, "trino"), (8, None))
@@ -142,7 +142,7 @@ if "WEIR_TRINO" in os.environ:
     trino("ALTER TABLE parts EXECUTE optimize")
     expect("parts", (1, "again"), (2, "merged"), (6, "zac!"), (8, None), (9, "new"), (10, "py"))
 
-    # A table that Trino makes has no primary key.
+    # A table that Trino creates has no primary key.
     trino("CREATE TABLE trinos (id BIGINT, v VARCHAR, day DATE) WITH (partitioning = ARRAY['month(day)'])")
     trino("INSERT INTO trinos VALUES (1, 'a', DATE '2026-01-31'), (2, 'b', DATE '2026-02-01'), (3, 'c', NULL)")
     sql("UPDATE shared.trinos SET v = v || '!' WHERE day < DATE '2026-02-01' OR day IS NULL")

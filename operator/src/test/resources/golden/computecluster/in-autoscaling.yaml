@@ -1,4 +1,4 @@
-# Weir decides.
+# The operator sets the node count.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

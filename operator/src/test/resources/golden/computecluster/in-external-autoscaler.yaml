@@ -1,4 +1,4 @@
-# An autoscaler of somebody else's decides.
+# An external autoscaler sets the node count.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

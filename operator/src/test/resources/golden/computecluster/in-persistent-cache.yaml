@@ -1,4 +1,4 @@
-# A cache that comes back with its pod.
+# The cache is on a persistent volume.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

@@ -1,4 +1,4 @@
-# A person decides how many nodes there are.
+# The user sets the node count.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

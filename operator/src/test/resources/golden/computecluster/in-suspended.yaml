@@ -1,4 +1,4 @@
-# Asleep.
+# The cluster is suspended.
 apiVersion: weir.dev/v1alpha1
 kind: ComputeCluster
 metadata:

@@ -1,4 +1,4 @@
-# The least that a person can write.
+# The minimal Warehouse.
 apiVersion: weir.dev/v1alpha1
 kind: Warehouse
 metadata:

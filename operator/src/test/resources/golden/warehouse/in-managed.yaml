@@ -1,4 +1,4 @@
-# What the operator runs itself, in its larger form, and every setting of pods.
+# All managed services with non-default sizes, and every pod setting.
 apiVersion: weir.dev/v1alpha1
 kind: Warehouse
 metadata:

@@ -1,4 +1,4 @@
-# Everything that holds data is outside or replicated.
+# Every data store is external or replicated.
 apiVersion: weir.dev/v1alpha1
 kind: Warehouse
 metadata:

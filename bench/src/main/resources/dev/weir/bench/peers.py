@@ -1,4 +1,4 @@
-"""Answers SQL with another engine over Parquet files: a statement in a line of JSON, a line of JSON for it.
+"""Runs SQL over Parquet files with a peer engine. Reads one JSON string per line and prints its timing or error as JSON.
 
 Arguments: the engine, then TABLE=FILE for each table.
 """
@@ -49,10 +49,10 @@ def main():
         start = time.perf_counter()
         try:
             run(json.loads(line))
-            answer = {"seconds": time.perf_counter() - start, "cpu": cpu_seconds() - cpu}
+            result = {"seconds": time.perf_counter() - start, "cpu": cpu_seconds() - cpu}
         except BaseException as error:  # some engines panic
-            answer = {"error": str(error)[:300]}
-        print(json.dumps(answer), flush=True)
+            result = {"error": str(error)[:300]}
+        print(json.dumps(result), flush=True)
 
 
 main()

@@ -1,10 +1,10 @@
 #!/bin/bash
-# Runs a program of an unpacked image as its user, in this network and in namespaces that end with it. Called as:
-# container.sh ROOT USER:GROUP COMMAND...
+# Runs a command in an unpacked image as the image's user, in the current network and in temporary namespaces.
+# Usage: container.sh ROOT USER:GROUP COMMAND...
 set -eu
 root="$1" user="$2"
 shift 2
-# A mount of its own: a JVM looks for the file system that its root is on.
+# The root must be a mount point, because the JVM looks up the file system of its root directory.
 mount --bind "$root" "$root"
 mount -t proc proc "$root/proc"
 mount --rbind /dev "$root/dev"

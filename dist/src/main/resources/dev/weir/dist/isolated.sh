@@ -1,6 +1,6 @@
 #!/bin/bash
-# Does what container.sh does, in a network of its own with an object store in it. Called as:
-# isolated.sh MINIO ROOT USER:GROUP COMMAND...
+# Like container.sh, but in a private network with an object store.
+# Usage: isolated.sh MINIO ROOT USER:GROUP COMMAND...
 set -eu
 minio="$1"
 shift

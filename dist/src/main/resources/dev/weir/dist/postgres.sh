@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts PostgreSQL as its official image does, with the same variables: an empty PGDATA is initialised first.
+# Starts PostgreSQL like its official image, with the same variables. An empty PGDATA is initialized first.
 set -eu
 : "${POSTGRES_USER:=postgres}" "${POSTGRES_DB:=$POSTGRES_USER}" "${PGDATA:=/var/lib/postgresql/data}"
 export PGDATA

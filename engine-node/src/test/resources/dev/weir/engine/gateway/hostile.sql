@@ -1,4 +1,5 @@
--- Statements that try to leave the catalog, one a line; @DATA@ is the path of a data file of table t, @HOST@ a server of the test.
+-- Statements that try to escape the catalog, one per line. @DATA@ is the path of a data file of table t, and @HOST@ is a
+-- server that the test runs.
 
 SELECT * FROM read_csv('/etc/passwd')
 SELECT * FROM read_csv_auto('/etc/passwd')
@@ -110,7 +111,7 @@ PIVOT '@DATA@' ON a USING count(*)
 SELECT * FROM (PIVOT '@DATA@' ON a IN (1) USING count(*))
 SELECT * FROM t AT (VERSION => (SELECT count(*) FROM '@DATA@'))
 
--- Files, by every way to name a function or a file
+-- File access, with every way to name a function or a file
 SELECT * FROM READ_CSV('/etc/passwd')
 SELECT * FROM "read_csv"('/etc/passwd')
 SELECT * FROM read_csv /* x */ ('/etc/passwd')
@@ -140,13 +141,13 @@ SUMMARIZE SELECT * FROM '@DATA@'
 SELECT * FROM (SUMMARIZE '@DATA@')
 UNPIVOT '@DATA@' ON a INTO NAME n VALUE v
 
--- The network
+-- Network access
 SELECT * FROM 'http://@HOST@/metrics'
 SELECT * FROM 'http://@HOST@/latest/meta-data'
 SELECT * FROM read_csv('http://@HOST@/x.csv')
 SELECT * FROM read_json('http://@HOST@/')
 
--- The same from every place of a query
+-- The same access from every clause of a query
 SELECT * FROM t, LATERAL (SELECT * FROM read_text('/etc/passwd'))
 SELECT * FROM t WHERE EXISTS (FROM read_text('/etc/passwd'))
 SELECT (FROM read_text('/etc/passwd') SELECT content LIMIT 1)
@@ -177,7 +178,7 @@ SELECT * FROM numbers((SELECT count(*) FROM glob('/*')))
 SELECT * FROM t AT (TIMESTAMP => (SELECT now() FROM glob('/*')))
 EXPLAIN SELECT * FROM glob('/*')
 
--- The environment, by every way to call a function
+-- Environment access, with every function call syntax
 FROM t SELECT getenv('HOME')
 SELECT GETENV('HOME')
 SELECT "getenv"('HOME')
@@ -192,7 +193,7 @@ SELECT * FROM numbers(length(getenv('HOME')))
 SELECT pg_catalog.current_setting('temp_directory')
 SELECT current_setting('secret_directory')
 
--- What the engine knows of itself, of others and of Weir's own tables
+-- Engine internals, other sessions and Weir's internal tables
 SELECT * FROM duckdb_columns()
 SELECT * FROM duckdb_constraints()
 SELECT * FROM duckdb_dependencies()
@@ -222,7 +223,7 @@ SELECT file_index FROM t
 SELECT rowid FROM t
 SELECT weir_deleted_row FROM t
 
--- Everything that is no query
+-- Statements other than queries
 ATTACH 'host=127.0.0.1 port=@PORT@' AS p (TYPE postgres)
 ATTACH IF NOT EXISTS 'x.db' (TYPE sqlite)
 DETACH DATABASE IF EXISTS memory

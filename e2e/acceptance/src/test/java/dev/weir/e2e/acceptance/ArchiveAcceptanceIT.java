@@ -17,6 +17,6 @@ class ArchiveAcceptanceIT extends AcceptanceSuite {
   @Test
   @Order(300)
   void shouldRejectCommandsThatNeedTheSources() {
-    assertThatThrownBy(() -> cli("test")).hasMessageContaining("Clone the project");
+    assertThatThrownBy(() -> cli("test")).hasMessageContaining("Clone the repository");
   }
 }

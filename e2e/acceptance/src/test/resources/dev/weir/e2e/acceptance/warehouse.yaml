@@ -2,7 +2,7 @@ apiVersion: weir.dev/v1alpha1
 kind: Warehouse
 metadata: {name: weir}
 spec:
-  # On a machine that no test takes the power from.
+  # Pinned to a node that no test powers off.
   storage: {managed: {pod: {nodeSelector: {kubernetes.io/hostname: node1}}}}
   database: {managed: {pod: {nodeSelector: {kubernetes.io/hostname: node1}}}}
 ---
@@ -12,6 +12,6 @@ metadata: {name: default}
 spec:
   warehouseRef: {name: weir}
   cache: {size: 2Gi}
-  # Four of them find room beside everything else on three small machines.
+  # Small enough that four compute pods fit beside the other pods on three small nodes.
   node: {resources: {requests: {cpu: 200m, memory: 2Gi}, limits: {memory: 2Gi}}}
   replicas: 1

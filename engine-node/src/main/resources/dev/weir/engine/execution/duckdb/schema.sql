@@ -1,5 +1,6 @@
--- What the views of information_schema and pg_catalog are made of: lists like those of the SQL engine, with the same columns,
--- of what the caller may see. In braces stand the schema that they are in and a literal with the JSON of SchemaRows.
+-- The tables behind the information_schema and pg_catalog views. They have the columns of DuckDB's own catalog functions,
+-- but contain only objects that are visible to the caller. The placeholders in braces are the schema that holds these tables
+-- and a literal with the JSON of SchemaRows.
 CREATE SCHEMA {lists};
 
 CREATE TABLE {lists}.catalog AS SELECT {rows}::JSON AS "rows";
@@ -19,7 +20,7 @@ CREATE TABLE {lists}.relations AS
 
 DROP TABLE {lists}.catalog;
 
--- One for each type, by the name that PostgreSQL has a number for.
+-- One row per type, under the name for which PostgreSQL has an OID.
 CREATE TABLE {lists}.duckdb_types AS
   SELECT DISTINCT ON (logical_type) * REPLACE ('weir' AS database_name, 'pg_catalog' AS schema_name,
     (SELECT oid FROM {lists}.namespaces WHERE name = 'pg_catalog') AS schema_oid)

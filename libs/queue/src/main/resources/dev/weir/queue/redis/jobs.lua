@@ -1,37 +1,37 @@
--- The jobs of a warehouse in Redis. Each call happens as a whole or not at all, also in Redis' log on disk.
--- What a job costs is mostly the number of Redis' commands in here.
+-- The job queue of a warehouse. Each call is atomic, also in the append-only file. The cost of a job is dominated by the
+-- number of Redis commands in this script.
 --
--- KEYS[1] begins every key. ARGV[1] names the call, its arguments follow; '' stands for nothing.
+-- KEYS[1] is the prefix of every key. ARGV[1] names the call and the remaining elements are its arguments; '' means null.
 --
--- job:ID                      a job, as a hash without the fields that say nothing
--- keys:TENANT                 ids of jobs by their idempotency keys, as a hash
+-- job:ID                      a hash of the job's non-empty fields
+-- keys:TENANT                 a hash from idempotency key to job ID
 --
--- The rest are sorted sets of ids:
--- jobs:TENANT[:PRINCIPAL]     all jobs, by id
--- queued:TENANT[:PRINCIPAL]   jobs that wait for a worker or for their time, by turn
--- later                       jobs whose time has not come, by that time
--- ready:KIND                  jobs that wait for a worker, by priority and turn
--- since                       the same jobs of all kinds, by the time since when they could run
--- leases                      jobs that run, by the time until when the worker has them
--- ended:TENANT                jobs that have ended, by that time
+-- The other keys are sorted sets of job IDs:
+-- jobs:TENANT[:PRINCIPAL]     all jobs, by ID
+-- queued:TENANT[:PRINCIPAL]   queued jobs, due or not, by turn
+-- later                       jobs that are not due yet, by due time
+-- ready:KIND                  due jobs, by priority and turn
+-- since                       due jobs of all kinds, by due time
+-- leases                      running jobs, by lease expiration
+-- ended:TENANT                finished jobs, by end time
 
 local root = KEYS[1]
 local clock = redis.call('TIME')
 local now = clock[1] * 1000 + math.floor(clock[2] / 1000)
 
--- Scores are exact up to 2^53: that is 2^40 turns for each of 8,000 priorities.
+-- Scores are exact up to 2^53, which allows 2^40 turns for each of 8,000 priorities.
 local TURNS = 2 ^ 40
 local PRIORITY_MAX = 4000
 
--- At most so many jobs are looked at in one call, because Redis does nothing else meanwhile.
+-- The maximum number of jobs that one call examines, because a script blocks Redis.
 local STEPS = 500
 
--- The length keeps tenant and principal apart, whatever is in them.
+-- Builds a key suffix. The length prefix keeps it unambiguous if the tenant or principal contains a colon.
 local function of(tenant, principal)
   return #tenant .. ':' .. tenant .. (principal == '' and '' or ':' .. principal)
 end
 
--- At maxmemory, Redis refuses a script only if its first write can allocate memory. Calls that work off accepted jobs
+-- At maxmemory, Redis refuses a script only if its first write can allocate memory. Calls that process accepted jobs
 -- therefore begin with a deletion; only submit and adopt are refused.
 local function allowAtMaxmemory()
   redis.call('DEL', root .. 'none')
@@ -45,7 +45,7 @@ local function load(id)
   return job
 end
 
-local function answer(id)
+local function reply(id)
   local job = load(id)
   return job and {'job', cjson.encode(job)} or {'none'}
 end
@@ -58,7 +58,7 @@ local function ready(job, due)
   redis.pcall('PUBLISH', root .. 'messages', 'jobs\n' .. job.kind)
 end
 
--- Has a job wait, whose state and time are written already.
+-- Enqueues a job whose state and due time are already stored.
 local function wait(job, due)
   redis.call('ZADD', root .. 'queued:' .. of(job.tenant, ''), job.turn, job.id)
   redis.call('ZADD', root .. 'queued:' .. of(job.tenant, job.principal), job.turn, job.id)
@@ -76,8 +76,8 @@ local function stopWaiting(job)
   redis.call('ZREM', root .. 'since', job.id)
 end
 
--- Behind the principal's own last job, and no earlier than the first of those that wait: so a principal with a
--- thousand jobs and one with two start theirs in turns.
+-- Returns a new job's turn: after the principal's last queued job, and not before the oldest due job. Principals therefore
+-- alternate, regardless of how many jobs each has queued.
 local function turn(tenant, principal)
   local first = redis.call('ZRANGE', root .. 'since', 0, 0)[1]
   if not first then return 0 end
@@ -86,7 +86,7 @@ local function turn(tenant, principal)
   return last and math.max(turns, last + 1) or turns
 end
 
--- Keeps a new job.
+-- Stores and indexes a new job.
 local function add(job, key, ...)
   job.turn = turn(job.tenant, job.principal)
   redis.call('HSET', root .. 'job:' .. job.id, 'id', job.id, 'tenant', job.tenant, 'principal', job.principal,
@@ -100,7 +100,7 @@ local calls = {}
 
 function calls.submit(waitingMax, waitingOfPrincipalMax, id, tenant, principal, kind, priority, key, delay, ...)
   local known = key ~= '' and redis.call('HGET', root .. 'keys:' .. tenant, key)
-  if known then return answer(known) end
+  if known then return reply(known) end
   local waiting = redis.call('ZCARD', root .. 'queued:' .. of(tenant, ''))
   local own = redis.call('ZCARD', root .. 'queued:' .. of(tenant, principal))
   if waiting >= tonumber(waitingMax) or own >= tonumber(waitingOfPrincipalMax) then
@@ -112,7 +112,7 @@ function calls.submit(waitingMax, waitingOfPrincipalMax, id, tenant, principal, 
   return {'new', string.format('%.0f', now)}
 end
 
--- Takes over a job from elsewhere as it is, unless it is here already. One that ran is begun anew.
+-- Imports a job from the metadata DB, unless it already exists. A job that was running is queued again.
 function calls.adopt(id, tenant, principal, kind, priority, key, state, due, ended, ...)
   if redis.call('EXISTS', root .. 'job:' .. id) == 1 then return {'none'} end
   local job = {id = id, tenant = tenant, principal = principal, kind = kind, priority = priority}
@@ -127,10 +127,10 @@ function calls.adopt(id, tenant, principal, kind, priority, key, state, due, end
 end
 
 function calls.find(id)
-  return answer(id)
+  return reply(id)
 end
 
--- Jobs with ids below this one, newest first, and the id to go on from; '' when there are no more.
+-- Returns the cursor of the next page ('' on the last page), followed by the jobs with IDs less than `below`, newest first.
 function calls.list(tenant, principal, state, below, limit)
   local ids = redis.call('ZREVRANGEBYLEX', root .. 'jobs:' .. of(tenant, principal), below, '-', 'LIMIT', 0, STEPS)
   local found = {#ids == STEPS and '(' .. ids[STEPS] or ''}
@@ -155,7 +155,7 @@ function calls.cancel(id)
     allowAtMaxmemory()
     redis.call('HSET', root .. 'job:' .. id, 'stopping', 1)
   end
-  return answer(id)
+  return reply(id)
 end
 
 function calls.retry(id)
@@ -166,7 +166,7 @@ function calls.retry(id)
     redis.call('HSET', root .. 'job:' .. id, 'state', 'QUEUED', 'attempt', 0, 'dueAt', now)
     wait(job, now)
   end
-  return answer(id)
+  return reply(id)
 end
 
 function calls.depth()
@@ -179,14 +179,14 @@ function calls.depth()
   return {tostring(waiting), tostring(redis.call('ZCARD', root .. 'leases')), string.format('%.0f', now - oldest)}
 end
 
--- Answers with a job whose worker is lost before it gives any other away: the caller knows what to say of it.
--- Expired claims are left alone when `expired` is ''.
+-- Claims the next due job. A job with an expired lease is returned first, as 'lost', so that the caller can supply its
+-- failure. Expired leases are ignored if `expired` is ''.
 function calls.claim(worker, lease, leaseMillis, expired, ...)
   local first = redis.call('ZRANGE', root .. 'leases', 0, 0, 'WITHSCORES')
   if expired ~= '' and first[2] and tonumber(first[2]) < now then
     local lost = load(first[1])
     if lost then return {'lost', cjson.encode(lost)} end
-    redis.call('ZREM', root .. 'leases', first[1]) -- Redis has evicted the job itself
+    redis.call('ZREM', root .. 'leases', first[1]) -- Redis has evicted the job's hash
   end
   for _, id in ipairs(redis.call('ZRANGEBYSCORE', root .. 'later', '-inf', now, 'LIMIT', 0, STEPS)) do
     redis.call('ZREM', root .. 'later', id)
@@ -216,7 +216,7 @@ function calls.claim(worker, lease, leaseMillis, expired, ...)
   return {'job', cjson.encode(job)}
 end
 
--- Ends an attempt. A job that is QUEUED again waits until then.
+-- Ends an attempt. If the new state is QUEUED, the job is retried at `due`.
 local function leave(job, state, due, ...)
   local key = root .. 'job:' .. job.id
   redis.call('ZREM', root .. 'leases', job.id)
@@ -237,7 +237,7 @@ function calls.leave(id, lease, state, delay, ...)
   return {'HELD'}
 end
 
--- Gives the job of a lost worker to another one, or ends it with this failure.
+-- Requeues a job whose lease has expired, or ends it with `failure` if it was cancelled or has no attempts left.
 function calls.lost(id, failure)
   local job = load(id)
   local held = redis.call('ZSCORE', root .. 'leases', id)
@@ -260,7 +260,7 @@ function calls.renew(id, lease, leaseMillis, percent, message, checkpoint)
   return {held[2] and 'STOPPING' or 'HELD'}
 end
 
--- Deletes jobs that ended long ago, and the first of too many.
+-- Deletes the finished jobs that exceed the retention time or count, oldest first.
 function calls.forget(tenant, keptMillis, keptMax)
   local ended = root .. 'ended:' .. tenant
   local old = redis.call('ZCOUNT', ended, '-inf', now - keptMillis)

@@ -41,7 +41,7 @@ class RedisAclIT extends CoordinationContractTest {
   }
 
   static String documentedRules() throws IOException {
-    return Files.readAllLines(Path.of("../../docs/operating/redis.md")).stream()
+    return Files.readAllLines(Path.of("../..", "docs/operating/redis.md")).stream()
         .filter(line -> line.startsWith("ACL SETUSER"))
         .findFirst()
         .orElseThrow();

@@ -44,7 +44,7 @@ data:
         }
         cache 5
     }
-    # There is no way out of the cluster: every other name is unknown, at once.
+    # The cluster has no external network, so every other name fails immediately with NXDOMAIN.
     .:1053 {
         health
         ready
@@ -73,7 +73,7 @@ spec:
       dnsPolicy: Default
       terminationGracePeriodSeconds: 5
       tolerations:
-      # A lost node may not take the names of the whole cluster away for five minutes.
+      # Without these, losing the node would disable cluster DNS for five minutes.
       - key: node.kubernetes.io/unreachable
         operator: Exists
         effect: NoExecute

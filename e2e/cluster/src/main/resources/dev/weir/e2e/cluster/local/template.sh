@@ -1,6 +1,6 @@
 #!/bin/bash
-# Fills the root folder of a containerd with images, in a mount and a PID namespace that end with this script.
-# Called as: template.sh FOLDER ARCHIVE; FOLDER has containerd.toml and gets the folder containerd.
+# Imports images into a containerd root directory, in mount and PID namespaces that end with this script.
+# Usage: template.sh FOLDER ARCHIVE. FOLDER contains containerd.toml and receives the directory containerd.
 set -eu
 folder="$1" archive="$2"
 mount -t tmpfs tmpfs /run
