@@ -47,7 +47,7 @@ class UnobservedResourcesIT {
     flux =
         Flux.start(
             new ClusterBinaries(
-                BuildCache.ofUser(), ROOT.resolve("e2e/cluster"), new Progress(System.out)),
+                BuildCache.ofUser(), ROOT.resolve("e2e/cluster/go"), new Progress(System.out)),
             controlPlane.client(),
             controlPlane.kubeconfig(),
             namespace,

@@ -43,7 +43,7 @@ class ArgoCdHealthIT {
     lua =
         new ClusterBinaries(
                 BuildCache.ofUser(),
-                Path.of(System.getProperty("weir.root")).resolve("e2e/cluster"),
+                Path.of(System.getProperty("weir.root")).resolve("e2e/cluster/go"),
                 new Progress(System.out))
             .lua();
   }

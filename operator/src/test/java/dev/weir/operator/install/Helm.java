@@ -38,7 +38,7 @@ public final class Helm {
     assumeTrue(missing.isEmpty(), () -> "NOT TESTED: no Helm on this machine; it lacks " + missing);
     ClusterBinaries binaries =
         new ClusterBinaries(
-            BuildCache.ofUser(), ROOT.resolve("e2e/cluster"), new Progress(System.out));
+            BuildCache.ofUser(), ROOT.resolve("e2e/cluster/go"), new Progress(System.out));
     return new Helm(binaries.helm(), folder, "/dev/null");
   }
 

@@ -49,7 +49,7 @@ class ExamplesIT {
     namespace = controlPlane.namespace("examples");
     ClusterBinaries binaries =
         new ClusterBinaries(
-            BuildCache.ofUser(), ROOT.resolve("e2e/cluster"), new Progress(System.out));
+            BuildCache.ofUser(), ROOT.resolve("e2e/cluster/go"), new Progress(System.out));
     Set<String> groups = new HashSet<>();
     try (Stream<Path> files = Files.list(binaries.thirdPartyCrds())) {
       for (Path file : files.toList()) {

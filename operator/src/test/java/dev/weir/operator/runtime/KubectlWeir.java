@@ -29,7 +29,7 @@ public final class KubectlWeir {
         missing.isEmpty(), () -> "NOT TESTED: no kubectl on this machine; it lacks " + missing);
     ClusterBinaries binaries =
         new ClusterBinaries(
-            BuildCache.ofUser(), ROOT.resolve("e2e/cluster"), new Progress(System.out));
+            BuildCache.ofUser(), ROOT.resolve("e2e/cluster/go"), new Progress(System.out));
     return new KubectlWeir(binaries.kubectl(), kubeconfig);
   }
 
