@@ -24,11 +24,11 @@ class BenchQueriesTest {
         InputStream tables = getClass().getResourceAsStream("tables.sql")) {
       duck.run(new String(tables.readAllBytes(), StandardCharsets.UTF_8));
       for (Map.Entry<String, String> statement : all.entrySet()) {
-        var answer = duck.query(statement.getValue());
+        var response = duck.query(statement.getValue());
         var fresh = duck.query(TestingUncachedQueries.first(statement.getValue()));
 
-        assertThat(answer.rowCount()).as(statement.getKey()).isLessThanOrEqualTo(1);
-        assertThat(fresh.differenceTo(answer)).as(statement.getKey()).isEmpty();
+        assertThat(response.rowCount()).as(statement.getKey()).isLessThanOrEqualTo(1);
+        assertThat(fresh.differenceTo(response)).as(statement.getKey()).isEmpty();
       }
     }
   }

@@ -89,8 +89,8 @@ final class ServerProcess {
 
   /** Waits for the server to exit, and stops it on Ctrl-C. */
   int awaitExit() throws InterruptedException {
-    Thread stopper = new Thread(this::stop);
-    Runtime.getRuntime().addShutdownHook(stopper);
+    Thread canceller = new Thread(this::stop);
+    Runtime.getRuntime().addShutdownHook(canceller);
     return process.waitFor();
   }
 

@@ -168,7 +168,7 @@ final class EngineComponents implements AutoCloseable {
               config.caches().resultBytesMax(),
               limits.diskBytesMax(),
               DISK_RESERVE_BYTES,
-              Math.max(limits.keptMax(), 1) * 10,
+              Math.max(limits.retainedMax(), 1) * 10,
               limits.keepMillis()),
           allocator,
           InstantSource.system());

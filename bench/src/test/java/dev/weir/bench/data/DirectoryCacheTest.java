@@ -17,9 +17,9 @@ class DirectoryCacheTest {
   @Test
   void shouldGenerateADirectoryOncePerRecipe() throws IOException {
     DirectoryCache cache = new DirectoryCache(root);
-    AtomicInteger made = new AtomicInteger();
+    AtomicInteger created = new AtomicInteger();
     DirectoryCache.Generator maker =
-        folder -> Files.writeString(folder.resolve("n"), "" + made.incrementAndGet());
+        folder -> Files.writeString(folder.resolve("n"), "" + created.incrementAndGet());
 
     Path first = cache.directory("data", "recipe 1", maker);
 

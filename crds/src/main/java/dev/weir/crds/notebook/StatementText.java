@@ -64,7 +64,7 @@ final class StatementText {
     String pending = "";
 
     /** Whether the scanner is in a FROM list, where a comma is followed by a table. */
-    boolean among;
+    boolean inFromList;
   }
 
   private final List<Reference> references = new ArrayList<>();
@@ -162,17 +162,17 @@ final class StatementText {
     if (upper.equals("(")) {
       outer.push(scope);
       scope = new Scope();
-      scope.among = table;
+      scope.inFromList = table;
       next = table;
     } else if (upper.equals(")")) {
       scope = outer.isEmpty() ? scope : outer.pop();
     } else if (upper.equals(",")) {
-      next = scope.among;
+      next = scope.inFromList;
     } else if (BEFORE_TABLES.contains(upper)) {
-      scope.among = true;
+      scope.inFromList = true;
       next = true;
     } else if (AFTER_TABLES.contains(upper) || scope.with == With.BEFORE_NAME) {
-      scope.among = false;
+      scope.inFromList = false;
     } else if (table && token.isName() && !following.equals(".") && !following.equals("(")) {
       String name = name(token);
       if (!scope.names.contains(name)

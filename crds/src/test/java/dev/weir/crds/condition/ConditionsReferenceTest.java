@@ -18,7 +18,7 @@ class ConditionsReferenceTest {
 
   @Test
   void shouldExplainEveryConditionAndReasonInOrder() throws IOException {
-    List<String> wanted =
+    List<String> desired =
         Stream.concat(
                 Arrays.stream(ConditionType.values()).map(ConditionType::text),
                 Arrays.stream(Reason.values()).map(Reason::text))
@@ -34,7 +34,7 @@ class ConditionsReferenceTest {
                         assertThat(row.matches()).as(line).isTrue();
                         return row.group(1);
                       }))
-          .containsExactlyElementsOf(wanted);
+          .containsExactlyElementsOf(desired);
     }
   }
 }

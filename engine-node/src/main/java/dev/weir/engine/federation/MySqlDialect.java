@@ -105,11 +105,11 @@ final class MySqlDialect implements DatabaseDialect {
       return new ExternalQuery(
           COLUMNS + " = ? AND table_name = ?" + ORDER, List.of(only.schema(), only.table()));
     }
-    String wanted =
+    String desired =
         settings.schemas().isEmpty()
             ? " = DATABASE()"
             : " NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys')";
-    return new ExternalQuery(COLUMNS + wanted + ORDER, List.of());
+    return new ExternalQuery(COLUMNS + desired + ORDER, List.of());
   }
 
   @Override

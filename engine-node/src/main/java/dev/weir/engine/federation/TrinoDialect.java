@@ -90,13 +90,13 @@ final class TrinoDialect implements DatabaseDialect {
           List.of(only.schema(), only.table()));
     }
     List<String> schemas = settings.schemas();
-    String wanted =
+    String desired =
         schemas.isEmpty()
             ? ""
             : " AND table_schema IN ("
                 + String.join(", ", Collections.nCopies(schemas.size(), "?"))
                 + ")";
-    return new ExternalQuery(COLUMNS + wanted + ORDER, List.copyOf(schemas));
+    return new ExternalQuery(COLUMNS + desired + ORDER, List.copyOf(schemas));
   }
 
   @Override

@@ -54,7 +54,7 @@ final class LimitedSink implements BatchSink {
 
   @Override
   public void batch(VectorSchemaRoot batch) throws IOException {
-    query.stopper().check();
+    query.canceller().check();
     int count = batch.getRowCount();
     // A request may ask for a truncated result; the cluster's limit never truncates.
     LimitErrors.checkRows(

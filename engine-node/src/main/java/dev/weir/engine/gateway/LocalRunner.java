@@ -42,7 +42,7 @@ public final class LocalRunner implements StatementRunner {
   public void run(StatementTask task, Watcher watcher, BatchSink sink) throws IOException {
     RestartableSink restartable = new RestartableSink(sink);
     if (!run(task, watcher, restartable, false)) {
-      watcher.stopper().check();
+      watcher.canceller().check();
       boolean ignored = run(task, watcher, restartable, true);
     }
   }
@@ -59,7 +59,7 @@ public final class LocalRunner implements StatementRunner {
       throws IOException {
     DuckSession session;
     try {
-      session = open(task, watcher.stopper(), retry);
+      session = open(task, watcher.canceller(), retry);
     } catch (WeirException e) {
       if (retry || e.code() != ErrorCode.CORRUPT_DATA_FILE) {
         throw e;
@@ -71,7 +71,7 @@ public final class LocalRunner implements StatementRunner {
     try (session) {
       try {
         session.claim(task.cluster());
-        watcher.stopper().enterSession(session::cancel);
+        watcher.canceller().enterSession(session::cancel);
         watcher.planned(PlanTotals.of(session.plan()), session::percent);
         if (task.statement().mode() != Dialect.Mode.RUN) {
           CommandRows.write(explainer.explain(session, task, watcher::completed), allocator, sink);
@@ -89,20 +89,20 @@ public final class LocalRunner implements StatementRunner {
         LOG.warn("query.again retrying without the hot tier and partially cached files", e);
         return false;
       } finally {
-        watcher.stopper().leaveSession();
+        watcher.canceller().leaveSession();
       }
     }
   }
 
-  private DuckSession open(StatementTask task, QueryCanceller stopper, boolean retry) {
+  private DuckSession open(StatementTask task, QueryCanceller canceller, boolean retry) {
     try {
       // Interruptible, because opening may have to download files.
-      stopper.enterWait();
+      canceller.enterWait();
       return retry
           ? sessions.openWithFullFiles(task.context(), task.statement(), task.resolution())
           : sessions.open(task.context(), task.statement(), task.resolution());
     } finally {
-      stopper.leaveWait();
+      canceller.leaveWait();
     }
   }
 

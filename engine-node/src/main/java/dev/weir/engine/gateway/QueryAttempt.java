@@ -51,8 +51,8 @@ final class QueryAttempt implements StatementRunner.Watcher {
   }
 
   @Override
-  public QueryCanceller stopper() {
-    return query.stopper();
+  public QueryCanceller canceller() {
+    return query.canceller();
   }
 
   @Override

@@ -104,7 +104,7 @@ final class QueryExecution implements AutoCloseable {
    * @throws WeirException if the query fails or is cancelled
    */
   void execute(TrackedQuery query, @Nullable BatchSink sink) {
-    query.stopper().check();
+    query.canceller().check();
     query.moveTo(QueryState.PLANNING);
     switch (statements.load(query.context().request().sql())) {
       case StatementCache.CommandStatement commandStatement ->
@@ -144,7 +144,7 @@ final class QueryExecution implements AutoCloseable {
           runOnce(query, task, sink, rowsMax, key);
           return;
         } catch (NodeLostException e) {
-          query.stopper().check();
+          query.canceller().check();
           lost += e.node() == null ? 0 : 1;
           requireRetryable(e, lost, sink != null);
         }
@@ -161,10 +161,10 @@ final class QueryExecution implements AutoCloseable {
   private Resolution resolve(TrackedQuery query, ParsedStatement statement) {
     ScheduledFuture<?> deadline = armDeadline(query);
     try {
-      query.stopper().enterWait();
+      query.canceller().enterWait();
       return sessions.resolve(query.context(), statement);
     } finally {
-      query.stopper().leaveWait();
+      query.canceller().leaveWait();
       deadline.cancel(false);
     }
   }
@@ -330,7 +330,7 @@ final class QueryExecution implements AutoCloseable {
       return useCluster(use, query.context());
     }
     try {
-      query.stopper().enterWait();
+      query.canceller().enterWait();
       return commands.run(
           command,
           query.context(),
@@ -359,7 +359,7 @@ final class QueryExecution implements AutoCloseable {
     } catch (InterruptedException e) {
       throw interrupted(query);
     } finally {
-      query.stopper().leaveWait();
+      query.canceller().leaveWait();
     }
   }
 
@@ -390,7 +390,7 @@ final class QueryExecution implements AutoCloseable {
     query.moveTo(QueryState.QUEUED);
     Instant deadline = query.context().deadline();
     try {
-      query.stopper().enterWait();
+      query.canceller().enterWait();
       return admission.acquire(
           query.context().caller().principal(),
           resultKey,
@@ -398,13 +398,13 @@ final class QueryExecution implements AutoCloseable {
     } catch (InterruptedException e) {
       throw interrupted(query);
     } finally {
-      query.stopper().leaveWait();
+      query.canceller().leaveWait();
       query.meter().queued(System.nanoTime() - start);
     }
   }
 
   private static WeirException interrupted(TrackedQuery query) {
-    WeirException reason = query.stopper().reason();
+    WeirException reason = query.canceller().reason();
     if (reason == null) {
       // The interrupt did not come from a cancellation, so the thread's owner is shutting down.
       Thread.currentThread().interrupt();
@@ -418,7 +418,7 @@ final class QueryExecution implements AutoCloseable {
     return deadlines.schedule(
         () ->
             query
-                .stopper()
+                .canceller()
                 .stop(
                     new WeirException(
                         ErrorCode.DEADLINE_EXCEEDED,

@@ -97,7 +97,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
         new QueryExecution(
             config, statements, sessions, clusters, commands, spool, shared, allocator, timer);
     QueryRegistry registry =
-        new QueryRegistry(config.result().keptMax(), config.result().keepMillis());
+        new QueryRegistry(config.result().retainedMax(), config.result().keepMillis());
     return new SqlGateway(execution, registry, statements, clusters, finished, metrics, timer);
   }
 
@@ -143,7 +143,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       return query;
     } catch (RejectedExecutionException e) {
       registry.remove(query);
-      query.stopper().end();
+      query.canceller().end();
       throw new WeirException(
           ErrorCode.QUEUE_FULL,
           "the limit on running and queued queries has been reached",
@@ -244,7 +244,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     try {
       execution.execute(query, sink);
     } catch (WeirException e) {
-      WeirException reason = query.stopper().reason();
+      WeirException reason = query.canceller().reason();
       // Report a cancellation, which implies that nothing was committed, unless the outcome of the
       // commit is unknown.
       boolean commitUnknown = e.code() == ErrorCode.COMMIT_STATE_UNKNOWN;
@@ -265,7 +265,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
               "Search the server log for query " + query.id() + ".",
               e));
     } finally {
-      query.stopper().end();
+      query.canceller().end();
       registry.end(query);
     }
   }
@@ -347,7 +347,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   public void abortRunning() {
     for (TrackedQuery query : registry.running()) {
       query
-          .stopper()
+          .canceller()
           .stop(
               new WeirException(
                   ErrorCode.UNAVAILABLE,

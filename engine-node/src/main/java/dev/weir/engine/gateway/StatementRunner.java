@@ -10,7 +10,7 @@ public interface StatementRunner extends AutoCloseable {
   /** Observes one execution. Called on the thread that runs the query. */
   interface Watcher {
     /** Returns the handle with which any thread can stop the execution. */
-    QueryCanceller stopper();
+    QueryCanceller canceller();
 
     /**
      * Called when planning is complete and execution begins.

@@ -41,7 +41,7 @@ final class TrackedQuery implements QueryHandle {
   private final CountDownLatch end = new CountDownLatch(1);
   private final List<Consumer<QueryStatus>> listeners = new CopyOnWriteArrayList<>();
   private final CopyOnWriteArrayList<String> warnings = new CopyOnWriteArrayList<>();
-  private final QueryCanceller stopper;
+  private final QueryCanceller canceller;
   private final Consumer<QueryStatus> onFinished;
 
   private volatile QueryState state = QueryState.QUEUED;
@@ -78,13 +78,13 @@ final class TrackedQuery implements QueryHandle {
   TrackedQuery(
       QueryContext context,
       ClusterLimits limits,
-      QueryCanceller stopper,
+      QueryCanceller canceller,
       StatementUsage use,
       Consumer<QueryStatus> onFinished) {
     this.context = context;
     this.limits = limits;
     this.use = use;
-    this.stopper = stopper;
+    this.canceller = canceller;
     this.onFinished = onFinished;
     this.access = OutputAccess.personal(context.caller());
     String sql = context.request().sql();
@@ -108,8 +108,8 @@ final class TrackedQuery implements QueryHandle {
     return use;
   }
 
-  QueryCanceller stopper() {
-    return stopper;
+  QueryCanceller canceller() {
+    return canceller;
   }
 
   @Override
@@ -250,7 +250,7 @@ final class TrackedQuery implements QueryHandle {
   @Override
   public void cancel() {
     if (!state.isFinal()) {
-      stopper.stop(new WeirException(ErrorCode.CANCELLED, "the query was cancelled", null));
+      canceller.stop(new WeirException(ErrorCode.CANCELLED, "the query was cancelled", null));
     }
   }
 

@@ -38,9 +38,9 @@ record UpsertStatement(
    */
   UpsertStatement {
     Set<String> key = Set.copyOf(layout.keyColumns());
-    Set<String> wanted = new HashSet<>();
-    conflict.key().forEach(column -> wanted.add(layout.column(column).name()));
-    if (!wanted.isEmpty() && !wanted.equals(key)) {
+    Set<String> desired = new HashSet<>();
+    conflict.key().forEach(column -> desired.add(layout.column(column).name()));
+    if (!desired.isEmpty() && !desired.equals(key)) {
       throw unsupported(
           insert,
           conflict.offset(),

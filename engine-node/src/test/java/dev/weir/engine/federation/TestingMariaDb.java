@@ -67,10 +67,10 @@ final class TestingMariaDb implements AutoCloseable {
         "CREATE DATABASE mysql;\nUSE mysql;\n"
             + Files.readString(texts)
             + Files.readString(texts.resolveSibling("mysql_system_tables_data.sql")));
-    int made =
+    int created =
         process(command, folder, "--bootstrap").redirectInput(tables.toFile()).start().waitFor();
-    if (made != 0) {
-      throw new IOException("mariadbd --bootstrap ended with " + made + ": " + log(folder));
+    if (created != 0) {
+      throw new IOException("mariadbd --bootstrap ended with " + created + ": " + log(folder));
     }
     Path users = Files.writeString(folder.resolveSibling("users.sql"), USERS);
     Process process =

@@ -71,7 +71,7 @@ class TrinoDialectTest {
   }
 
   private void assertRejected(String fields, String reason) throws Exception {
-    List<String> asked = new CopyOnWriteArrayList<>();
+    List<String> requested = new CopyOnWriteArrayList<>();
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     int port = server.getAddress().getPort();
@@ -80,15 +80,15 @@ class TrinoDialectTest {
         exchange -> {
           boolean spooling =
               exchange.getRequestHeaders().containsKey("X-Trino-Query-Data-Encoding");
-          asked.add(exchange.getRequestURI().getPath() + (spooling ? " with spooling" : ""));
-          byte[] answer =
+          requested.add(exchange.getRequestURI().getPath() + (spooling ? " with spooling" : ""));
+          byte[] response =
               ("{\"id\":\"q\",\"infoUri\":\"http://127.0.0.1\",\"stats\":{\"state\":\"QUEUED\"},"
                       + fields.formatted(port)
                       + "}")
                   .getBytes(StandardCharsets.UTF_8);
           exchange.getResponseHeaders().add("Content-Type", "application/json");
-          exchange.sendResponseHeaders(200, answer.length);
-          exchange.getResponseBody().write(answer);
+          exchange.sendResponseHeaders(200, response.length);
+          exchange.getResponseBody().write(response);
           exchange.close();
         });
     server.start();
@@ -101,7 +101,7 @@ class TrinoDialectTest {
       assertThatThrownBy(() -> connection.createStatement().executeQuery("SELECT 1").next())
           .isInstanceOf(SQLException.class)
           .hasStackTraceContaining(reason);
-      assertThat(asked).containsExactly("/v1/statement");
+      assertThat(requested).containsExactly("/v1/statement");
     } finally {
       server.stop(0);
     }

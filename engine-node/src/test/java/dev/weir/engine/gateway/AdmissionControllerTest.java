@@ -122,13 +122,13 @@ class AdmissionControllerTest {
     AdmissionController admission = new AdmissionController(1, 10);
     AdmissionController.Permit first = admission.acquire("ada", "sum", () -> LONG_NANOS);
     BlockingQueue<String> admitted = new LinkedBlockingQueue<>();
-    for (String answer : List.of("sum", "max")) {
+    for (String response : List.of("sum", "max")) {
       int waiting = admission.queued();
       Thread.startVirtualThread(
           () -> {
             try (AdmissionController.Permit permit =
-                admission.acquire("ada", answer, () -> LONG_NANOS)) {
-              admitted.add(answer);
+                admission.acquire("ada", response, () -> LONG_NANOS)) {
+              admitted.add(response);
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             }

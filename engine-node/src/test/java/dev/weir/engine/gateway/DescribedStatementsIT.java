@@ -66,28 +66,28 @@ class DescribedStatementsIT {
   void shouldSeeCommitBetweenDescribeAndRun() {
     node.warehouse().table("growing", required(1, "id", Types.LongType.get()));
     node.warehouse().insert("growing", "VALUES (1::BIGINT)");
-    QueryRequest asked = request("SELECT count(*) FROM growing");
-    node.gateway().describe(asked);
+    QueryRequest requested = request("SELECT count(*) FROM growing");
+    node.gateway().describe(requested);
     node.warehouse().insert("growing", "VALUES (2::BIGINT)");
-    assertThat(json(node.run(asked))).isEqualTo("[[2]]");
+    assertThat(json(node.run(requested))).isEqualTo("[[2]]");
   }
 
   @Test
   void shouldSeePrivilegeChangeBetweenDescribeAndRun() {
     Caller bob = new Caller("default", "bob", "Bob", List.of(), false);
-    QueryRequest asked = QueryRequest.of(bob, "SELECT sum(id) FROM t", request("").origin());
+    QueryRequest requested = QueryRequest.of(bob, "SELECT sum(id) FROM t", request("").origin());
     grant(Policy.newBuilder().addPrivileges(Privilege.SELECT).setHash("all").build());
-    node.gateway().describe(asked);
+    node.gateway().describe(requested);
     grant(
         Policy.newBuilder()
             .addPrivileges(Privilege.SELECT)
             .addRowFilters("id = 3")
             .setHash("some")
             .build());
-    assertThat(json(node.run(asked))).isEqualTo("[[3]]");
-    node.gateway().describe(asked);
+    assertThat(json(node.run(requested))).isEqualTo("[[3]]");
+    node.gateway().describe(requested);
     grant(Policy.newBuilder().setHash("none").build());
-    assertThatThrownBy(() -> node.run(asked))
+    assertThatThrownBy(() -> node.run(requested))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.TABLE_NOT_FOUND));
   }

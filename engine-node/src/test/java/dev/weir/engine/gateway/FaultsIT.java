@@ -98,7 +98,12 @@ class FaultsIT {
         config.admission(),
         config.statement(),
         new EngineConfig.Result(
-            0, 2L << 20, 1L << 20, result.diskBytesMax(), result.keepMillis(), result.keptMax()),
+            0,
+            2L << 20,
+            1L << 20,
+            result.diskBytesMax(),
+            result.keepMillis(),
+            result.retainedMax()),
         config.caches());
   }
 

@@ -81,10 +81,10 @@ class LoadIT {
     WeirExceptionAssert.by(() -> db.run(copy(file("c.csv", "land,2021,2022\nPeru,3.7,1\n"), "")))
         .hasText("line 2, column 2021: '3.7' is not a valid BIGINT")
         .hints("ON_ERROR 'report'");
-    CommandResult told = db.run(copy(file("z.csv", "land,2021,2022\nPeru,007,1\n"), ""));
+    CommandResult reported = db.run(copy(file("z.csv", "land,2021,2022\nPeru,007,1\n"), ""));
 
     assertThat(db.rows("SELECT * FROM t ORDER BY 1")).containsExactly("Chile,7,8", "Peru,7,1");
-    assertThat(told.rows().getFirst().toString())
+    assertThat(reported.rows().getFirst().toString())
         .contains("column 2021: '007' loses its leading zeros");
   }
 
@@ -92,9 +92,9 @@ class LoadIT {
   void shouldWarnAboutRoundedValues() throws Exception {
     db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, price DECIMAL(9, 2))");
 
-    CommandResult told = db.run(copy(file("p.csv", "id,price\n1,2.50\n2,1.005\n"), ""));
+    CommandResult reported = db.run(copy(file("p.csv", "id,price\n1,2.50\n2,1.005\n"), ""));
 
-    assertThat(told.rows().getFirst().toString())
+    assertThat(reported.rows().getFirst().toString())
         .contains("line 3, column price: '1.005' is rounded");
     assertThat(db.rows("SELECT price FROM t ORDER BY id")).containsExactly("2.50", "1.01");
   }

@@ -168,8 +168,8 @@ class FileMetricsIT {
     TableLayout layout =
         new TableLayout(
             SCHEMA, PartitionSpec.unpartitioned(), List.of(), List.of(), 1L << 30, 2_048, "V2");
-    try (WriteEnginePool.Lease lent = engine.lease()) {
-      DuckDBConnection connection = lent.connection();
+    try (WriteEnginePool.Lease lease = engine.lease()) {
+      DuckDBConnection connection = lease.connection();
       List<WrittenFile> files =
           DataFileWriter.write(
               run(), connection, rows(random), layout, folder.resolve("f" + UUID.randomUUID()));
@@ -323,8 +323,8 @@ class FileMetricsIT {
           .append(")");
     }
     sql.append(") AS t(m)");
-    try (WriteEnginePool.Lease lent = engine.lease()) {
-      DuckDBConnection connection = lent.connection();
+    try (WriteEnginePool.Lease lease = engine.lease()) {
+      DuckDBConnection connection = lease.connection();
       run()
           .query(
               connection,

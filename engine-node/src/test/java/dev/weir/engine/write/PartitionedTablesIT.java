@@ -113,13 +113,13 @@ class PartitionedTablesIT {
 
     assertThat(partitions("every")).hasSizeGreaterThan(1);
     assertEachRowIsInItsPartition();
-    String answer = "SELECT count(*), sum(id), sum(n), min(s), max(t) FROM every";
-    List<String> before = db.rows(answer);
+    String response = "SELECT count(*), sum(id), sum(n), min(s), max(t) FROM every";
+    List<String> before = db.rows(response);
     int partitions = partitions("every").size();
     db.run("OPTIMIZE every");
     assertThat(files("every")).hasSize(partitions);
     assertEachRowIsInItsPartition();
-    assertThat(db.rows(answer)).isEqualTo(before);
+    assertThat(db.rows(response)).isEqualTo(before);
   }
 
   /** Verifies the partitions with Iceberg's own value parser and transforms. */

@@ -184,10 +184,10 @@ class SharedTablesIT {
         try (ResultSet row =
             statement.executeQuery(
                 "SELECT id, file_row_number, * FROM read_parquet('" + path + "')")) {
-          boolean kept = row.getMetaData().getColumnCount() > 4;
+          boolean retained = row.getMetaData().getColumnCount() > 4;
           while (row.next()) {
-            Object id = kept ? row.getObject("_row_id") : null;
-            Object last = kept ? row.getObject("_last_updated_sequence_number") : null;
+            Object id = retained ? row.getObject("_row_id") : null;
+            Object last = retained ? row.getObject("_last_updated_sequence_number") : null;
             rows.put(
                 row.getLong(1),
                 (id == null ? file.firstRowId() + row.getLong(2) : id)

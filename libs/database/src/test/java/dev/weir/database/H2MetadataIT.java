@@ -46,7 +46,7 @@ class H2MetadataIT extends MetadataContractTest {
 
     // Then
     assertThat(audit.list("default", new AuditRepository.Page(null, null, 10)))
-        .extracting(kept -> kept.entry().object())
+        .extracting(retained -> retained.entry().object())
         .containsExactly("b", "a");
   }
 

@@ -176,7 +176,8 @@ abstract class MetadataContractTest {
     // Given
     TableUseRepository uses = new TableUseRepository(database);
     DerivationRepository derivations = new DerivationRepository(database);
-    Derivation made = made("s.b", true, "s.a", Map.of("x", List.of(new SourceColumn("s.a", "p"))));
+    Derivation created =
+        made("s.b", true, "s.a", Map.of("x", List.of(new SourceColumn("s.a", "p"))));
     Derivation more = made("s.b", false, "s.a", Map.of("x", List.of(new SourceColumn("s.a", "q"))));
     Derivation unknown = made("s.b", false, "s.c", null);
     Derivation view = made("s.v", true, "s.b", Map.of());
@@ -186,7 +187,7 @@ abstract class MetadataContractTest {
         new TableUseLog(
             "log",
             List.of(
-                use(1, Origin.of(Origin.Kind.CLI), List.of(), List.of(made)),
+                use(1, Origin.of(Origin.Kind.CLI), List.of(), List.of(created)),
                 use(2, Origin.of(Origin.Kind.CLI), List.of(), List.of(more)),
                 use(3, Origin.of(Origin.Kind.CLI), List.of(), List.of(unknown)),
                 use(4, Origin.of(Origin.Kind.CLI), List.of(), List.of(view)))),
@@ -247,7 +248,7 @@ abstract class MetadataContractTest {
   void shouldReplaceNulInLogs() {
     // Given
     Origin origin = new Origin(Origin.Kind.DASHBOARD, "\0".repeat(600), null);
-    Derivation made =
+    Derivation created =
         made("s.b", true, "s.\0", Map.of("x", List.of(new SourceColumn("s.\0", "p"))));
     TableUse use =
         new TableUse(
@@ -258,7 +259,7 @@ abstract class MetadataContractTest {
             "SELECT '\0'",
             1_000,
             List.of("s.\0"),
-            List.of(made),
+            List.of(created),
             List.of());
     TableUseRepository uses = new TableUseRepository(database);
     AuditRepository audit = new AuditRepository(database);
@@ -274,7 +275,7 @@ abstract class MetadataContractTest {
             new StoredDerivation(
                 "s.b", "s.�", Map.of("x", List.of("p")), "SELECT '�'", "ada", 1_000));
     assertThat(audit.list("default", new AuditRepository.Page(null, null, 1)))
-        .extracting(kept -> kept.entry().object())
+        .extracting(retained -> retained.entry().object())
         .containsExactly("a�b");
   }
 
@@ -284,9 +285,9 @@ abstract class MetadataContractTest {
   }
 
   private static TableUse use(
-      long number, Origin origin, List<String> reads, List<Derivation> made) {
+      long number, Origin origin, List<String> reads, List<Derivation> created) {
     return new TableUse(
-        number, "default", "ada", origin, "SELECT 1", 1_000 + number, reads, made, List.of());
+        number, "default", "ada", origin, "SELECT 1", 1_000 + number, reads, created, List.of());
   }
 
   @Test
@@ -298,10 +299,10 @@ abstract class MetadataContractTest {
     marks().recordVisit(BOB, ContentKind.DASHBOARD, "d7", visits + 1);
 
     // Then
-    List<MarkedContent> kept = marks().listVisits(BOB);
-    assertThat(kept).hasSize(FavoriteAndVisitRepository.VISITS_MAX);
-    assertThat(kept.getFirst().slug()).isEqualTo("d7");
-    assertThat(kept).extracting(MarkedContent::slug).doesNotContain("d0");
+    List<MarkedContent> retained = marks().listVisits(BOB);
+    assertThat(retained).hasSize(FavoriteAndVisitRepository.VISITS_MAX);
+    assertThat(retained.getFirst().slug()).isEqualTo("d7");
+    assertThat(retained).extracting(MarkedContent::slug).doesNotContain("d0");
   }
 
   @Test
@@ -337,7 +338,7 @@ abstract class MetadataContractTest {
 
     // Then
     assertThat(audit.list("default", first(null, 10)))
-        .extracting(kept -> kept.entry().action())
+        .extracting(retained -> retained.entry().action())
         .containsExactly("delete", "sign-in");
     assertThat(audit.list("default", first(null, 1))).hasSize(1);
     assertThat(audit.list("default", first("bob", 10))).hasSize(2);
@@ -361,7 +362,7 @@ abstract class MetadataContractTest {
     List<AuditRepository.StoredEntry> page;
     do {
       page = audit.list("default", new AuditRepository.Page(null, before, 4));
-      page.forEach(kept -> seen.add(kept.entry().object()));
+      page.forEach(retained -> seen.add(retained.entry().object()));
       before = page.isEmpty() ? null : page.getLast().id();
     } while (before != null);
 
@@ -391,15 +392,18 @@ abstract class MetadataContractTest {
     }
 
     // Then
-    List<String> kept =
+    List<String> retained =
         audit.list("default", first(null, 1_000)).stream()
             .map(each -> each.entry().object())
             .toList();
-    assertThat(kept)
+    assertThat(retained)
         .filteredOn(object -> object.startsWith("d"))
         .hasSize(50)
         .contains("d79", "d30");
-    assertThat(kept).filteredOn(object -> object.startsWith("n")).hasSize(5).contains("n79", "n75");
+    assertThat(retained)
+        .filteredOn(object -> object.startsWith("n"))
+        .hasSize(5)
+        .contains("n79", "n75");
     assertThat(audit.list("other", first("eve", 10))).hasSize(1);
   }
 

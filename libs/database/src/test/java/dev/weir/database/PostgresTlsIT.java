@@ -54,7 +54,7 @@ class PostgresTlsIT {
   /** Generates a self-signed certificate that is valid for the loopback address. */
   private static KeyStore newKeys(String name) throws Exception {
     Path store = folder.resolve(name + ".p12");
-    Process made =
+    Process created =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-genkeypair",
@@ -76,7 +76,7 @@ class PostgresTlsIT {
                 store.toString())
             .redirectErrorStream(true)
             .start();
-    assertThat(made.waitFor()).as(new String(made.getInputStream().readAllBytes())).isZero();
+    assertThat(created.waitFor()).as(new String(created.getInputStream().readAllBytes())).isZero();
     KeyStore keys = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(store)) {
       keys.load(in, PASSWORD.toCharArray());

@@ -381,11 +381,11 @@ public abstract class CoordinationContractTest {
 
   private static <T> List<T> concurrently(List<Callable<T>> calls) throws Exception {
     try (ExecutorService threads = Executors.newFixedThreadPool(calls.size())) {
-      List<T> answers = new ArrayList<>();
-      for (Future<T> answer : threads.invokeAll(calls)) {
-        answers.add(answer.get());
+      List<T> responses = new ArrayList<>();
+      for (Future<T> response : threads.invokeAll(calls)) {
+        responses.add(response.get());
       }
-      return answers;
+      return responses;
     }
   }
 }

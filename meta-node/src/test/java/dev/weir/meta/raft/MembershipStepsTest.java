@@ -31,10 +31,10 @@ class MembershipStepsTest {
   @Test
   void shouldRemoveAMemberBeforeReusingItsAddress() {
     RaftPeer fresh = RaftPeer.newBuilder().setId("fresh").setAddress("host:2").build();
-    List<RaftPeer> wanted = List.of(peers(0).getFirst(), peers(1).getFirst(), fresh);
+    List<RaftPeer> desired = List.of(peers(0).getFirst(), peers(1).getFirst(), fresh);
 
-    assertThat(steps(peers(0, 1, 2), wanted)).containsExactly("[n0, n1]", "[n0, n1, fresh]");
-    assertThat(steps(peers(0, 1, 2, 3), wanted))
+    assertThat(steps(peers(0, 1, 2), desired)).containsExactly("[n0, n1]", "[n0, n1, fresh]");
+    assertThat(steps(peers(0, 1, 2, 3), desired))
         .containsExactly("[n0, n1, n3]", "[n0, n1, n3, fresh]", "[n0, n1, fresh]");
   }
 

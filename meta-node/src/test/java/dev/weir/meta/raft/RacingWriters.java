@@ -56,8 +56,8 @@ final class RacingWriters implements AutoCloseable {
 
   /** Waits for {@code more} additional versions, for as long as any progress is made. */
   void awaitMore(int more) {
-    int wanted = acknowledged.get() + more;
-    for (int seen = acknowledged.get(); seen < wanted; seen = acknowledged.get()) {
+    int desired = acknowledged.get() + more;
+    for (int seen = acknowledged.get(); seen < desired; seen = acknowledged.get()) {
       int before = seen;
       TestingGroup.await(() -> acknowledged.get() > before);
     }

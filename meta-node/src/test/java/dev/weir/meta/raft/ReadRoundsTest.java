@@ -17,13 +17,13 @@ class ReadRoundsTest {
     // Given a first round in progress
     AtomicLong begun = new AtomicLong();
     Semaphore started = new Semaphore(0);
-    Semaphore answered = new Semaphore(0);
+    Semaphore responded = new Semaphore(0);
     ReadRounds rounds =
         new ReadRounds(
             () -> {
               long number = begun.incrementAndGet();
               started.release();
-              answered.acquireUninterruptibly();
+              responded.acquireUninterruptibly();
               return OptionalLong.of(number);
             });
     CompletableFuture<OptionalLong> first = rounds.join();
@@ -32,7 +32,7 @@ class ReadRoundsTest {
     // When two more reads arrive
     CompletableFuture<OptionalLong> second = rounds.join();
     CompletableFuture<OptionalLong> third = rounds.join();
-    answered.release(3);
+    responded.release(3);
 
     // Then they share the next round
     assertThat(first.join()).hasValue(1);

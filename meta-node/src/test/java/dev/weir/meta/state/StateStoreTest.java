@@ -166,8 +166,8 @@ class StateStoreTest {
     }
     try (StateStore store = open()) {
       store.apply(1, 1, put("b", "mine").build());
-      AtomicInteger told = new AtomicInteger();
-      store.onAccessChange(told::incrementAndGet);
+      AtomicInteger reported = new AtomicInteger();
+      store.onAccessChange(reported::incrementAndGet);
 
       // When
       store.restore(archive);
@@ -176,7 +176,7 @@ class StateStoreTest {
       assertThat(value(store, "a")).isEqualTo("theirs");
       assertThat(value(store, "b")).isNull();
       assertThat(store.appliedIndex()).isEqualTo(40);
-      assertThat(told).hasValue(1);
+      assertThat(reported).hasValue(1);
     }
   }
 

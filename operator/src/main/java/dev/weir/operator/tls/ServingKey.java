@@ -1,6 +1,6 @@
 package dev.weir.operator.tls;
 
-import dev.weir.contracts.component.ComponentKeyManager;
+import dev.weir.contracts.component.ReloadingKeys;
 import dev.weir.contracts.component.TlsIdentity;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class ServingKey {
   public SSLContext context() {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(new KeyManager[] {new ComponentKeyManager(identity::get)}, null, null);
+      context.init(new KeyManager[] {new ReloadingKeys(identity::get)}, null, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this JVM does not support TLS", e);

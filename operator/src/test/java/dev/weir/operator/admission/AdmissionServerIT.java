@@ -51,7 +51,7 @@ class AdmissionServerIT {
        "kind":{"group":"weir.dev","kind":"Dashboard"},"object":{"metadata":{"name":"a"},"spec":{}}}}
       """;
 
-  private final CertificateAuthority authority =
+  private final CertificateAuthority ca =
       CertificateAuthority.create("test", Instant.now(), Duration.ofDays(1));
   private final CountDownLatch go = new CountDownLatch(1);
   private final Semaphore arrived = new Semaphore(0);
@@ -93,9 +93,9 @@ class AdmissionServerIT {
   }
 
   private TlsCredential credential() {
-    return authority.issue(
+    return ca.issue(
         new CertificateRequest(
-            "door",
+            "webhook",
             CertificateRequest.Usage.SERVER,
             Set.of(),
             Set.of("127.0.0.1"),
@@ -106,7 +106,7 @@ class AdmissionServerIT {
   private HttpClient client() throws Exception {
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null);
-    trusted.setCertificateEntry("ca", authority.self().certificate());
+    trusted.setCertificateEntry("ca", ca.self().certificate());
     TrustManagerFactory factory =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     factory.init(trusted);

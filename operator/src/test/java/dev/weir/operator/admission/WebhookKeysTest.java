@@ -34,7 +34,7 @@ class WebhookKeysTest {
   void shouldNeverServeACertificateBeforeItsCaIsPublished() {
     // Given
     WebhookKeys keys = fresh;
-    int authorities = 0;
+    int caCertificates = 0;
     int shown = 0;
 
     for (int hour = 12; hour < 6 * 365 * 24; hour += 12) {
@@ -50,11 +50,11 @@ class WebhookKeysTest {
         assertThat(next.path()).isEqualTo(keys.path());
       }
       assertThat(Renewal.isValid(serving, now.plus(Duration.ofDays(20)))).isTrue();
-      authorities += next.trust().ca() == keys.trust().ca() ? 0 : 1;
+      caCertificates += next.trust().ca() == keys.trust().ca() ? 0 : 1;
       shown += next.serving() == keys.serving() ? 0 : 1;
       keys = next;
     }
-    assertThat(authorities).isEqualTo(4);
+    assertThat(caCertificates).isEqualTo(4);
     assertThat(shown).isBetween(36, 38);
     assertThat(keys.trust().former()).hasSizeLessThanOrEqualTo(1);
   }

@@ -88,7 +88,7 @@ class WebhookRotationIT {
     secret.ensure(HOSTS, now.minus(Duration.ofDays(500)));
     AtomicReference<Instant> clock = new AtomicReference<>(now.minus(Duration.ofDays(70)));
     AtomicBoolean enough = new AtomicBoolean();
-    AtomicInteger asked = new AtomicInteger();
+    AtomicInteger requested = new AtomicInteger();
     AtomicInteger passed = new AtomicInteger();
     AdmissionReviewer admission =
         new AdmissionReviewer(
@@ -101,13 +101,13 @@ class WebhookRotationIT {
       webhook.start();
       Eventually.holds(() -> assertThat(isDenied()).isTrue());
       WebhookKeys first = stored();
-      Thread asking =
+      Thread requesting =
           Thread.ofPlatform()
               .start(
                   () -> {
                     while (!enough.get()) {
                       passed.addAndGet(isBypassed() ? 1 : 0);
-                      asked.incrementAndGet();
+                      requested.incrementAndGet();
                     }
                   });
       try {
@@ -135,12 +135,12 @@ class WebhookRotationIT {
             .serving()
             .certificate()
             .verify(second.trust().ca().self().certificate().getPublicKey());
-        int before = asked.get();
+        int before = requested.get();
         Thread.sleep(PERIOD.multipliedBy(2));
-        Eventually.holds(() -> assertThat(asked.get()).isGreaterThan(before + 2));
+        Eventually.holds(() -> assertThat(requested.get()).isGreaterThan(before + 2));
       } finally {
         enough.set(true);
-        asking.join();
+        requesting.join();
       }
       assertThat(passed).hasValue(0);
     }

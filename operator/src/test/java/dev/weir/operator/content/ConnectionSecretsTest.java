@@ -42,10 +42,10 @@ class ConnectionSecretsTest {
             """,
             Secret.class);
 
-    Secret made = ConnectionSecrets.desired(CRM, LAKE, source);
+    Secret created = ConnectionSecrets.desired(CRM, LAKE, source);
 
-    assertThat(made.getMetadata().getName()).isEqualTo("lake-connections");
-    assertThat(made.getData())
+    assertThat(created.getMetadata().getName()).isEqualTo("lake-connections");
+    assertThat(created.getData())
         .containsOnly(
             java.util.Map.entry("crm-reader_username", "YQ=="),
             java.util.Map.entry("crm-reader_password", "Yg=="),

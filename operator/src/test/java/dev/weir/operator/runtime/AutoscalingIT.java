@@ -261,14 +261,14 @@ class AutoscalingIT {
     assertThat(cluster().getMetadata().getResourceVersion()).isEqualTo(version);
 
     // When
-    long asked = System.nanoTime();
+    long requested = System.nanoTime();
     gateway.run(1);
 
     // Then
     awaitReplicas(1);
     System.out.printf(
         "FIGURE query at a suspended cluster to its scale patch: %d ms%n",
-        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked));
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - requested));
     Eventually.holds(() -> assertThat(condition("Suspended").status()).isEqualTo("False"));
   }
 

@@ -221,7 +221,7 @@ class ComputeClusterIT {
       // When the spec and the owned objects change
       patch(namespace, "{\"replicas\":5}");
       client.apps().deployments().inNamespace(namespace).withName(NAME + "-compute").scale(3);
-      long made = deployment(namespace).getMetadata().getGeneration();
+      long created = deployment(namespace).getMetadata().getGeneration();
 
       // Then
       Eventually.holds(
@@ -231,7 +231,7 @@ class ComputeClusterIT {
             assertThat(condition(namespace, "Ready").message()).contains("weir.dev/paused");
           });
       assertThat(deployment(namespace).getSpec().getReplicas()).isEqualTo(3);
-      assertThat(deployment(namespace).getMetadata().getGeneration()).isEqualTo(made);
+      assertThat(deployment(namespace).getMetadata().getGeneration()).isEqualTo(created);
       assertThat(running.isReady()).isTrue();
 
       // When

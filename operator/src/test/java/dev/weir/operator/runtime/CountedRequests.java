@@ -19,8 +19,8 @@ final class CountedRequests implements Interceptor {
 
   @Override
   public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-    boolean asks = request.uri().getPath().endsWith("accessreviews");
-    count.merge(asks ? "review" : request.method(), 1, Integer::sum);
+    boolean requests = request.uri().getPath().endsWith("accessreviews");
+    count.merge(requests ? "review" : request.method(), 1, Integer::sum);
   }
 
   void reset() {

@@ -270,10 +270,10 @@ class HelmReleaseIT {
                 .getReplicas())
         .isEqualTo(2);
     assertThat(client.configMaps().inNamespace(OWN).withName("weir-dashboards").get()).isNotNull();
-    ValidatingWebhook asking = webhook().getWebhooks().getFirst();
-    assertThat(asking.getNamespaceSelector().getMatchExpressions().getFirst().getValues())
+    ValidatingWebhook requesting = webhook().getWebhooks().getFirst();
+    assertThat(requesting.getNamespaceSelector().getMatchExpressions().getFirst().getValues())
         .containsExactly(DATA);
-    assertThat(asking.getClientConfig()).isEqualTo(announced);
+    assertThat(requesting.getClientConfig()).isEqualTo(announced);
   }
 
   @Test

@@ -56,7 +56,7 @@ class HorizontalPodAutoscalerIT {
                           .resources(ComputeCluster.class)
                           .inNamespace(namespace)
                           .watch(watcher));
-          ReplicaHistory<Deployment> made =
+          ReplicaHistory<Deployment> created =
               new ReplicaHistory<>(
                   HorizontalPodAutoscalerIT::replicasOf,
                   watcher -> client.apps().deployments().inNamespace(namespace).watch(watcher))) {
@@ -76,9 +76,9 @@ class HorizontalPodAutoscalerIT {
 
         // Then, once the watches have caught up, the replica count was never reverted
         Eventually.holds(() -> assertThat(requested.distinct()).endsWith(4));
-        Eventually.holds(() -> assertThat(made.distinct()).endsWith(4));
+        Eventually.holds(() -> assertThat(created.distinct()).endsWith(4));
         assertThat(requested.distinct()).containsExactly(1, 3, 4);
-        assertThat(made.distinct()).containsExactly(1, 3, 4);
+        assertThat(created.distinct()).containsExactly(1, 3, 4);
       }
       assertThat(running.isReady()).isTrue();
     }

@@ -268,9 +268,9 @@ class PermissionsIT {
   private void awaitWebhookRegistration(String own) throws Exception {
     Eventually.holds(
         () -> {
-          var told = configuration(own).require().getWebhooks().getFirst().getClientConfig();
-          assertThat(told.getCaBundle()).isNotEmpty();
-          assertThat(told.getUrl()).matches("https://127.0.0.1:[0-9]+/[0-9a-f]{32}");
+          var reported = configuration(own).require().getWebhooks().getFirst().getClientConfig();
+          assertThat(reported.getCaBundle()).isNotEmpty();
+          assertThat(reported.getUrl()).matches("https://127.0.0.1:[0-9]+/[0-9a-f]{32}");
         });
   }
 

@@ -36,7 +36,7 @@ final class TestingIssuer implements AutoCloseable {
           .build();
 
   private final KubernetesClient client;
-  private final CertificateAuthority authority =
+  private final CertificateAuthority ca =
       CertificateAuthority.create("issuer", Instant.now(), Duration.ofDays(1));
 
   /** Installs the CRD. */
@@ -88,7 +88,7 @@ final class TestingIssuer implements AutoCloseable {
       List<String> hosts = certificate.get("spec", "dnsNames");
       Map<String, String> labels = certificate.get("spec", "secretTemplate", "labels");
       TlsCredential issued =
-          authority.issue(
+          ca.issue(
               new CertificateRequest(
                   name,
                   CertificateRequest.Usage.PEER,
@@ -106,7 +106,7 @@ final class TestingIssuer implements AutoCloseable {
               .withType("kubernetes.io/tls")
               .addToStringData("tls.crt", Pem.write(List.of(issued.certificate())))
               .addToStringData("tls.key", Pem.write(issued.key()))
-              .addToStringData("ca.crt", Pem.write(List.of(authority.self().certificate())))
+              .addToStringData("ca.crt", Pem.write(List.of(ca.self().certificate())))
               .build();
       var unused = client.resource(secret).create();
     }

@@ -64,12 +64,12 @@ public final class TestingKubelet implements AutoCloseable {
   private void updateStatus(Pod pod) {
     boolean ready = broken.stream().noneMatch(pod.getMetadata().getName()::startsWith);
     String status = ready ? "True" : "False";
-    boolean told =
+    boolean reported =
         pod.getStatus().getConditions().stream()
             .anyMatch(
                 condition ->
                     condition.getType().equals("Ready") && condition.getStatus().equals(status));
-    if (told || pod.getMetadata().getDeletionTimestamp() != null) {
+    if (reported || pod.getMetadata().getDeletionTimestamp() != null) {
       return;
     }
     var unused =

@@ -112,13 +112,13 @@ final class TestingMetaGroup implements AutoCloseable {
   private synchronized void follow() throws IOException {
     StatefulSet set =
         client.apps().statefulSets().inNamespace(namespace).withName(warehouse + "-meta").get();
-    int wanted = set == null ? 0 : set.getSpec().getReplicas();
-    for (int ordinal = 0; ordinal < wanted && !stopped; ordinal++) {
+    int desired = set == null ? 0 : set.getSpec().getReplicas();
+    for (int ordinal = 0; ordinal < desired && !stopped; ordinal++) {
       if (!nodes.containsKey(ordinal)) {
         nodes.put(ordinal, start(ordinal));
       }
     }
-    for (int ordinal = wanted; ordinal < MEMBERS_MAX; ordinal++) {
+    for (int ordinal = desired; ordinal < MEMBERS_MAX; ordinal++) {
       MetaNode node = nodes.remove(ordinal);
       if (node != null) {
         node.close();

@@ -133,13 +133,13 @@ class WarehouseIT {
       awaitReconciled(namespace, warehouse.getMetadata().getName());
 
       // Then
-      List<HasMetadata> wanted = GoldenState.initialObjects(golden, warehouse);
+      List<HasMetadata> desired = GoldenState.initialObjects(golden, warehouse);
       assertThat(versions(namespace).keySet())
           .containsExactlyInAnyOrderElementsOf(
-              wanted.stream()
+              desired.stream()
                   .map(object -> object.getKind() + "/" + object.getMetadata().getName())
                   .toList());
-      for (HasMetadata object : wanted) {
+      for (HasMetadata object : desired) {
         GoldenState.assertContains(client.resource(object).get(), object);
       }
       assertThat(running.isReady()).isTrue();

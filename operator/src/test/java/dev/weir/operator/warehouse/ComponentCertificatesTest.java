@@ -186,9 +186,9 @@ class ComponentCertificatesTest {
   }
 
   private static boolean isSignedByOneOf(X509Certificate certificate, List<X509Certificate> cas) {
-    for (X509Certificate authority : cas) {
+    for (X509Certificate ca : cas) {
       try {
-        certificate.verify(authority.getPublicKey());
+        certificate.verify(ca.getPublicKey());
         return true;
       } catch (GeneralSecurityException next) {
         continue;

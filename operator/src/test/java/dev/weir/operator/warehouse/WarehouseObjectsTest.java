@@ -46,12 +46,12 @@ class WarehouseObjectsTest {
         new WarehouseModel(
             warehouse, TestingConfig.withoutLeaderElection(), "default", List.of(), 1, false);
 
-    for (WarehouseSecrets.GeneratedSecret wanted : WarehouseSecrets.specs(warehouse)) {
-      Secret one = WarehouseSecrets.generate(model, wanted);
-      Secret other = WarehouseSecrets.generate(model, wanted);
+    for (WarehouseSecrets.GeneratedSecret desired : WarehouseSecrets.specs(warehouse)) {
+      Secret one = WarehouseSecrets.generate(model, desired);
+      Secret other = WarehouseSecrets.generate(model, desired);
 
-      assertThat(wanted.random()).isNotEmpty();
-      for (String key : wanted.random()) {
+      assertThat(desired.random()).isNotEmpty();
+      for (String key : desired.random()) {
         assertThat(java.util.Base64.getUrlDecoder().decode(one.getStringData().get(key)))
             .hasSize(32);
         assertThat(one.getStringData().get(key)).isNotEqualTo(other.getStringData().get(key));

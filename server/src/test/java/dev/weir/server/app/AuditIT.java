@@ -158,8 +158,8 @@ class AuditIT {
     TestingApi user = admin.asNewUser("maker", meta);
 
     // When
-    JsonNode made = TestingApi.json(user.post("/api/v1/tokens", "{}"));
-    String id = made.path("id").asText();
+    JsonNode created = TestingApi.json(user.post("/api/v1/tokens", "{}"));
+    String id = created.path("id").asText();
     assertThat(user.delete("/api/v1/tokens/" + id).statusCode()).isEqualTo(204);
 
     // Then
@@ -167,7 +167,7 @@ class AuditIT {
         .containsExactly(
             "maker revoke Token " + id + " of maker OK",
             "maker create Token " + id + " of maker OK");
-    assertThat(admin.get(AUDIT).body()).doesNotContain(made.path("token").asText());
+    assertThat(admin.get(AUDIT).body()).doesNotContain(created.path("token").asText());
   }
 
   @Test

@@ -127,7 +127,7 @@ class EditedNotebookIT {
 
     ObjectNode long5 = notebook();
     add(long5, "long", "SELECT '" + "x".repeat(3_000_000) + "'");
-    JsonNode letters = TestingApi.error(admin.post(check, long5.toString()));
-    assertThat(letters.path("message").asText()).contains("spec.cells[0].sql", "100000");
+    JsonNode characters = TestingApi.error(admin.post(check, long5.toString()));
+    assertThat(characters.path("message").asText()).contains("spec.cells[0].sql", "100000");
   }
 }

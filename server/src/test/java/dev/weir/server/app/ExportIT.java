@@ -62,9 +62,9 @@ class ExportIT {
   }
 
   private JsonNode export(String sql, String format) throws InterruptedException {
-    HttpResponse<String> answer = submit(sql, format);
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
-    JsonNode job = TestingApi.json(answer);
+    HttpResponse<String> response = submit(sql, format);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
+    JsonNode job = TestingApi.json(response);
     while (List.of("QUEUED", "RUNNING").contains(job.path("state").asText())) {
       Thread.sleep(50);
       job = TestingApi.json(admin.get("/api/v1/jobs/" + job.path("id").asText()));
@@ -74,15 +74,15 @@ class ExportIT {
   }
 
   private byte[] fetch(JsonNode job) {
-    HttpResponse<byte[]> answer =
+    HttpResponse<byte[]> response =
         TestingApi.send(
             admin.request("/api/v1/exports/" + job.path("id").asText() + "/file"),
             BodyHandlers.ofByteArray());
-    assertThat(answer.statusCode()).isEqualTo(200);
-    assertThat(answer.body()).hasSize(job.at("/file/bytes").asInt());
-    assertThat(answer.headers().firstValue("Content-Disposition").orElseThrow())
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.body()).hasSize(job.at("/file/bytes").asInt());
+    assertThat(response.headers().firstValue("Content-Disposition").orElseThrow())
         .startsWith("attachment; filename*=UTF-8''Jahr_%C3%A9.");
-    return answer.body();
+    return response.body();
   }
 
   @Test

@@ -27,16 +27,17 @@ class HealthIT {
     TestingApi anonymous = new TestingApi(base, null);
 
     // When
-    HttpResponse<String> answer = anonymous.get("/healthz");
+    HttpResponse<String> response = anonymous.get("/healthz");
     HttpResponse<String> browser =
         TestingApi.send(
             anonymous.request("/healthz").header("Accept", "text/html,*/*;q=0.8").GET());
 
     // Then
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-    assertThat(answer.body()).isEqualTo("ok");
-    assertThat(answer.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/plain");
-    assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    assertThat(response.body()).isEqualTo("ok");
+    assertThat(response.headers().firstValue("Content-Type").orElseThrow())
+        .startsWith("text/plain");
+    assertThat(response.headers().firstValue("Cache-Control")).contains("no-store");
     assertThat(browser.body()).isEqualTo("ok");
     assertThat(anonymous.get("/health/ready").body())
         .contains("\"UP\"", "\"metadata DB\": true", "\"meta\": true", "\"Flight SQL\": true");

@@ -138,9 +138,9 @@ class InvisibleObjectsIT {
             "/api/v1/search?q=vault",
             "/api/v1/home",
             "/iceberg/v1/namespaces")) {
-      HttpResponse<String> answer = user.get(path);
-      assertThat(answer.statusCode()).as(path).isEqualTo(200);
-      assertThat(answer.body()).as(path).doesNotContain(EXISTING).doesNotContain("vault");
+      HttpResponse<String> response = user.get(path);
+      assertThat(response.statusCode()).as(path).isEqualTo(200);
+      assertThat(response.body()).as(path).doesNotContain(EXISTING).doesNotContain("vault");
     }
     assertThat(user.get("/api/v1/catalog").body()).contains("own");
     assertThat(admin.get("/api/v1/catalog").body()).contains(EXISTING);

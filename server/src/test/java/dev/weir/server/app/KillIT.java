@@ -140,13 +140,13 @@ class KillIT {
     return line.matches(KilledProcess.COMMITTED + "\\d+");
   }
 
-  private static void awaitLine(BufferedReader output, String wanted) throws IOException {
+  private static void awaitLine(BufferedReader output, String desired) throws IOException {
     for (String line = output.readLine(); line != null; line = output.readLine()) {
-      if (line.equals(wanted)) {
+      if (line.equals(desired)) {
         return;
       }
     }
-    throw new AssertionError("the process exited before printing: " + wanted);
+    throw new AssertionError("the process exited before printing: " + desired);
   }
 
   private static String state(TestingLocal node, String table) {

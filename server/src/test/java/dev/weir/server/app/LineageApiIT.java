@@ -102,10 +102,10 @@ class LineageApiIT {
     admin.succeed("GRANT SELECT ON words.greetings TO ROLE walt");
 
     // Then
-    String said = "{\"doc\": \"What people say.\", \"tags\": [\"kind\"]}";
-    assertThat(TestingApi.error(patch(user, said)).path("code").asText())
+    String output = "{\"doc\": \"What people say.\", \"tags\": [\"kind\"]}";
+    assertThat(TestingApi.error(patch(user, output)).path("code").asText())
         .isEqualTo("PERMISSION_DENIED");
-    assertThat(TestingApi.json(patch(admin, said)).path("doc").asText())
+    assertThat(TestingApi.json(patch(admin, output)).path("doc").asText())
         .isEqualTo("What people say.");
     assertThat(TestingApi.json(user.get("/api/v1/catalog/words/greetings")).at("/tags/0").asText())
         .isEqualTo("kind");

@@ -45,7 +45,7 @@ class LiveIT {
 
   @Inject StandaloneNode node;
   @Inject MetaServiceBlockingStub meta;
-  @Inject LiveConnectionLimiter seats;
+  @Inject LiveConnectionLimiter slots;
   private TestingApi admin;
 
   @BeforeEach
@@ -56,10 +56,10 @@ class LiveIT {
   /** Checks that each test closed all of its sockets and that the server released them. */
   @AfterEach
   void awaitNoSocket() throws InterruptedException {
-    for (int i = 0; i < 600 && seats.openCount() > 0; i++) {
+    for (int i = 0; i < 600 && slots.openCount() > 0; i++) {
       Thread.sleep(100);
     }
-    assertThat(seats.openCount()).isZero();
+    assertThat(slots.openCount()).isZero();
   }
 
   @Test

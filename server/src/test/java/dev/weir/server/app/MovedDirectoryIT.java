@@ -129,12 +129,12 @@ class MovedDirectoryIT {
 
   private void deleteByPosition(TestingLocal node, String name) throws IOException {
     Table table = table(node, name);
-    Path made = temp.resolve("positions.parquet");
+    Path created = temp.resolve("positions.parquet");
     try (Connection duck = DriverManager.getConnection("jdbc:duckdb:");
         Statement statement = duck.createStatement()) {
       statement.execute(
           "COPY (SELECT '%s' AS file_path, range AS pos FROM range(2)) TO '%s' (FORMAT parquet, FIELD_IDS {file_path: 2147483546, pos: 2147483545})"
-              .formatted(onlyFile(table).location(), made));
+              .formatted(onlyFile(table).location(), created));
     } catch (java.sql.SQLException e) {
       throw new IllegalStateException(e);
     }
@@ -146,7 +146,7 @@ class MovedDirectoryIT {
             .withPath(location)
             .withFormat(FileFormat.PARQUET)
             .withFileSizeInBytes(
-                store.moveFile(store.keyOf(location), made, PutCondition.NONE).size())
+                store.moveFile(store.keyOf(location), created, PutCondition.NONE).size())
             .withRecordCount(2)
             .build();
     table.newRowDelta().addDeletes(deletes).commit();
@@ -249,10 +249,10 @@ class MovedDirectoryIT {
       String location = onlyFile(table(node, "t")).location();
       node.run("INSERT INTO t VALUES (2)");
       Table table = table(node, "t");
-      Set<Long> kept = Set.of(table.currentSnapshot().snapshotId());
+      Set<Long> retained = Set.of(table.currentSnapshot().snapshotId());
       var expiry = table.expireSnapshots().cleanExpiredFiles(false);
       for (Snapshot snapshot : table.snapshots()) {
-        if (!kept.contains(snapshot.snapshotId())) {
+        if (!retained.contains(snapshot.snapshotId())) {
           expiry.expireSnapshotId(snapshot.snapshotId());
         }
       }

@@ -368,7 +368,7 @@ class PrivilegesIT {
   }
 
   private void putRole(String name, String member, String grant) {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         TestingApi.send(
             admin
                 .request("/api/v1/roles/" + name)
@@ -376,7 +376,7 @@ class PrivilegesIT {
                 .PUT(
                     BodyPublishers.ofString(
                         "{\"members\": [\"" + member + "\"], \"grants\": [" + grant + "]}")));
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
   }
 
   private static List<String> texts(JsonNode rows, int column) {

@@ -81,12 +81,12 @@ class ReportIT {
   }
 
   private void apply(TestingApi api, String yaml) {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         TestingApi.send(
             api.request("/api/v1/resources")
                 .header("Content-Type", "application/yaml")
                 .PUT(BodyPublishers.ofString(yaml)));
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
   }
 
   private TestingApi prepare() throws InterruptedException {
@@ -129,22 +129,22 @@ class ReportIT {
   }
 
   private static HttpResponse<String> awaitThumbnail(TestingApi api) throws InterruptedException {
-    HttpResponse<String> answer = api.get("/api/v1/dashboards/delays/thumbnail");
-    while (answer.statusCode() == 204) {
+    HttpResponse<String> response = api.get("/api/v1/dashboards/delays/thumbnail");
+    while (response.statusCode() == 204) {
       Thread.sleep(50);
-      answer = api.get("/api/v1/dashboards/delays/thumbnail");
+      response = api.get("/api/v1/dashboards/delays/thumbnail");
     }
-    return answer;
+    return response;
   }
 
   private static JsonNode await(TestingApi api, String path, Predicate<JsonNode> condition)
       throws InterruptedException {
-    JsonNode answer = TestingApi.json(api.get(path));
-    while (!condition.test(answer)) {
+    JsonNode response = TestingApi.json(api.get(path));
+    while (!condition.test(response)) {
       Thread.sleep(50);
-      answer = TestingApi.json(api.get(path));
+      response = TestingApi.json(api.get(path));
     }
-    return answer;
+    return response;
   }
 
   /** Runs a report, waits for its job to finish and returns its last run. */

@@ -127,11 +127,11 @@ class ScheduledNotebookIT {
 
   private static JsonNode await(TestingApi api, String path, Predicate<JsonNode> condition)
       throws InterruptedException {
-    JsonNode answer = TestingApi.json(api.get(path));
-    while (!condition.test(answer)) {
+    JsonNode response = TestingApi.json(api.get(path));
+    while (!condition.test(response)) {
       Thread.sleep(50);
-      answer = TestingApi.json(api.get(path));
+      response = TestingApi.json(api.get(path));
     }
-    return answer;
+    return response;
   }
 }

@@ -117,7 +117,7 @@ final class TestingSocket implements WebSocket.Listener, AutoCloseable {
    */
   @Override
   public void close() {
-    socket.sendClose(WebSocket.NORMAL_CLOSURE, "").exceptionally(said -> socket).join();
+    socket.sendClose(WebSocket.NORMAL_CLOSURE, "").exceptionally(output -> socket).join();
     if (!socket.isInputClosed()) {
       closed.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).exceptionally(gone -> -1).join();
     }

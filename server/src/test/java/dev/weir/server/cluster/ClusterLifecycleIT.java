@@ -402,9 +402,10 @@ class ClusterLifecycleIT {
 
   @Test
   void shouldReconnectWhenANodeRestartsAtTheSameAddress() throws Exception {
-    for (String life : List.of("a-1", "a-2", "a-3")) {
-      ComputeNode node = cluster.compute(life);
-      assertThat(json(cluster.run("SELECT '" + life + "'"))).isEqualTo("[[\"" + life + "\"]]");
+    for (String execution : List.of("a-1", "a-2", "a-3")) {
+      ComputeNode node = cluster.compute(execution);
+      assertThat(json(cluster.run("SELECT '" + execution + "'")))
+          .isEqualTo("[[\"" + execution + "\"]]");
       node.close();
     }
   }

@@ -43,12 +43,12 @@ class ClusterLoadIT {
   private static final int CONCURRENCY_MAX = 40;
 
   private static final int SECONDS_BETWEEN = 3;
-  private static final double KEPT_MIN = 0.6;
+  private static final double RETAINED_MIN = 0.6;
 
   @TempDir Path root;
   private TestingCluster cluster;
   private final List<Process> processes = new ArrayList<>();
-  private final AtomicInteger asked = new AtomicInteger();
+  private final AtomicInteger requested = new AtomicInteger();
   private final Queue<String> wrong = new ConcurrentLinkedQueue<>();
 
   @BeforeEach
@@ -89,14 +89,14 @@ class ClusterLoadIT {
     String sql = "SELECT count(*), sum(n)::BIGINT FROM t%d WHERE id < %d".formatted(table, rows);
     String right = "[[%d,%d]]".formatted(rows, table * rows * (rows - 1) / 2);
     try {
-      String answer = json(cluster.run(sql));
-      if (!answer.equals(right)) {
-        wrong.add(sql + " -> " + answer + ", not " + right);
+      String response = json(cluster.run(sql));
+      if (!response.equals(right)) {
+        wrong.add(sql + " -> " + response + ", not " + right);
       }
     } catch (RuntimeException failure) {
       wrong.add(sql + " -> " + failure);
     }
-    asked.incrementAndGet();
+    requested.incrementAndGet();
   }
 
   /** Returns the node that owns each of a thousand tables under low load. */
@@ -134,17 +134,17 @@ class ClusterLoadIT {
     TimeUnit.SECONDS.sleep(SECONDS_BETWEEN);
     node("d");
     // Once the dead node's lease has expired, the new node owns its tables.
-    await(() -> nodes().size() == 3 && unchangedShare(before) >= KEPT_MIN);
-    double kept = unchangedShare(before);
+    await(() -> nodes().size() == 3 && unchangedShare(before) >= RETAINED_MIN);
+    double retained = unchangedShare(before);
     load.interrupt();
     load.join();
 
     System.out.printf(
         "FIGURE 3 nodes, one killed, one added: %d queries, %d wrong or failed, %.0f %% of tables"
             + " kept their node%n",
-        asked.get(), wrong.size(), 100 * kept);
+        requested.get(), wrong.size(), 100 * retained);
     assertThat(wrong).isEmpty();
-    assertThat(asked).hasPositiveValue();
+    assertThat(requested).hasPositiveValue();
   }
 
   /** Submits queries until interrupted, then waits for those in flight. */

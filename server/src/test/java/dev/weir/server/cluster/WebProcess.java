@@ -91,9 +91,9 @@ final class WebProcess implements AutoCloseable {
 
   private boolean isReady() {
     try {
-      HttpURLConnection asked =
+      HttpURLConnection requested =
           (HttpURLConnection) URI.create(url() + "/health/ready").toURL().openConnection();
-      return asked.getResponseCode() == HttpURLConnection.HTTP_OK;
+      return requested.getResponseCode() == HttpURLConnection.HTTP_OK;
     } catch (IOException notYet) {
       return false;
     }

@@ -81,12 +81,12 @@ final class SearchIndexSynchronizer {
             && all.getFirst() == comparedContent.getFirst()
             && all.getLast() == comparedContent.getLast();
     if (!same) {
-      List<SearchObject> made = content(all);
+      List<SearchObject> created = content(all);
       Set<String> deleted = new HashSet<>(stamps.keySet());
       deleted.removeIf(key -> key.startsWith(TABLES));
-      made.forEach(object -> deleted.remove(object.key()));
+      created.forEach(object -> deleted.remove(object.key()));
       deleted.forEach(key -> changed.add(SearchObject.deleted(key)));
-      objects.addAll(made);
+      objects.addAll(created);
     }
     for (SearchObject object : objects) {
       if (!object.stamp().equals(stamps.get(object.key()))) {
@@ -164,8 +164,8 @@ final class SearchIndexSynchronizer {
   }
 
   private static SearchEntry person(String owner, int count) {
-    String made = count == 1 ? "1 dashboard or notebook" : count + " dashboards and notebooks";
-    return new SearchEntry(HitKind.PERSON, owner, "", owner, made, "", "", 0);
+    String created = count == 1 ? "1 dashboard or notebook" : count + " dashboards and notebooks";
+    return new SearchEntry(HitKind.PERSON, owner, "", owner, created, "", "", 0);
   }
 
   private static List<SearchEntry> entries(String namespace, String name, CatalogTable table) {

@@ -194,13 +194,13 @@ class CollaborationServiceIT {
     TestingParticipant ada = participant(warehouse.ada());
     try (EditSession session = one.notebooks().collaboration().join(ada, "talk")) {
       // When
-      CommentResponse asked =
+      CommentResponse requested =
           comments.add(
               warehouse.bob(), "talk", new CommentRequest("delays", "@ada, only ORD? 😀", null));
 
       // Then
-      JsonNode told = ada.await(each -> each.path("type").asText().equals("comments"));
-      assertThat(told).isNotNull();
+      JsonNode reported = ada.await(each -> each.path("type").asText().equals("comments"));
+      assertThat(reported).isNotNull();
       assertThat(one.home().read(warehouse.ada()).attention())
           .extracting(AttentionItem::link)
           .contains("/n/talk#delays");
@@ -210,13 +210,13 @@ class CollaborationServiceIT {
       while (!stored(two, "talk").contains("by-origin")) {
         Thread.sleep(20);
       }
-      comments.add(warehouse.ada(), "talk", new CommentRequest(null, "Yes.", asked.id()));
+      comments.add(warehouse.ada(), "talk", new CommentRequest(null, "Yes.", requested.id()));
 
       // Then
       assertThat(comments.list(warehouse.bob(), "talk"))
           .extracting(CommentResponse::cell, CommentResponse::thread, CommentResponse::deletable)
           .containsExactly(
-              tuple("by-origin", asked.id(), true), tuple("by-origin", asked.id(), false));
+              tuple("by-origin", requested.id(), true), tuple("by-origin", requested.id(), false));
       assertThat(one.home().read(warehouse.ada()).attention())
           .extracting(AttentionItem::link)
           .doesNotContain("/n/talk#delays", "/n/talk#by-origin");
@@ -227,9 +227,9 @@ class CollaborationServiceIT {
 
     // Then
     assertThat(firstComment(comments).resolvedBy()).isEqualTo("bob");
-    String answer = comments.list(warehouse.ada(), "talk").getLast().id();
+    String response = comments.list(warehouse.ada(), "talk").getLast().id();
     assertRejected(
-        ErrorCode.PERMISSION_DENIED, () -> comments.delete(warehouse.bob(), "talk", answer));
+        ErrorCode.PERMISSION_DENIED, () -> comments.delete(warehouse.bob(), "talk", response));
     comments.delete(warehouse.bob(), "talk", firstComment(comments).id());
     assertThat(comments.list(warehouse.ada(), "talk")).isEmpty();
   }

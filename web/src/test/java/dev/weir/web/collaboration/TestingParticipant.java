@@ -64,12 +64,12 @@ final class TestingParticipant implements Participant {
    */
   void write(CollaborationService.EditSession session, UnaryOperator<String> change) {
     String now = spec();
-    Change made;
+    Change created;
     synchronized (this) {
-      made = script.change(List.copyOf(parts), change.apply(now));
-      parts.add(Objects.requireNonNull(made.edit(), "nothing was changed"));
+      created = script.change(List.copyOf(parts), change.apply(now));
+      parts.add(Objects.requireNonNull(created.edit(), "nothing was changed"));
     }
-    session.edit(made.edit());
+    session.edit(created.edit());
   }
 
   /** Returns the notebook spec from this participant's copy. */

@@ -101,11 +101,11 @@ public final class TestingDuckDbGateway implements QueryGateway, AutoCloseable {
     if (known != null) {
       return known.asHit();
     }
-    TestingHandle made = execute(request);
+    TestingHandle created = execute(request);
     if (request.useCache()) {
-      cache.put(key, made);
+      cache.put(key, created);
     }
-    return made;
+    return created;
   }
 
   @Override

@@ -92,8 +92,8 @@ record IngressClient(String host, int httpPort, int httpsPort, SSLContext tls) {
       throw new IOException("the query was not accepted: " + taken);
     }
     String query = "/api/v1/queries/" + id.group(1);
-    String answer = get(query + "/events", token);
-    return answer.contains("\"state\":\"SUCCEEDED\"") ? get(query + "/rows", token) : answer;
+    String response = get(query + "/events", token);
+    return response.contains("\"state\":\"SUCCEEDED\"") ? get(query + "/rows", token) : response;
   }
 
   private static String bearer(String token) {

@@ -54,7 +54,7 @@ class IngressE2E {
   private static final int REQUESTS_PER_SECOND = 10;
   private static final int QUERIES_PER_SECOND = 2;
 
-  private final ClusterCa authority = new ClusterCa("Example CA");
+  private final ClusterCa ca = new ClusterCa("Example CA");
 
   @TempDir static Path folder;
   private OperatedCluster operated;
@@ -87,7 +87,7 @@ class IngressE2E {
 
   /** Creates the TLS Secret manually, as a user without cert-manager would. */
   private void putCertificate() {
-    authority.server("CN=" + HOST, List.of(HOST), List.of()).write(folder, HOST);
+    ca.server("CN=" + HOST, List.of(HOST), List.of()).write(folder, HOST);
     kubectl(
         "create",
         "secret",
@@ -123,8 +123,7 @@ class IngressE2E {
     assertThat(printed.getLast().strip()).isEqualTo(token);
     contour.awaitReady();
     ingress =
-        IngressClient.trusting(
-            authority.self(), HOST, contour.forwardHttp(), contour.forwardHttps());
+        IngressClient.trusting(ca.self(), HOST, contour.forwardHttp(), contour.forwardHttps());
 
     assertThat(ingress.get("/")).startsWith("HTTP/1.1 200").contains("<title>");
     operated.printDuration("kubectl apply to first page over TLS", applied);
@@ -192,7 +191,7 @@ class IngressE2E {
       disabledReason = "Chromium is not installed; ./weir test reports this when it finishes")
   void shouldWorkInChromium() throws IOException {
     Path certificate = folder.resolve("authority.crt");
-    Files.write(certificate, authority.self().certificatePem());
+    Files.write(certificate, ca.self().certificatePem());
     double begun = operated.seconds();
 
     HostCommand.of("bash", "web/ui/e2e/run.sh", "e2e/ingress/ingress.e2e.mjs")

@@ -31,10 +31,10 @@ final class InsertLoad implements AutoCloseable {
 
   private void run() {
     while (!over) {
-      try (AcceptanceRestClient door = connections.get()) {
+      try (AcceptanceRestClient client = connections.get()) {
         while (!over) {
           long id = next++;
-          door.sql("INSERT INTO written VALUES (" + id + ")");
+          client.sql("INSERT INTO written VALUES (" + id + ")");
           acknowledged.add(id);
         }
       } catch (Exception | AssertionError e) {

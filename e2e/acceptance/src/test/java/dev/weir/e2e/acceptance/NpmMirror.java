@@ -16,11 +16,11 @@ record NpmMirror(Path folder, URI address) {
 
   /** Adds one version of a package and returns the path of its archive. */
   Path add(String name, String version) throws IOException {
-    String wanted = name + "@" + version;
-    HostCommand.of("npm", "pack", "--silent", wanted, "--pack-destination", folder.toString())
-        .run("fetch npm package " + wanted);
+    String desired = name + "@" + version;
+    HostCommand.of("npm", "pack", "--silent", desired, "--pack-destination", folder.toString())
+        .run("fetch npm package " + desired);
     String integrity =
-        HostCommand.of("npm", "view", "--silent", wanted, "dist.integrity")
+        HostCommand.of("npm", "view", "--silent", desired, "dist.integrity")
             .run("read the package's integrity hash")
             .strip();
     String archive = name + "-" + version + ".tgz";

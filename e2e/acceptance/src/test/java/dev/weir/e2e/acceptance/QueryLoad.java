@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 final class QueryLoad implements AutoCloseable {
   private final Supplier<AcceptanceRestClient> connections;
   private final AtomicInteger next = new AtomicInteger();
-  private final AtomicInteger answered = new AtomicInteger();
+  private final AtomicInteger responded = new AtomicInteger();
   private final ConcurrentLinkedQueue<String> failures = new ConcurrentLinkedQueue<>();
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean over;
@@ -25,18 +25,19 @@ final class QueryLoad implements AutoCloseable {
   }
 
   private void run() {
-    try (AcceptanceRestClient door = connections.get()) {
+    try (AcceptanceRestClient client = connections.get()) {
       while (!over) {
         int number = next.incrementAndGet();
         String rows =
-            door.sql(
+            client
+                .sql(
                     "SELECT %d + count(*) FROM range(20000) a, range(3000) b".formatted(number)
                         + " WHERE (a.range + b.range) % 4 = 1")
                 .toString();
         if (!rows.equals("[[" + (number + 15_000_000) + "]]")) {
           failures.add("wrong result for query " + number + ": " + rows);
         }
-        answered.incrementAndGet();
+        responded.incrementAndGet();
       }
     } catch (Exception | AssertionError e) {
       failures.add(e.toString());
@@ -45,13 +46,13 @@ final class QueryLoad implements AutoCloseable {
 
   /** Waits until the given number of additional queries have succeeded. */
   void awaitMore(int queries) throws InterruptedException {
-    int target = answered.get() + queries;
+    int target = responded.get() + queries;
     long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
-    while (answered.get() < target) {
+    while (responded.get() < target) {
       if (System.nanoTime() > deadline || !failures.isEmpty()) {
         throw new AssertionError(
             "queries are not making progress: %d of %d completed, failures %s"
-                .formatted(answered.get() - target + queries, queries, failures));
+                .formatted(responded.get() - target + queries, queries, failures));
       }
       TimeUnit.MILLISECONDS.sleep(50);
     }

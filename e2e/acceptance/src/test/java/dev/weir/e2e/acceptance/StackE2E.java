@@ -257,9 +257,9 @@ class StackE2E {
     operated.printDuration("last query to zero nodes with an operator crash", over);
 
     try (AcceptanceRestClient web = stack.web()) {
-      double asked = operated.seconds();
+      double requested = operated.seconds();
       assertThat(web.sql("SELECT count(*) + 2 FROM t").toString()).isEqualTo("[[1002]]");
-      operated.printDuration("query on a suspended cluster to result", asked);
+      operated.printDuration("query on a suspended cluster to result", requested);
     }
     stack.patch(
         ComputeCluster.class, "default", "{\"spec\":{\"replicas\":1,\"autoscaling\":null}}");
@@ -461,19 +461,19 @@ class StackE2E {
   @Test
   @Order(65)
   void shouldReportCatalogQuorumLossAndRecover() throws Exception {
-    String kept = stack.node("web");
-    List<String> lost = cluster.nodes().stream().filter(node -> !node.equals(kept)).toList();
+    String retained = stack.node("web");
+    List<String> lost = cluster.nodes().stream().filter(node -> !node.equals(retained)).toList();
     try (InsertLoad inserts = new InsertLoad(stack::web, 300_000)) {
       inserts.awaitMore(5);
 
       lost.forEach(cluster::powerCut);
       try (AcceptanceRestClient web = stack.web()) {
-        double asked = operated.seconds();
+        double requested = operated.seconds();
         assertThatThrownBy(() -> web.sql("SELECT count(*) FROM t"))
             .hasMessageContaining(": 503")
             .hasMessageContaining("UNAVAILABLE")
             .hasMessageContaining("a majority of the meta nodes");
-        operated.printDuration("query without catalog quorum to error", asked);
+        operated.printDuration("query without catalog quorum to error", requested);
         stack.awaitPods("web", 1);
       } finally {
         lost.forEach(cluster::powerOn);

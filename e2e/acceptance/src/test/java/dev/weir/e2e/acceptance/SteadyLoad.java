@@ -12,7 +12,7 @@ final class SteadyLoad implements AutoCloseable {
   private final Call call;
   private final long periodNanos;
   private final long begun = System.nanoTime();
-  private final AtomicInteger made = new AtomicInteger();
+  private final AtomicInteger created = new AtomicInteger();
   private final ConcurrentLinkedQueue<String> failures = new ConcurrentLinkedQueue<>();
   private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
   private final Thread clock;
@@ -34,7 +34,7 @@ final class SteadyLoad implements AutoCloseable {
   private void run() {
     try {
       while (!over) {
-        int number = made.getAndIncrement();
+        int number = created.getAndIncrement();
         calls.execute(() -> make(number));
         TimeUnit.NANOSECONDS.sleep(begun + (number + 1) * periodNanos - System.nanoTime());
       }
@@ -60,7 +60,7 @@ final class SteadyLoad implements AutoCloseable {
   }
 
   int made() {
-    return made.get();
+    return created.get();
   }
 
   /** Describes the failed calls. The list is complete only after closing. */

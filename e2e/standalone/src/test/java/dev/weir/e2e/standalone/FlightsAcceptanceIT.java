@@ -42,18 +42,20 @@ class FlightsAcceptanceIT {
     assertThat(spec.path("charts")).hasSizeGreaterThanOrEqualTo(6);
     assertThat(spec.path("filters")).hasSizeGreaterThanOrEqualTo(2);
     for (JsonNode chart : spec.path("charts")) {
-      HttpResponse<String> answer = chartData(api, slug, chart.path("name").asText());
-      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-      assertThat(TestingApi.json(answer).path("rows")).as(chart.path("name").asText()).isNotEmpty();
+      HttpResponse<String> response = chartData(api, slug, chart.path("name").asText());
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+      assertThat(TestingApi.json(response).path("rows"))
+          .as(chart.path("name").asText())
+          .isNotEmpty();
     }
     String first = spec.path("charts").get(0).path("name").asText();
     assertThat(chartData(api, slug, first).headers().firstValue("X-Weir-Cache")).contains("hit");
   }
 
   private static JsonNode getJson(TestingApi api, String path) {
-    HttpResponse<String> answer = api.get(path);
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-    return TestingApi.json(answer);
+    HttpResponse<String> response = api.get(path);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return TestingApi.json(response);
   }
 
   private static HttpResponse<String> chartData(TestingApi api, String slug, String chart) {

@@ -17,10 +17,10 @@ class TokenCommandIT {
 
     // A user's token is printed alone, so that a script can read it, and authenticates as that user
     weir.api().succeed("CREATE USER toni");
-    Outcome made = weir.succeed("token", "--user", "toni", "--expires", "2h");
-    assertThat(made.out()).startsWith("weir_").hasLineCount(1).isNotEqualTo(weir.token() + "\n");
-    assertThat(made.err()).contains("toni", "until").doesNotContain("weir_");
-    TestingApi toni = new TestingApi(URI.create(weir.url()), made.out().strip());
+    Outcome created = weir.succeed("token", "--user", "toni", "--expires", "2h");
+    assertThat(created.out()).startsWith("weir_").hasLineCount(1).isNotEqualTo(weir.token() + "\n");
+    assertThat(created.err()).contains("toni", "until").doesNotContain("weir_");
+    TestingApi toni = new TestingApi(URI.create(weir.url()), created.out().strip());
     assertThat(toni.get("/api/v1/session").body()).contains("\"principal\":\"toni\"");
 
     // An error states its cause and the next step

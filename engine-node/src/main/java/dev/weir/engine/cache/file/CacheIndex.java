@@ -72,11 +72,11 @@ final class CacheIndex {
   /**
    * The entries reserved for one user.
    *
-   * @param wanted all requested entries
+   * @param desired all requested entries
    * @param missing the entries that must be fetched or verified
    * @param evicted the entries whose bytes must be deleted before fetching
    */
-  record Reservation(List<Entry> wanted, List<Entry> missing, List<Entry> evicted) {}
+  record Reservation(List<Entry> desired, List<Entry> missing, List<Entry> evicted) {}
 
   private record PartKey(LocalCopy copy, int id) {}
 
@@ -149,13 +149,13 @@ final class CacheIndex {
    * Reserves all parts for one user. Reserves nothing and returns null if the parts in use leave
    * too little space.
    *
-   * @param wanted distinct parts
+   * @param desired distinct parts
    */
-  @Nullable Reservation reserve(Collection<FilePart> wanted) {
+  @Nullable Reservation reserve(Collection<FilePart> desired) {
     List<Entry> all = new ArrayList<>();
     List<FilePart> absent = new ArrayList<>();
     long needed = 0;
-    for (FilePart part : wanted) {
+    for (FilePart part : desired) {
       Entry entry = find(part);
       if (entry == null) {
         absent.add(part);
@@ -240,16 +240,16 @@ final class CacheIndex {
   }
 
   /**
-   * Evicts up to about {@code wanted} bytes of idle entries. The caller must delete their bytes
+   * Evicts up to about {@code desired} bytes of idle entries. The caller must delete their bytes
    * from disk.
    */
-  List<Entry> giveUp(long wanted) {
-    return evict(Math.min(wanted, idleBytes()));
+  List<Entry> giveUp(long desired) {
+    return evict(Math.min(desired, idleBytes()));
   }
 
-  private List<Entry> evict(long wanted) {
+  private List<Entry> evict(long desired) {
     List<Entry> evicted = new ArrayList<>();
-    long left = wanted;
+    long left = desired;
     while (left > 0) {
       Entry entry = nextVictim();
       remove(entry);

@@ -74,7 +74,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
       SharedDisk disk,
       EngineConfig.Caches sizes,
       ExecutorService threads,
-      PeerCaches neighbours,
+      PeerCaches peers,
       FileCacheMetrics metrics) {
     this.folder = folder;
     this.disk = disk;
@@ -82,7 +82,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
     this.threads = threads;
     this.metrics = metrics;
     this.requests = new HedgedRequests(metrics);
-    this.near = new PeerCacheReader(neighbours, requests, metrics);
+    this.near = new PeerCacheReader(peers, requests, metrics);
     this.maps =
         new FileLayoutCache(
             store,
@@ -98,18 +98,18 @@ final class FileCache implements DataFileLocator, AutoCloseable {
    * Opens the cache, reusing data that an earlier process left on disk.
    *
    * @param folder a directory used only by this cache
-   * @param neighbours reads from the caches of other nodes
+   * @param peers reads from the caches of other nodes
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   static FileCache open(
       ObjectStore store,
       Path folder,
       EngineConfig.Caches sizes,
-      PeerCaches neighbours,
+      PeerCaches peers,
       FileCacheMetrics metrics) {
     CacheDirectory opened = CacheDirectory.open(folder.toAbsolutePath());
     SharedDisk disk = SharedDisk.of(folder, sizes.diskFreeShare());
-    return open(store, opened, disk, sizes, neighbours, metrics);
+    return open(store, opened, disk, sizes, peers, metrics);
   }
 
   /** Opens the cache on the given directory and disk. */
@@ -118,7 +118,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
       CacheDirectory folder,
       SharedDisk disk,
       EngineConfig.Caches sizes,
-      PeerCaches neighbours,
+      PeerCaches peers,
       FileCacheMetrics metrics) {
     FileCache cache =
         new FileCache(
@@ -129,7 +129,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
             Executors.newFixedThreadPool(
                 sizes.fileFetchesMax(),
                 Thread.ofPlatform().daemon().name("file-fetch-", 0).factory()),
-            neighbours,
+            peers,
             metrics);
     cache.folder.restore(cache.index::restore);
     cache.fitDisk();
@@ -199,9 +199,9 @@ final class FileCache implements DataFileLocator, AutoCloseable {
   }
 
   @Override
-  public Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour neighbour) {
+  public Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour peer) {
     try {
-      return acquire(maps.find(reads, this::has, deadline), deadline, neighbour);
+      return acquire(maps.find(reads, this::has, deadline), deadline, peer);
     } catch (InterruptedException e) {
       throw interrupted(e);
     }
@@ -210,9 +210,9 @@ final class FileCache implements DataFileLocator, AutoCloseable {
   /** Returns a lease if no new fetch is needed, otherwise null. */
   @Nullable Lease leaseIfCached(Collection<FileRead> reads, Instant deadline) {
     try {
-      List<MappedFile> wanted = maps.find(reads, this::has, deadline);
-      return wanted.stream().map(MappedFile::parts).allMatch(this::has)
-          ? acquire(wanted, deadline, null)
+      List<MappedFile> desired = maps.find(reads, this::has, deadline);
+      return desired.stream().map(MappedFile::parts).allMatch(this::has)
+          ? acquire(desired, deadline, null)
           : null;
     } catch (InterruptedException e) {
       throw interrupted(e);
@@ -228,10 +228,10 @@ final class FileCache implements DataFileLocator, AutoCloseable {
         e);
   }
 
-  private Lease acquire(List<MappedFile> wanted, Instant deadline, @Nullable Neighbour neighbour)
+  private Lease acquire(List<MappedFile> desired, Instant deadline, @Nullable Neighbour peer)
       throws InterruptedException {
-    requireFitting(wanted);
-    CacheLease hold = reserve(wanted, deadline, neighbour);
+    requireFitting(desired);
+    CacheLease hold = reserve(desired, deadline, peer);
     boolean done = false;
     try {
       for (FileFetch fetch : hold.pendingFetches) {
@@ -276,10 +276,10 @@ final class FileCache implements DataFileLocator, AutoCloseable {
    *
    * @return null unless the range is fully cached and its checksums match
    */
-  public byte @Nullable [] read(FileRange wanted) {
-    LocalCopy copy = new LocalCopy(wanted.getLocation(), wanted.getRowGroup());
+  public byte @Nullable [] read(FileRange desired) {
+    LocalCopy copy = new LocalCopy(desired.getLocation(), desired.getRowGroup());
     Set<Integer> columns =
-        wanted.getColumnsList().stream().map(ColumnRange::getColumn).collect(Collectors.toSet());
+        desired.getColumnsList().stream().map(ColumnRange::getColumn).collect(Collectors.toSet());
     List<CacheIndex.Entry> entries;
     lock.lock();
     try {
@@ -291,7 +291,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
       return null;
     }
     try {
-      return VerifiedRangeReader.read(folder, wanted, entries);
+      return VerifiedRangeReader.read(folder, desired, entries);
     } finally {
       lock.lock();
       try {
@@ -312,9 +312,9 @@ final class FileCache implements DataFileLocator, AutoCloseable {
     }
   }
 
-  private void requireFitting(List<MappedFile> wanted) {
+  private void requireFitting(List<MappedFile> desired) {
     long total =
-        wanted.stream().flatMap(file -> file.parts().stream()).mapToLong(FilePart::bytes).sum();
+        desired.stream().flatMap(file -> file.parts().stream()).mapToLong(FilePart::bytes).sum();
     long limit;
     lock.lock();
     try {
@@ -328,7 +328,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
           "the statement reads "
               + total
               + " bytes of "
-              + wanted.size()
+              + desired.size()
               + " data files, but the node's data file cache holds only "
               + limit
               + (limit < bytesMax ? " while its disk is nearly full" : ""),
@@ -341,10 +341,9 @@ final class FileCache implements DataFileLocator, AutoCloseable {
    * Reserves all parts atomically, so that no request waits for space while holding some of its
    * parts.
    */
-  private CacheLease reserve(
-      List<MappedFile> wanted, Instant deadline, @Nullable Neighbour neighbour)
+  private CacheLease reserve(List<MappedFile> desired, Instant deadline, @Nullable Neighbour peer)
       throws InterruptedException {
-    List<FilePart> parts = wanted.stream().flatMap(file -> file.parts().stream()).toList();
+    List<FilePart> parts = desired.stream().flatMap(file -> file.parts().stream()).toList();
     Object self = new Object();
     lock.lockInterruptibly();
     try {
@@ -357,7 +356,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
               parts.size() - reservation.missing().size(), reservation.missing().size());
           metrics.evicted(reservation.evicted().size());
           reservation.evicted().forEach(this::delete);
-          return new CacheLease(wanted, reservation, fetch(wanted, reservation, neighbour));
+          return new CacheLease(desired, reservation, fetch(desired, reservation, peer));
         }
         if (!waiting.contains(self)) {
           waiting.addLast(self);
@@ -415,9 +414,9 @@ final class FileCache implements DataFileLocator, AutoCloseable {
 
   /** Starts fetching the missing parts and returns all fetches that the caller must wait for. */
   private Set<FileFetch> fetch(
-      List<MappedFile> wanted, CacheIndex.Reservation reservation, @Nullable Neighbour neighbour) {
+      List<MappedFile> desired, CacheIndex.Reservation reservation, @Nullable Neighbour peer) {
     Set<FileFetch> pendingFetches = new HashSet<>();
-    for (CacheIndex.Entry entry : reservation.wanted()) {
+    for (CacheIndex.Entry entry : reservation.desired()) {
       FileFetch fetch = fetches.get(entry);
       if (fetch != null) {
         pendingFetches.add(fetch);
@@ -427,12 +426,11 @@ final class FileCache implements DataFileLocator, AutoCloseable {
     for (CacheIndex.Entry entry : reservation.missing()) {
       missing.computeIfAbsent(entry.part().copy(), copy -> new ArrayList<>()).add(entry);
     }
-    for (MappedFile file : wanted) {
+    for (MappedFile file : desired) {
       List<CacheIndex.Entry> entries = missing.get(file.map().copy());
       if (entries != null) {
         FileFetch.PeerReader nearby =
-            (copy, request, parts) ->
-                neighbour == null ? null : near.read(neighbour, copy, request, parts);
+            (copy, request, parts) -> peer == null ? null : near.read(peer, copy, request, parts);
         FileFetch fetch =
             new FileFetch(file.file(), file.map(), nearby, folder, this::evict, metrics, entries);
         entries.forEach(entry -> fetches.put(entry, fetch));
@@ -484,7 +482,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
 
     private CacheLease(
         List<MappedFile> files, CacheIndex.Reservation reservation, Set<FileFetch> pendingFetches) {
-      this.entries = reservation.wanted();
+      this.entries = reservation.desired();
       this.bytesFetched =
           reservation.missing().stream()
               .filter(entry -> entry.checksums().length == 0) // the others are only re-verified

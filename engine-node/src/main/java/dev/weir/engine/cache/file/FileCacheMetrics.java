@@ -16,7 +16,7 @@ public final class FileCacheMetrics {
   private final Counter misses;
   private final Counter bytesFetched;
   private final Counter reverifications;
-  private final Counter neighbourBytes;
+  private final Counter peerBytes;
   private final Counter evictions;
   private final Counter hedges;
   private final Histogram fetchSeconds;
@@ -39,7 +39,7 @@ public final class FileCacheMetrics {
         Counter.build(
                 "weir_file_cache_fetched_bytes", "Data file bytes fetched from the object store.")
             .register(registry);
-    neighbourBytes =
+    peerBytes =
         Counter.build(
                 "weir_file_cache_neighbour_bytes",
                 "Data file bytes fetched from another node instead of the object store.")
@@ -77,7 +77,7 @@ public final class FileCacheMetrics {
   }
 
   void fetchedFromPeer(long bytes) {
-    neighbourBytes.inc(bytes);
+    peerBytes.inc(bytes);
   }
 
   void evicted(int columns) {

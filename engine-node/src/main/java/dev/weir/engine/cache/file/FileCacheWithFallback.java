@@ -44,36 +44,35 @@ public final class FileCacheWithFallback implements DataFileLocator, AutoCloseab
   /**
    * Opens the cache, reusing data that an earlier process left on disk.
    *
-   * @param neighbours reads from the caches of other nodes
+   * @param peers reads from the caches of other nodes
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   public static FileCacheWithFallback open(
-      ObjectStore store, EngineConfig config, PeerCaches neighbours, FileCacheMetrics metrics) {
-    FileCache disk =
-        FileCache.open(store, config.cacheFolder(), config.caches(), neighbours, metrics);
+      ObjectStore store, EngineConfig config, PeerCaches peers, FileCacheMetrics metrics) {
+    FileCache disk = FileCache.open(store, config.cacheFolder(), config.caches(), peers, metrics);
     metrics.watch(disk::bytes);
     EngineConfig.Caches small =
         config.caches().withFileBytesMax(config.sqlEngine().memoryBytesMax() / MEMORY_DIVISOR);
     Path folder = config.fallbackFolder();
     return new FileCacheWithFallback(
-        disk, folder, () -> FileCache.open(store, folder, small, neighbours, metrics));
+        disk, folder, () -> FileCache.open(store, folder, small, peers, metrics));
   }
 
   @Override
-  public Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour neighbour) {
+  public Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour peer) {
     FileCache open = fallback;
     if (open != null && Instant.now().isBefore(diskRetryAt)) {
       Lease cached = disk.leaseIfCached(reads, deadline);
-      return cached == null ? open.lease(reads, deadline, neighbour) : cached;
+      return cached == null ? open.lease(reads, deadline, peer) : cached;
     }
     Lease lease;
     try {
-      lease = disk.lease(reads, deadline, neighbour);
+      lease = disk.lease(reads, deadline, peer);
     } catch (WeirException e) {
       if (!CacheDirectory.isUnwritable(e)) {
         throw e;
       }
-      return openFallback(e).lease(reads, deadline, neighbour);
+      return openFallback(e).lease(reads, deadline, peer);
     }
     if (open != null) {
       boolean ignored = open.evict(Long.MAX_VALUE);
@@ -106,8 +105,8 @@ public final class FileCacheWithFallback implements DataFileLocator, AutoCloseab
    * Reads a range of a data file for another node. Returns null unless the range is fully cached
    * and its checksums match.
    */
-  public byte @Nullable [] read(FileRange wanted) {
-    return disk.read(wanted);
+  public byte @Nullable [] read(FileRange desired) {
+    return disk.read(desired);
   }
 
   @Override

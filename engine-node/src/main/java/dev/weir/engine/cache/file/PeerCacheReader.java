@@ -18,7 +18,7 @@ final class PeerCacheReader {
   /** Weight of the latest sample in the moving average. */
   private static final double SMOOTHING = 0.1;
 
-  private final PeerCaches neighbours;
+  private final PeerCaches peers;
   private final HedgedRequests store;
   private final FileCacheMetrics metrics;
 
@@ -26,8 +26,8 @@ final class PeerCacheReader {
   private double averageNanos;
   private long skipped;
 
-  PeerCacheReader(PeerCaches neighbours, HedgedRequests store, FileCacheMetrics metrics) {
-    this.neighbours = neighbours;
+  PeerCacheReader(PeerCaches peers, HedgedRequests store, FileCacheMetrics metrics) {
+    this.peers = peers;
     this.store = store;
     this.metrics = metrics;
   }
@@ -39,12 +39,12 @@ final class PeerCacheReader {
    * @return null if the bytes must be read from the store
    */
   byte @Nullable [] read(
-      Neighbour neighbour, LocalCopy copy, RangeRequest request, List<FilePart> parts) {
+      Neighbour peer, LocalCopy copy, RangeRequest request, List<FilePart> parts) {
     if (!shouldTryPeer()) {
       return null;
     }
     long started = System.nanoTime();
-    byte[] bytes = neighbours.read(neighbour, message(copy, request, parts));
+    byte[] bytes = peers.read(peer, message(copy, request, parts));
     recordLatency(System.nanoTime() - started);
     if (bytes == null || bytes.length != request.range().length()) {
       return null;

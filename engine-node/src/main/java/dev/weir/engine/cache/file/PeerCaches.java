@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads data files from the caches of other nodes. Thread-safe. */
 public interface PeerCaches {
   /** For a node without peers: every read misses. */
-  PeerCaches NONE = (neighbour, wanted) -> null;
+  PeerCaches NONE = (peer, desired) -> null;
 
   /**
    * Reads a range of a data file with a short timeout. Never throws.
    *
    * @return null if the node lacks part of the range, is unreachable or is slow
    */
-  byte @Nullable [] read(Neighbour neighbour, FileRange wanted);
+  byte @Nullable [] read(Neighbour peer, FileRange desired);
 }

@@ -18,15 +18,15 @@ final class VerifiedRangeReader {
    * @return null if any requested bytes are missing or corrupt
    */
   static byte @Nullable [] read(
-      CacheDirectory folder, FileRange wanted, Collection<CacheIndex.Entry> entries) {
-    if (wanted.getLength() > RangeRequest.BYTES_MAX) {
+      CacheDirectory folder, FileRange desired, Collection<CacheIndex.Entry> entries) {
+    if (desired.getLength() > RangeRequest.BYTES_MAX) {
       return null;
     }
-    LocalCopy copy = new LocalCopy(wanted.getLocation(), wanted.getRowGroup());
-    byte[] bytes = folder.read(copy, new ByteRange(wanted.getOffset(), wanted.getLength()));
+    LocalCopy copy = new LocalCopy(desired.getLocation(), desired.getRowGroup());
+    byte[] bytes = folder.read(copy, new ByteRange(desired.getOffset(), desired.getLength()));
     return bytes != null
-            && wanted.getColumnsList().stream()
-                .allMatch(column -> checksumMatches(bytes, wanted.getOffset(), column, entries))
+            && desired.getColumnsList().stream()
+                .allMatch(column -> checksumMatches(bytes, desired.getOffset(), column, entries))
         ? bytes
         : null;
   }

@@ -210,13 +210,13 @@ public final class HotTier implements HotTables, AutoCloseable {
       }
       return;
     }
-    Set<Integer> wanted = candidate.nearlyDue(planned.rowsTotal(), costs);
+    Set<Integer> desired = candidate.nearlyDue(planned.rowsTotal(), costs);
     if (entry != null) {
-      wanted.addAll(entry.columns());
+      desired.addAll(entry.columns());
     }
-    wanted.retainAll(costs.keySet());
-    if (wanted.containsAll(columns) && candidate.isDue(wanted, planned.rowsTotal(), costs, 0)) {
-      scheduleWrite(table, wanted, null);
+    desired.retainAll(costs.keySet());
+    if (desired.containsAll(columns) && candidate.isDue(desired, planned.rowsTotal(), costs, 0)) {
+      scheduleWrite(table, desired, null);
     }
   }
 

@@ -24,7 +24,7 @@ final class InPlaceFileLocator implements DataFileLocator {
   }
 
   @Override
-  public Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour neighbour) {
+  public Lease lease(Collection<FileRead> reads, Instant deadline, @Nullable Neighbour peer) {
     return noOpLease;
   }
 

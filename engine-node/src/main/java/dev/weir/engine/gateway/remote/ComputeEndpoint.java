@@ -206,7 +206,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   /** The execution of one query on this node. */
   private final class TaskExecution implements StatementRunner.Watcher {
     private final Task task;
-    private final QueryCanceller stopper = new QueryCanceller(timer);
+    private final QueryCanceller canceller = new QueryCanceller(timer);
     private final EventStream events;
     private volatile boolean closing;
     private RunTotals totals = new RunTotals(0, 0, 0, 0);
@@ -218,7 +218,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
           new EventStream(
               observer,
               () ->
-                  stopper.stop(
+                  canceller.stop(
                       new WeirException(ErrorCode.CANCELLED, "the gateway cancelled the query")));
     }
 
@@ -230,7 +230,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
 
     void stopForClose() {
       closing = true;
-      stopper.stop(new WeirException(ErrorCode.UNAVAILABLE, "the compute node is shutting down"));
+      canceller.stop(new WeirException(ErrorCode.UNAVAILABLE, "the compute node is shutting down"));
     }
 
     void runToCompletion() {
@@ -244,7 +244,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
         if (progressReporter != null) {
           progressReporter.cancel(false);
         }
-        stopper.end();
+        canceller.end();
         unregister(this);
       }
     }
@@ -264,7 +264,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
         events.fail(Status.UNAVAILABLE.withDescription("the compute node is shutting down"));
         return;
       }
-      WeirException reason = stopper.reason();
+      WeirException reason = canceller.reason();
       events.end(
           RunEvent.newBuilder()
               .setFailure(TaskMessages.message(reason == null ? toWeirException(e) : reason))
@@ -304,7 +304,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
 
     private AdmissionController.Permit admit(QueryContext context) throws IOException {
       try {
-        stopper.enterWait();
+        canceller.enterWait();
         return admission.acquire(
             context.caller().principal(),
             null,
@@ -312,13 +312,13 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
       } catch (InterruptedException e) {
         throw new WeirException(ErrorCode.CANCELLED, "the query was interrupted", null, e);
       } finally {
-        stopper.leaveWait();
+        canceller.leaveWait();
       }
     }
 
     @Override
-    public QueryCanceller stopper() {
-      return stopper;
+    public QueryCanceller canceller() {
+      return canceller;
     }
 
     @Override

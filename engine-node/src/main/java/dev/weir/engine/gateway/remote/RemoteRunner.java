@@ -85,7 +85,7 @@ final class RemoteRunner implements StatementRunner {
     Context.CancellableContext call = Context.ROOT.withCancellation();
     Context before = call.attach();
     try {
-      watcher.stopper().enterSession(() -> call.cancel(null));
+      watcher.canceller().enterSession(() -> call.cancel(null));
       Iterator<RunEvent> events =
           assignment
               .stub()
@@ -98,7 +98,7 @@ final class RemoteRunner implements StatementRunner {
     } catch (StatusRuntimeException e) {
       throw failure(e, watcher, assignment, result);
     } finally {
-      watcher.stopper().leaveSession();
+      watcher.canceller().leaveSession();
       call.detach(before);
       // Discard any events that are still in flight.
       call.cancel(null);
@@ -150,7 +150,7 @@ final class RemoteRunner implements StatementRunner {
       ComputeNodePool.Assignment assignment,
       ResultReader result)
       throws NodeLostException {
-    WeirException reason = watcher.stopper().reason();
+    WeirException reason = watcher.canceller().reason();
     if (reason != null) {
       return reason;
     }

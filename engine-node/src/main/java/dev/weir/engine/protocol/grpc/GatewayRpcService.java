@@ -296,7 +296,7 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
   private void runAsync(ServerCallStreamObserver<?> client, Task task) {
     var unused = transfers.incrementAndGet();
     Thread.ofVirtual()
-        .name("query-door")
+        .name("gateway-rpc")
         .start(
             () -> {
               try {

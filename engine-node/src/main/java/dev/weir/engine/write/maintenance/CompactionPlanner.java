@@ -54,7 +54,7 @@ final class CompactionPlanner {
                         unseen -> new ArrayList<>())
                     .add(file));
     return byPartition.values().stream()
-        .flatMap(wanted -> groupsOf(wanted, layout).stream())
+        .flatMap(desired -> groupsOf(desired, layout).stream())
         .filter(
             group -> group.size() > 1 || group.stream().anyMatch(file -> mustRewrite(file, layout)))
         .toList();

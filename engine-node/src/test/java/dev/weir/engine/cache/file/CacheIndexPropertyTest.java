@@ -68,20 +68,20 @@ class CacheIndexPropertyTest {
         }
         continue;
       }
-      List<FilePart> wanted = step.wanted();
+      List<FilePart> desired = step.wanted();
       Set<Entry> used = new HashSet<>();
       users.forEach(used::addAll);
-      Reservation taken = index.reserve(wanted);
+      Reservation taken = index.reserve(desired);
       if (taken == null) {
-        assertThat(bytes(used, wanted) + total(wanted)).isGreaterThan(BYTES_MAX);
+        assertThat(bytes(used, desired) + total(desired)).isGreaterThan(BYTES_MAX);
         continue;
       }
       assertThat(Collections.disjoint(taken.evicted(), used)).isTrue();
       assertThat(disk).containsAll(taken.evicted());
       taken.evicted().forEach(disk::remove);
-      disk.addAll(taken.wanted());
-      assertThat(taken.wanted().stream().map(Entry::part))
-          .containsExactlyInAnyOrderElementsOf(wanted);
+      disk.addAll(taken.desired());
+      assertThat(taken.desired().stream().map(Entry::part))
+          .containsExactlyInAnyOrderElementsOf(desired);
       assertThat(index.bytes())
           .isLessThanOrEqualTo(BYTES_MAX)
           .isEqualTo(disk.stream().mapToLong(Entry::bytes).sum());
@@ -90,7 +90,7 @@ class CacheIndexPropertyTest {
           .allMatch(entry -> hasBase(disk, entry));
       if (step.fails() && !taken.missing().isEmpty()) {
         // A fetch fails: its user releases the reservation and its parts are removed.
-        index.release(taken.wanted());
+        index.release(taken.desired());
         taken.missing().forEach(index::giveUp);
         taken.missing().forEach(index::freeSpace);
         taken.missing().forEach(disk::remove);
@@ -98,7 +98,7 @@ class CacheIndexPropertyTest {
         disk.removeIf(entry -> !hasBase(disk, entry) && forget(index, entry));
       } else {
         taken.missing().forEach(entry -> index.arrived(entry, SUMS));
-        users.add(taken.wanted());
+        users.add(taken.desired());
       }
     }
     users.forEach(index::release);
@@ -123,14 +123,14 @@ class CacheIndexPropertyTest {
             other -> other.part().isBase() && other.part().copy().equals(entry.part().copy()));
   }
 
-  private static long total(List<FilePart> wanted) {
-    return wanted.stream().mapToLong(FilePart::bytes).sum();
+  private static long total(List<FilePart> desired) {
+    return desired.stream().mapToLong(FilePart::bytes).sum();
   }
 
-  /** Returns the size of the parts that are in use and not in {@code wanted}. */
-  private static long bytes(Set<Entry> used, List<FilePart> wanted) {
+  /** Returns the size of the parts that are in use and not in {@code desired}. */
+  private static long bytes(Set<Entry> used, List<FilePart> desired) {
     return used.stream()
-        .filter(entry -> !wanted.contains(entry.part()))
+        .filter(entry -> !desired.contains(entry.part()))
         .mapToLong(Entry::bytes)
         .sum();
   }
@@ -154,7 +154,7 @@ class CacheIndexPropertyTest {
     Reservation taken = index.reserve(parts);
     assertThat(taken).isNotNull();
     taken.missing().forEach(entry -> index.arrived(entry, SUMS));
-    index.release(taken.wanted());
+    index.release(taken.desired());
   }
 
   @Example
@@ -165,7 +165,7 @@ class CacheIndexPropertyTest {
     List<FilePart> other =
         List.of(new FilePart(LocalCopy.of("other"), 0, List.of(new ByteRange(0, 60))));
     Reservation taken = index.reserve(slow);
-    index.release(taken.wanted());
+    index.release(taken.desired());
 
     taken.missing().forEach(index::giveUp);
     assertThat(index.reserve(other)).isNull();

@@ -212,10 +212,10 @@ class FileCacheIT {
   @Test
   void shouldReportAnInvalidFileAndNotCacheIt() {
     TestingFiles.file(store, 'a', 50);
-    for (long said : new long[] {49, 51, 0}) {
+    for (long output : new long[] {49, 51, 0}) {
       assertFails(
           ErrorCode.CORRUPT_DATA_FILE,
-          () -> cache.lease(reads(TestingFiles.named(store, 'a', said)), soon()));
+          () -> cache.lease(reads(TestingFiles.named(store, 'a', output)), soon()));
     }
     assertFails(
         ErrorCode.CORRUPT_DATA_FILE,

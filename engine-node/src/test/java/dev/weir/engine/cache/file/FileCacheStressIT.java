@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileCacheStressIT {
   private static final int FILES = 10;
   private static final int KILLS = 3;
-  private static final int ANSWERS = 120;
+  private static final int RESPONSES = 120;
 
   @Test
   @Timeout(180)
@@ -36,11 +36,11 @@ class FileCacheStressIT {
         bytes += files.getLast().fileSizeInBytes();
       }
     }
-    for (int life = 0; life < KILLS; life++) {
+    for (int execution = 0; execution < KILLS; execution++) {
       Process process = QueryingProcess.start(root.resolve("store"), root, bytes / 10, files);
-      try (BufferedReader answers = process.inputReader()) {
-        for (int answer = 0; answer < ANSWERS; answer++) {
-          assertThat(answers.readLine()).isEqualTo("right");
+      try (BufferedReader responses = process.inputReader()) {
+        for (int response = 0; response < RESPONSES; response++) {
+          assertThat(responses.readLine()).isEqualTo("right");
         }
       } finally {
         process.destroyForcibly().waitFor();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class HedgedRequestsTest {
-  private static final byte[] ANSWER = {1};
+  private static final byte[] RESPONSE = {1};
 
   private final CollectorRegistry registry = new CollectorRegistry();
   private final HedgedRequests hedge = new HedgedRequests(new FileCacheMetrics(registry));
@@ -25,7 +25,7 @@ class HedgedRequestsTest {
 
   private void warmUp(int responses) throws IOException {
     for (int i = 0; i < responses; i++) {
-      assertThat(hedge.execute(() -> ANSWER)).isEqualTo(ANSWER);
+      assertThat(hedge.execute(() -> RESPONSE)).isEqualTo(RESPONSE);
     }
   }
 
@@ -39,16 +39,16 @@ class HedgedRequestsTest {
     AtomicInteger calls = new AtomicInteger();
     CountDownLatch never = new CountDownLatch(1);
 
-    byte[] answer =
+    byte[] response =
         hedge.execute(
             () -> {
               if (calls.incrementAndGet() == 1) {
                 await(never);
               }
-              return ANSWER;
+              return RESPONSE;
             });
 
-    assertThat(answer).isEqualTo(ANSWER);
+    assertThat(response).isEqualTo(RESPONSE);
     assertThat(asked()).isEqualTo(1);
   }
 
@@ -58,7 +58,7 @@ class HedgedRequestsTest {
     AtomicInteger calls = new AtomicInteger();
     CountDownLatch failed = new CountDownLatch(1);
 
-    byte[] answer =
+    byte[] response =
         hedge.execute(
             () -> {
               if (calls.incrementAndGet() > 1) {
@@ -66,10 +66,10 @@ class HedgedRequestsTest {
                 throw new IOException("busy");
               }
               await(failed);
-              return ANSWER;
+              return RESPONSE;
             });
 
-    assertThat(answer).isEqualTo(ANSWER);
+    assertThat(response).isEqualTo(RESPONSE);
   }
 
   @Test
@@ -79,7 +79,7 @@ class HedgedRequestsTest {
       hedge.execute(
           () -> {
             await(new CountDownLatch(1), 300);
-            return ANSWER;
+            return RESPONSE;
           });
     }
 

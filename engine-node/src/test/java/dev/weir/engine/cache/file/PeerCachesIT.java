@@ -33,7 +33,7 @@ class PeerCachesIT {
     first = TestingFiles.cache(store, root.resolve("first"), 1_000, 2);
     second =
         TestingFiles.cache(
-            store, root.resolve("second"), 1_000, 2, (neighbour, wanted) -> first.read(wanted));
+            store, root.resolve("second"), 1_000, 2, (peer, desired) -> first.read(desired));
   }
 
   @AfterEach
@@ -94,7 +94,7 @@ class PeerCachesIT {
             root.resolve("third"),
             1_000,
             1,
-            (neighbour, wanted) -> {
+            (peer, desired) -> {
               requests.incrementAndGet();
               sleep();
               return null;

@@ -122,10 +122,10 @@ final class QueryingProcess {
     NeededRows rows =
         key == null ? null : new NeededRows(TestingTableFile.SCHEMA, Expressions.equal("a", key));
     String where = key == null ? "" : " WHERE a = " + key;
-    String answer;
+    String response;
     try (Lease lease =
         cache.lease(List.of(new FileRead(file, columns, rows)), Instant.now().plusSeconds(30))) {
-      answer = query(select, lease.pathsOf(file.location()), where);
+      response = query(select, lease.pathsOf(file.location()), where);
     }
     String path = file.location().substring("file://".length());
     String expected = right.get(select + path + where);
@@ -134,7 +134,7 @@ final class QueryingProcess {
       right.put(select + path + where, expected);
     }
     System.out.println(
-        answer.equals(expected) ? "right" : "WRONG " + select + where + " of " + path);
+        response.equals(expected) ? "right" : "WRONG " + select + where + " of " + path);
   }
 
   private String query(String select, List<String> paths, String where) throws SQLException {

@@ -56,13 +56,13 @@ final class TestingFiles {
   }
 
   static FileCache cache(
-      ObjectStore store, Path root, long bytesMax, int fetchesMax, PeerCaches neighbours) {
+      ObjectStore store, Path root, long bytesMax, int fetchesMax, PeerCaches peers) {
     EngineConfig config = config(root, bytesMax, fetchesMax);
     return FileCache.open(
         store,
         config.cacheFolder(),
         config.caches(),
-        neighbours,
+        peers,
         new FileCacheMetrics(new CollectorRegistry()));
   }
 

@@ -106,13 +106,13 @@ class HotTierIT {
    * Repeats a query until it is served from the hot tier, checking that its result never changes.
    */
   private String heat(String sql) throws IOException {
-    String answer = result(sql);
+    String response = result(sql);
     for (int read = 0; !isHot(sql); read++) {
       assertThat(read).as("reads of " + sql).isLessThan(READS_MAX);
-      assertThat(result(sql)).isEqualTo(answer);
+      assertThat(result(sql)).isEqualTo(response);
     }
-    assertThat(result(sql)).isEqualTo(answer);
-    return answer;
+    assertThat(result(sql)).isEqualTo(response);
+    return response;
   }
 
   private long hotBytes() {
@@ -254,18 +254,18 @@ class HotTierIT {
     node.warehouse().insert("many", "SELECT hash(range) % 1000000007 FROM range(500000)");
     String first = "SELECT count(id) FROM (SELECT id FROM many LIMIT 10)";
     String all = "SELECT sum(id), count(DISTINCT id % 1000) FROM many";
-    String answer = result(all);
+    String response = result(all);
     heat(first);
     assertThat(isHot(all)).isTrue();
     Path file = files().getFirst();
 
     // DuckDB has not read most of the file yet.
-    int kept = 1 << 20;
+    int retained = 1 << 20;
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      channel.write(ByteBuffer.wrap(new byte[(int) Files.size(file) - kept]), kept);
+      channel.write(ByteBuffer.wrap(new byte[(int) Files.size(file) - retained]), retained);
     }
 
-    assertThat(result(all)).isEqualTo(answer);
+    assertThat(result(all)).isEqualTo(response);
     assertThat(isHot(all)).isFalse();
     assertThat(node.metrics().getSampleValue("weir_hot_tables")).isZero();
   }
@@ -300,14 +300,14 @@ class HotTierIT {
             threads.submit(
                 () -> {
                   for (int round = 0; round < 400; round++) {
-                    QueryRequest asked =
+                    QueryRequest requested =
                         TestingEngine.uncached(
                             "SELECT sum(id) + "
                                 + round
                                 + (round % 7 == 0 ? ", max(name)" : "")
                                 + " FROM "
                                 + table);
-                    assertThat(TestingNode.json(node.run(asked)))
+                    assertThat(TestingNode.json(node.run(requested)))
                         .startsWith("[[" + (12_497_500 + round));
                   }
                 }));

@@ -333,9 +333,9 @@ class DuckSessionsIT {
       queries.add(() -> engine.rows(request));
     }
     try (ExecutorService pool = Executors.newFixedThreadPool(8)) {
-      List<Future<List<String>>> answers = pool.invokeAll(queries);
-      for (int i = 0; i < answers.size(); i++) {
-        assertThat(answers.get(i).get()).containsExactly("" + Math.clamp(4 - i % 200, 0, 3));
+      List<Future<List<String>>> responses = pool.invokeAll(queries);
+      for (int i = 0; i < responses.size(); i++) {
+        assertThat(responses.get(i).get()).containsExactly("" + Math.clamp(4 - i % 200, 0, 3));
       }
     }
   }

@@ -86,11 +86,11 @@ class PlacementPropertyTest {
     List<String> all = names("node-", nodes + 1);
     String after = Placement.choose(key, idle(all)).orElseThrow();
 
-    String neighbour = Placement.peer(key, all, after).orElseThrow();
+    String peer = Placement.peer(key, all, after).orElseThrow();
 
-    assertThat(neighbour).isNotEqualTo(after);
+    assertThat(peer).isNotEqualTo(after);
     if (!after.equals(before)) {
-      assertThat(neighbour).isEqualTo(before);
+      assertThat(peer).isEqualTo(before);
     }
   }
 
@@ -107,11 +107,11 @@ class PlacementPropertyTest {
     ComputeNode before = node("a", 1, 5);
     ComputeNode now = node("a", 3, 6);
     ComputeNode other = node("b", 2, 1);
-    ComputeNode sameSeat = node("c", 2, 1);
+    ComputeNode sameSlot = node("c", 2, 1);
 
-    assertThat(Placement.bySlot(List.of(before, now, other, sameSeat)))
+    assertThat(Placement.bySlot(List.of(before, now, other, sameSlot)))
         .containsOnly(
-            Map.entry("seat 3", now), Map.entry("seat 2", other), Map.entry("c:0", sameSeat));
+            Map.entry("seat 3", now), Map.entry("seat 2", other), Map.entry("c:0", sameSlot));
   }
 
   @Property

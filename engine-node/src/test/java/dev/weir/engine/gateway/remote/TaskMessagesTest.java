@@ -30,7 +30,7 @@ class TaskMessagesTest {
   private static final Caller ADA =
       new Caller("house", "ada", "Ada Ç", List.of("analyst", "writer"), true);
 
-  private static final Neighbour NEIGHBOUR =
+  private static final Neighbour PEER =
       Neighbour.newBuilder().setHost("10.0.0.7").setPort(7440).setName("nodes").build();
 
   private static QueryContext roundTrip(QueryRequest request) {
@@ -38,7 +38,7 @@ class TaskMessagesTest {
     QueryContext context = new QueryContext("q-1", request, now, now.plusSeconds(60));
     Resolution nothing = new Resolution(Map.of(), Pin.at(request.asOf()));
     return TaskMessages.context(
-        TaskMessages.message(new StatementTask(context, null, nothing, 3, null), NEIGHBOUR));
+        TaskMessages.message(new StatementTask(context, null, nothing, 3, null), PEER));
   }
 
   @Test
@@ -83,7 +83,7 @@ class TaskMessagesTest {
     assertThat(received.defaultNamespace()).isEqualTo("sales");
     assertThat(received.request().asOf()).isEqualTo(request.asOf());
     assertThat(received.deadline()).isAfter(Instant.now());
-    assertThat(received.peer()).isEqualTo(NEIGHBOUR);
+    assertThat(received.peer()).isEqualTo(PEER);
   }
 
   @Test

@@ -391,11 +391,11 @@ class RowFileTest {
     List<@Nullable String> types = Collections.nCopies(file.names().size(), null);
     List<ColumnFormat> formats = file.formats(types, false);
     List<String> lines = new ArrayList<>();
-    List<String> heading = new ArrayList<>();
+    List<String> header = new ArrayList<>();
     for (int i = 0; i < formats.size(); i++) {
-      heading.add(file.names().get(i) + " " + formats.get(i).type());
+      header.add(file.names().get(i) + " " + formats.get(i).type());
     }
-    lines.add(String.join(", ", heading));
+    lines.add(String.join(", ", header));
     Path copy = folder.resolve("copy");
     var unused = file.copy(formats, copy, (line, column, reason, row) -> {});
     CsvSyntax plain = CsvSyntax.DEFAULT;

@@ -35,7 +35,7 @@ final class FlightThroughput {
   public static void main(String[] args) throws Exception {
     try (TestingNode node = TestingNode.withStatements(Files.createTempDirectory("throughput"));
         RootAllocator allocator = new RootAllocator();
-        FlightSqlServer door =
+        FlightSqlServer server =
             FlightSqlServer.start(
                 FlightConfig.defaults(0),
                 node.gateway(),
@@ -48,7 +48,8 @@ final class FlightThroughput {
                 "0-test");
         FlightSqlClient client =
             new FlightSqlClient(
-                FlightClient.builder(allocator, Location.forGrpcInsecure("127.0.0.1", door.port()))
+                FlightClient.builder(
+                        allocator, Location.forGrpcInsecure("127.0.0.1", server.port()))
                     .build())) {
       for (int run = 0; run < RUNS; run++) {
         measure(node, client);

@@ -40,7 +40,7 @@ final class TestingFlightSqlServer implements AutoCloseable {
 
   TestingFlightSqlServer(FlightConfig config) throws Exception {
     gateway = new TestingEngineGateway(allocator);
-    folder = Files.createTempDirectory("testing-door");
+    folder = Files.createTempDirectory("testing-flight");
     server =
         FlightSqlServer.start(
             config,

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class CompactionIT {
-  private static final String ANSWER = "SELECT count(*), sum(id), sum(n), min(s), max(s) FROM t";
+  private static final String RESPONSE = "SELECT count(*), sum(id), sum(n), min(s), max(s) FROM t";
 
   @TempDir Path root;
   private TestingNode node;
@@ -64,14 +64,14 @@ class CompactionIT {
     insert(20, 100);
     query("ALTER TABLE t ADD COLUMN late BIGINT");
     query("DELETE FROM t WHERE id < 10");
-    String before = query(ANSWER);
+    String before = query(RESPONSE);
     int filesBefore = files();
     assertThat(filesBefore).isEqualTo(20);
 
     assertThat(query("OPTIMIZE TABLE t")).startsWith("[[20,1,1990,");
 
     assertThat(files()).isEqualTo(1);
-    assertThat(query(ANSWER)).isEqualTo(before);
+    assertThat(query(RESPONSE)).isEqualTo(before);
     assertThat(query("SELECT n, s, late FROM t WHERE id = 51")).isEqualTo("[[2,\"row 2\",null]]");
     // A second run has nothing to do, and rows can still be changed.
     assertThat(query("OPTIMIZE TABLE t")).isEqualTo("[[0,0,0,0]]");
@@ -91,12 +91,12 @@ class CompactionIT {
               + ", 1, md5(range::VARCHAR) FROM range(2000)");
     }
     int before = files();
-    String answer = query(ANSWER);
+    String response = query(RESPONSE);
 
     query("OPTIMIZE t");
 
     assertThat(files()).isBetween(2, before - 1);
-    assertThat(query(ANSWER)).isEqualTo(answer);
+    assertThat(query(RESPONSE)).isEqualTo(response);
   }
 
   private DataFile file() throws IOException {

@@ -98,10 +98,10 @@ final class TestingWeirServer implements AutoCloseable {
       respond(exchange, 202, status);
     } else if (method.equals("PUT")) {
       JsonNode resource = tree(body);
-      JsonNode answer =
+      JsonNode response =
           resource.has("kind") ? JSON.createObjectNode().set("resource", resource) : resource;
-      stored.put(path, answer);
-      respond(exchange, 200, answer);
+      stored.put(path, response);
+      respond(exchange, 200, response);
     } else if (method.equals("DELETE") && stored.remove(path) != null) {
       respond(exchange, 204, null);
     } else if (stored.containsKey(path)) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests against a local HTTP server that serves package metadata and tarballs. */
 class NpmRegistryTest {
-  private static final NpmFile WANTED = new NpmFile("@data/flights", "1.2.3", "data/small.csv");
+  private static final NpmFile DESIRED = new NpmFile("@data/flights", "1.2.3", "data/small.csv");
 
   @TempDir Path folder;
   private final Map<String, byte[]> served = new ConcurrentHashMap<>();
@@ -92,7 +92,7 @@ class NpmRegistryTest {
 
   @Test
   void shouldExtractAFileAndLeaveNoOtherTemporaryFiles() throws IOException {
-    Path file = registry.fetch(WANTED);
+    Path file = registry.fetch(DESIRED);
 
     assertThat(file).hasContent("a,b\n1,2\n");
     assertThat(file.getFileName().toString()).endsWith("small.csv");
@@ -108,7 +108,7 @@ class NpmRegistryTest {
             .replace("f.tgz", "https://registry.npmjs.org/f.tgz")
             .getBytes(StandardCharsets.UTF_8));
 
-    assertThat(registry.fetch(WANTED)).hasContent("a,b\n1,2\n");
+    assertThat(registry.fetch(DESIRED)).hasContent("a,b\n1,2\n");
   }
 
   @Test
@@ -144,7 +144,7 @@ class NpmRegistryTest {
     publish(archive("package/data/small.csv", "a".repeat(5000)), null);
     registry = new NpmRegistry(address(), folder, 4000);
 
-    assertThatThrownBy(() -> registry.fetch(WANTED))
+    assertThatThrownBy(() -> registry.fetch(DESIRED))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("larger than 4000 bytes");
     assertThat(files()).isEmpty();
@@ -157,7 +157,7 @@ class NpmRegistryTest {
         "{\"dist\":{\"tarball\":\"file:///etc/passwd\",\"integrity\":\"sha512-AAAA\"}}"
             .getBytes(StandardCharsets.UTF_8));
 
-    assertThatThrownBy(() -> registry.fetch(WANTED))
+    assertThatThrownBy(() -> registry.fetch(DESIRED))
         .isInstanceOf(WeirException.class)
         .hasMessageContaining("file:///etc/passwd is not a valid HTTP URL");
     assertThat(files()).isEmpty();
@@ -167,7 +167,7 @@ class NpmRegistryTest {
   void shouldReportAnUnreachableRegistryAsRetryable() throws IOException {
     server.stop(0);
 
-    assertThatThrownBy(() -> registry.fetch(WANTED))
+    assertThatThrownBy(() -> registry.fetch(DESIRED))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE))
         .hasMessageContaining("Cannot fetch npm package @data/flights@1.2.3");
@@ -175,7 +175,7 @@ class NpmRegistryTest {
   }
 
   private void assertRefused(String message) throws IOException {
-    assertThatThrownBy(() -> registry.fetch(WANTED))
+    assertThatThrownBy(() -> registry.fetch(DESIRED))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.BAD_INPUT_FILE))
         .hasMessageContaining(message);

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * connections. Thread-safe.
  */
 public final class ComponentTls {
-  private final ComponentKeyManager keys;
-  private final ComponentTrustManager trust;
+  private final ReloadingKeys keys;
+  private final ReloadingTrust trust;
 
   /**
    * Creates the TLS settings.
@@ -30,8 +30,8 @@ public final class ComponentTls {
    * @param identity called for each handshake, on any thread; must not block
    */
   public ComponentTls(Supplier<TlsIdentity> identity) {
-    this.keys = new ComponentKeyManager(identity);
-    this.trust = new ComponentTrustManager(identity);
+    this.keys = new ReloadingKeys(identity);
+    this.trust = new ReloadingTrust(identity);
   }
 
   /**

@@ -87,7 +87,7 @@ public record EngineConfig(
    *     the result directory
    * @param diskBytesMax maximum total size of stored results, beyond which the oldest expire
    * @param keepMillis how long a result can be fetched after the query finished
-   * @param keptMax maximum number of finished queries whose status and result are retained
+   * @param retainedMax maximum number of finished queries whose status and result are retained
    */
   public record Result(
       long rowsMax,
@@ -95,7 +95,7 @@ public record EngineConfig(
       long memoryBytesMax,
       long diskBytesMax,
       long keepMillis,
-      int keptMax) {}
+      int retainedMax) {}
 
   /**
    * Cache sizes.

@@ -97,9 +97,9 @@ public record RedisConfig(
         PREFIX_DEFAULT);
   }
 
-  private static URI node(String authority) {
+  private static URI node(String ca) {
     try {
-      URI uri = new URI("redis://" + authority);
+      URI uri = new URI("redis://" + ca);
       if (uri.getHost() == null || uri.getRawQuery() != null || uri.getRawFragment() != null) {
         throw invalid();
       }

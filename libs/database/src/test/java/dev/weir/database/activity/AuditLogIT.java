@@ -70,7 +70,7 @@ class AuditLogIT {
 
   private List<String> objects() {
     return audit.list("default", new AuditRepository.Page(null, null, 100)).stream()
-        .map(kept -> kept.entry().object())
+        .map(retained -> retained.entry().object())
         .toList();
   }
 }

@@ -18,7 +18,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.Test;
 
 class ChartRendererTest {
-  private static final ChartRenderer PICTURES = new ChartRenderer();
+  private static final ChartRenderer RENDERER = new ChartRenderer();
 
   private static final String COLUMNS =
       """
@@ -60,14 +60,14 @@ class ChartRendererTest {
   void shouldRenderIdenticalBytesForTheSameInput() throws IOException {
     // When
     String input = DASHBOARD.formatted(false, COLUMNS);
-    Page first = PICTURES.renderPages(input).getFirst();
+    Page first = RENDERER.renderPages(input).getFirst();
     Page second = new ChartRenderer().renderPages(input).getFirst();
-    byte[] png = PICTURES.png(first);
+    byte[] png = RENDERER.png(first);
 
     // Then
     assertThat(second.svg()).isEqualTo(first.svg());
-    assertThat(PICTURES.png(second)).isEqualTo(png);
-    assertThat(PICTURES.pdf(List.of(second), "x")).isEqualTo(PICTURES.pdf(List.of(first), "x"));
+    assertThat(RENDERER.png(second)).isEqualTo(png);
+    assertThat(RENDERER.pdf(List.of(second), "x")).isEqualTo(RENDERER.pdf(List.of(first), "x"));
     BufferedImage image = ImageIO.read(new ByteArrayInputStream(png));
     assertThat(image.getWidth()).isEqualTo(2 * first.width());
     Files.write(Path.of("target/dashboard.png"), png); // for visual inspection
@@ -76,7 +76,7 @@ class ChartRendererTest {
   @Test
   void shouldShowValuesBarsRowsAndErrors() {
     // When
-    String svg = PICTURES.renderPages(DASHBOARD.formatted(false, COLUMNS)).getFirst().svg();
+    String svg = RENDERER.renderPages(DASHBOARD.formatted(false, COLUMNS)).getFirst().svg();
 
     // Then
     assertThat(svg)
@@ -113,23 +113,23 @@ class ChartRendererTest {
             .formatted(columns, rows);
 
     // When
-    Page page = PICTURES.renderPages(drawing).getFirst();
+    Page page = RENDERER.renderPages(drawing).getFirst();
 
     // Then
     assertThat(page.svg()).doesNotContain("could not be rendered").contains("<path");
-    Files.write(Path.of("target/maps.png"), PICTURES.png(page)); // for visual inspection
+    Files.write(Path.of("target/maps.png"), RENDERER.png(page)); // for visual inspection
   }
 
   @Test
   void shouldPaginateALongTable() throws IOException {
     // When
-    List<Page> pages = PICTURES.renderPages(table(100, true));
+    List<Page> pages = RENDERER.renderPages(table(100, true));
 
     // Then every row is on one of the pages
     String all = pages.stream().map(Page::svg).collect(Collectors.joining());
     assertThat(pages).hasSizeGreaterThan(2);
     assertThat(IntStream.range(0, 100)).allMatch(i -> all.contains(">r" + i + "</text>"));
-    try (PDDocument document = Loader.loadPDF(PICTURES.pdf(pages, "Rows"))) {
+    try (PDDocument document = Loader.loadPDF(RENDERER.pdf(pages, "Rows"))) {
       assertThat(document.getNumberOfPages()).isEqualTo(pages.size());
       assertThat(document.getDocumentInformation().getTitle()).isEqualTo("Rows");
       // and is searchable in the PDF
@@ -149,7 +149,7 @@ class ChartRendererTest {
             .formatted(text);
 
     // When
-    List<Page> pages = PICTURES.renderPages(drawing);
+    List<Page> pages = RENDERER.renderPages(drawing);
 
     // Then
     String all = pages.stream().map(Page::svg).collect(Collectors.joining());
@@ -175,14 +175,14 @@ class ChartRendererTest {
             .formatted(COLUMNS);
 
     // Then
-    assertThat(PICTURES.renderPages(drawing).getFirst().svg())
+    assertThat(RENDERER.renderPages(drawing).getFirst().svg())
         .contains("This chart could not be rendered. Its rows are shown instead.", ">ORD</text>")
         .contains("The query returned no rows.");
   }
 
   @Test
   void shouldReportRowsOmittedFromAnImage() {
-    assertThat(PICTURES.renderPages(table(100, false)))
+    assertThat(RENDERER.renderPages(table(100, false)))
         .singleElement()
         .satisfies(page -> assertThat(page.svg()).contains("first 50 of ", ">r49</text>"));
   }
@@ -196,9 +196,9 @@ class ChartRendererTest {
     String svg = "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"100\" height=\"50\">%s</svg>";
     Page page = new Page(100, 50, svg.formatted(dots), List.of());
 
-    BufferedImage image = ImageIO.read(new ByteArrayInputStream(PICTURES.png(page)));
+    BufferedImage image = ImageIO.read(new ByteArrayInputStream(RENDERER.png(page)));
 
     assertThat(image.getRGB(199, 99)).as("the last element").isEqualTo(Color.BLACK.getRGB());
-    assertThat(PICTURES.pdf(List.of(page), "dots")).startsWith((byte) '%', (byte) 'P');
+    assertThat(RENDERER.pdf(List.of(page), "dots")).startsWith((byte) '%', (byte) 'P');
   }
 }

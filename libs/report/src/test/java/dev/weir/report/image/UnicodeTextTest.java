@@ -22,13 +22,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UnicodeTextTest {
-  private static final ChartRenderer PICTURES = new ChartRenderer();
+  private static final ChartRenderer RENDERER = new ChartRenderer();
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Renders a bar chart and a table of the labels. */
   private static List<Page> render(String title, List<String> labels) throws IOException {
     String rows = JSON.writeValueAsString(labels.stream().map(one -> List.of(one, 1)).toList());
-    return PICTURES.renderPages(
+    return RENDERER.renderPages(
         """
         {"title": %s, "note": "", "flow": true, "paged": true,
          "spec": {"layout": [], "charts": [
@@ -56,7 +56,7 @@ class UnicodeTextTest {
             "日本の大学", "臺灣 & 广州", "부산", "🚚 van", "ภูเก็ต", "שלום", "مرحبا", "हिन्दी", "👩‍🔬❤️🇳🇿");
 
     List<Page> pages = render("月報 🎉", labels);
-    byte[] pdf = PICTURES.pdf(pages, "月報 🎉");
+    byte[] pdf = RENDERER.pdf(pages, "月報 🎉");
 
     assertThat(pages.getFirst().svg()).contains(">月報 🎉<", ">🚚 van<");
     assertThat(text(pdf)).contains("月報 🎉").contains(labels.subList(0, 7));
@@ -89,14 +89,14 @@ class UnicodeTextTest {
         """
         <svg xmlns="http://www.w3.org/2000/svg" width="90" height="20"><text x="2" y="15" \
         style="font-size:12px;font-family:Inter;">%s</text></svg>""";
-    return PICTURES.png(new Page(90, 20, svg.formatted(text), List.of()));
+    return RENDERER.png(new Page(90, 20, svg.formatted(text), List.of()));
   }
 
   @Test
   void shouldShowTheCodesOfControlCharacters() throws IOException {
     List<Page> pages = render("a\u0007b", List.of("nul\0end", "esc\u001b"));
 
-    assertThat(text(PICTURES.pdf(pages, "a\u0007b")))
+    assertThat(text(RENDERER.pdf(pages, "a\u0007b")))
         .contains("a[U+0007]b", "nul[U+0000]end", "esc[U+001B]");
   }
 
@@ -116,6 +116,6 @@ class UnicodeTextTest {
     List<Page> pages = render(labels.get(3), labels);
 
     assertThat(pages.getFirst().svg()).doesNotContain("could not be rendered");
-    assertThat(text(PICTURES.pdf(pages, "random"))).contains("label");
+    assertThat(text(RENDERER.pdf(pages, "random"))).contains("label");
   }
 }

@@ -145,14 +145,14 @@ public final class FolderObjectStore implements ObjectStore {
     List<ObjectInfo> page = new ArrayList<>();
     String after = startAfter;
     while (page.size() < limit) {
-      int wanted = limit - page.size();
-      List<String> keys = new FolderListing(layout.root(), prefix, after, wanted).keys();
+      int desired = limit - page.size();
+      List<String> keys = new FolderListing(layout.root(), prefix, after, desired).keys();
       for (String key : keys) {
         publisher.infoOf(key, layout.root().resolve(key)).ifPresent(page::add);
       }
       // An object deleted since it was listed leaves a gap. Fill it, because a short page signals
       // the end.
-      if (keys.size() < wanted) {
+      if (keys.size() < desired) {
         break;
       }
       after = keys.getLast();

@@ -64,10 +64,10 @@ class ObjectStoreFileIOTest {
     // Given: a FileIO created as Iceberg does, by class name and properties
     Map<String, String> properties =
         StorageProperties.format(StorageConfig.folder(root.toString()));
-    try (FileIO made =
+    try (FileIO created =
         CatalogUtil.loadFileIO(ObjectStoreFileIO.class.getName(), properties, null)) {
       Schema schema = new Schema(Types.NestedField.required(1, "id", Types.LongType.get()));
-      Table table = TestingTableOperations.create(made, store.locationOf("warehouse/t"), schema);
+      Table table = TestingTableOperations.create(created, store.locationOf("warehouse/t"), schema);
 
       // When
       String data = table.location() + "/data/1.parquet";

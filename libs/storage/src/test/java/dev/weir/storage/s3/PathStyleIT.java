@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class PathStyleIT {
   private final ProxySelector before = ProxySelector.getDefault();
-  private final List<String> asked = new CopyOnWriteArrayList<>();
+  private final List<String> requested = new CopyOnWriteArrayList<>();
   private HttpServer proxy;
 
   @BeforeEach
@@ -31,7 +31,7 @@ class PathStyleIT {
     proxy.createContext(
         "/",
         exchange -> {
-          asked.add(
+          requested.add(
               exchange.getRequestHeaders().getFirst("Host") + exchange.getRequestURI().getPath());
           exchange.sendResponseHeaders(404, -1);
           exchange.close();
@@ -64,6 +64,6 @@ class PathStyleIT {
       assertThat(store.head("key")).isEmpty();
     }
 
-    assertThat(asked).first().isEqualTo(expected);
+    assertThat(requested).first().isEqualTo(expected);
   }
 }

@@ -174,10 +174,10 @@ class S3FaultsIT {
         "/",
         request -> {
           boolean old = request.getRequestHeaders().getFirst("Authorization").contains("=OLD/");
-          byte[] answer = (old ? EXPIRED : "content").getBytes(StandardCharsets.US_ASCII);
+          byte[] response = (old ? EXPIRED : "content").getBytes(StandardCharsets.US_ASCII);
           request.getResponseHeaders().add("Content-Type", "application/xml");
-          request.sendResponseHeaders(old ? 400 : 200, answer.length);
-          request.getResponseBody().write(answer);
+          request.sendResponseHeaders(old ? 400 : 200, response.length);
+          request.getResponseBody().write(response);
           request.close();
           if (Files.exists(secret.resolve("next"))) {
             Files.move(

@@ -29,8 +29,8 @@ final class TestingFaultyNetwork implements AutoCloseable {
   private final ServerSocket listener;
   private final int target;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger answersToLose = new AtomicInteger();
-  private final AtomicInteger answersOfProxy = new AtomicInteger();
+  private final AtomicInteger responsesToDrop = new AtomicInteger();
+  private final AtomicInteger proxyResponses = new AtomicInteger();
   private volatile @Nullable String lostRequest;
   private final AtomicLong bytesUntilBreak = new AtomicLong(Long.MAX_VALUE);
   private final AtomicInteger broken = new AtomicInteger();
@@ -47,12 +47,12 @@ final class TestingFaultyNetwork implements AutoCloseable {
 
   /** Drops the next {@code count} responses after the server has processed the requests. */
   void dropResponses(int count) {
-    answersToLose.set(count);
+    responsesToDrop.set(count);
   }
 
   /** Replaces the next {@code count} responses with a proxy's error page. */
   void respondWithProxyError(int count) {
-    answersOfProxy.set(count);
+    proxyResponses.set(count);
   }
 
   /**
@@ -115,7 +115,7 @@ final class TestingFaultyNetwork implements AutoCloseable {
       OutputStream out = to.getOutputStream();
       int count = in.read(buffer);
       while (count >= 0 && !(responses && (shouldBreak(count) || lost.get()))) {
-        if (responses && answersOfProxy.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+        if (responses && proxyResponses.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
           out.write(BAD_GATEWAY.getBytes(StandardCharsets.US_ASCII));
           return;
         }
@@ -132,7 +132,7 @@ final class TestingFaultyNetwork implements AutoCloseable {
   }
 
   private boolean shouldBreak(int count) {
-    boolean lose = answersToLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
+    boolean lose = responsesToDrop.getAndUpdate(left -> Math.max(0, left - 1)) > 0;
     long before = bytesUntilBreak.get();
     boolean cut = before != Long.MAX_VALUE && bytesUntilBreak.addAndGet(-count) <= 0;
     if (cut) {

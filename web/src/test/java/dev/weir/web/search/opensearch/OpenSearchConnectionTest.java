@@ -73,11 +73,11 @@ class OpenSearchConnectionTest {
         call -> {
           PASSES.add(String.valueOf(call.getRequestHeaders().getFirst("Authorization")));
           Integer status = STATUSES.poll();
-          byte[] answer = (status == null ? OK : "Sorry").getBytes(StandardCharsets.UTF_8);
+          byte[] response = (status == null ? OK : "Sorry").getBytes(StandardCharsets.UTF_8);
           call.getResponseHeaders()
               .add("Content-Type", status == null ? "application/json" : "text/plain");
-          call.sendResponseHeaders(status == null ? 200 : status, answer.length);
-          call.getResponseBody().write(answer);
+          call.sendResponseHeaders(status == null ? 200 : status, response.length);
+          call.getResponseBody().write(response);
           call.close();
         });
     server.start();
@@ -85,7 +85,7 @@ class OpenSearchConnectionTest {
 
   private static KeyStore keys() throws Exception {
     Path store = folder.resolve("keys.p12");
-    Process made =
+    Process created =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-genkeypair",
@@ -103,7 +103,7 @@ class OpenSearchConnectionTest {
                 store.toString())
             .redirectErrorStream(true)
             .start();
-    assertThat(made.waitFor()).as(new String(made.getInputStream().readAllBytes())).isZero();
+    assertThat(created.waitFor()).as(new String(created.getInputStream().readAllBytes())).isZero();
     KeyStore keys = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(store)) {
       keys.load(in, SECRET.toCharArray());

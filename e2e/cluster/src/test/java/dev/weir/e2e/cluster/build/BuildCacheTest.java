@@ -25,10 +25,10 @@ class BuildCacheTest {
   @Test
   void shouldBuildOnceForConcurrentCallers() throws Exception {
     AtomicInteger builds = new AtomicInteger();
-    List<Future<Path>> answers = new ArrayList<>();
+    List<Future<Path>> responses = new ArrayList<>();
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
       for (int i = 0; i < 4; i++) {
-        answers.add(
+        responses.add(
             threads.submit(
                 () ->
                     new BuildCache(folder)
@@ -42,8 +42,8 @@ class BuildCacheTest {
       }
     }
 
-    for (Future<Path> answer : answers) {
-      assertThat(answer.get().resolve("file")).hasContent("build 1");
+    for (Future<Path> response : responses) {
+      assertThat(response.get().resolve("file")).hasContent("build 1");
     }
   }
 
@@ -63,7 +63,7 @@ class BuildCacheTest {
     Path newest = entry(cache, "thing", 4);
 
     assertThat(List.of(entries.getFirst(), other, newest))
-        .allSatisfy(kept -> assertThat(kept).exists());
+        .allSatisfy(retained -> assertThat(retained).exists());
     assertThat(entries.subList(1, 4)).allSatisfy(gone -> assertThat(gone).doesNotExist());
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A trust manager that trusts the CAs of a TLS identity, which it fetches again for each handshake.
  * Thread-safe.
  */
-final class ComponentTrustManager extends X509ExtendedTrustManager {
+final class ReloadingTrust extends X509ExtendedTrustManager {
   private final Supplier<TlsIdentity> identity;
   private final AtomicReference<@Nullable Delegate> delegate = new AtomicReference<>();
 
@@ -27,7 +27,7 @@ final class ComponentTrustManager extends X509ExtendedTrustManager {
   private record Delegate(
       List<X509Certificate> caCertificates, X509ExtendedTrustManager trustManager) {}
 
-  ComponentTrustManager(Supplier<TlsIdentity> identity) {
+  ReloadingTrust(Supplier<TlsIdentity> identity) {
     this.identity = identity;
   }
 

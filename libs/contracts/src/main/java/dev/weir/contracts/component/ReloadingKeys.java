@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * be rotated at any time: existing connections are unaffected and new ones use the new identity.
  * Thread-safe.
  */
-public final class ComponentKeyManager extends X509ExtendedKeyManager {
+public final class ReloadingKeys extends X509ExtendedKeyManager {
   private final Supplier<? extends @Nullable TlsIdentity> identity;
   private final AtomicReference<@Nullable Identities> identities = new AtomicReference<>();
 
@@ -37,7 +37,7 @@ public final class ComponentKeyManager extends X509ExtendedKeyManager {
    * @param identity called for each handshake and must not block; the handshake fails if it returns
    *     null
    */
-  public ComponentKeyManager(Supplier<? extends @Nullable TlsIdentity> identity) {
+  public ReloadingKeys(Supplier<? extends @Nullable TlsIdentity> identity) {
     this.identity = identity;
   }
 
