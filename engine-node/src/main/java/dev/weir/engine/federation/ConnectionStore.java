@@ -22,8 +22,8 @@ public final class ConnectionStore {
   private static final String KEY_PREFIX = "connections/";
   private static final String KEY_SUFFIX = ".json";
 
-  /** Maximum number of connections that are listed. */
-  private static final int CONNECTIONS_MAX = 1_000;
+  /** The largest page that the object store lists. */
+  private static final int PAGE_OBJECTS = 1_000;
 
   private final ObjectStore store;
 
@@ -60,13 +60,17 @@ public final class ConnectionStore {
   public List<ConnectionSettings> list() {
     List<ConnectionSettings> all = new ArrayList<>();
     try {
-      for (ObjectInfo object : store.list(KEY_PREFIX, "", CONNECTIONS_MAX)) {
-        String key = object.key();
-        if (key.endsWith(KEY_SUFFIX)) {
-          find(key.substring(KEY_PREFIX.length(), key.length() - KEY_SUFFIX.length()))
-              .ifPresent(all::add);
+      List<ObjectInfo> page = List.of();
+      do {
+        page = store.list(KEY_PREFIX, page.isEmpty() ? "" : page.getLast().key(), PAGE_OBJECTS);
+        for (ObjectInfo object : page) {
+          String key = object.key();
+          if (key.endsWith(KEY_SUFFIX)) {
+            find(key.substring(KEY_PREFIX.length(), key.length() - KEY_SUFFIX.length()))
+                .ifPresent(all::add);
+          }
         }
-      }
+      } while (page.size() == PAGE_OBJECTS);
       return all;
     } catch (IOException e) {
       throw StorageFailures.toWeirException("listing the connections", e);
