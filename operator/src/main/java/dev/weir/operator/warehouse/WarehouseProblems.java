@@ -20,7 +20,7 @@ public final class WarehouseProblems {
   public static Optional<String> find(Warehouse warehouse, KubernetesClient client) {
     WarehouseNames names = WarehouseNames.of(warehouse);
     List<StatefulSet> live =
-        Stream.of(names.meta(), names.storage(), names.database())
+        Stream.of(names.meta(), names.storage(), names.database(), names.redis(), names.search())
             .map(
                 name ->
                     client

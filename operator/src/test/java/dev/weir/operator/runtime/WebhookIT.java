@@ -275,6 +275,22 @@ class WebhookIT {
   }
 
   @Test
+  void shouldRejectASmallerVolumeOfManagedRedis() throws Exception {
+    // Given
+    startOperatorAndServe();
+    var warehouse = client.resources(Warehouse.class).inNamespace(namespace).withName("local");
+    String patch = "{\"spec\":{\"redis\":{\"managed\":{\"size\":\"%s\"}}}}";
+    warehouse.patch(MERGE, patch.formatted("2Gi"));
+    var redis = client.apps().statefulSets().inNamespace(namespace).withName("local-redis");
+    Eventually.holds(() -> assertThat(redis.get()).isNotNull());
+
+    // Then
+    assertThat(denial(() -> warehouse.dryRun().patch(MERGE, patch.formatted("1Gi"))))
+        .startsWith("spec.redis.managed.size: ")
+        .contains("cannot shrink to 1Gi");
+  }
+
+  @Test
   void shouldWarnOfEachUnimplementedField() throws Exception {
     startOperator(webhook.config());
     webhook.awaitActive();
