@@ -33,8 +33,9 @@ class ExamplesTest {
     for (Path file : files) {
       String text = Files.readString(file);
       if (!WEIR.matcher(text).find()) {
-        continue; // A third-party resource, such as Flux's. ExamplesIT in the operator module
-                  // validates it against that tool's schema.
+        // A third-party resource, such as Flux's. ExamplesIT in the operator module validates it
+        // against that tool's schema.
+        continue;
       }
       for (ParsedResource parsed :
           ResourceParser.parse(EXAMPLES.relativize(file).toString(), text)) {

@@ -90,8 +90,8 @@ final class MySqlDialect implements DatabaseDialect {
       properties.setProperty("sslMode", "trust");
     } else {
       properties.setProperty("sslMode", "disable");
-      properties.setProperty(
-          "allowPublicKeyRetrieval", "true"); // needed for MySQL 8 password authentication
+      // Needed for MySQL 8 password authentication.
+      properties.setProperty("allowPublicKeyRetrieval", "true");
     }
     Configuration server = Configuration.parse("jdbc:mariadb://" + address + "/", properties);
     // The database name is not put in the URL, where it could inject options.
@@ -223,10 +223,9 @@ final class MySqlDialect implements DatabaseDialect {
                   ? readExpression(column)
                   : "CONVERT(" + readExpression(column) + " USING utf8mb4)";
       case UUID ->
-          comparison == Comparison.EQUAL
-              ? readExpression(column)
-              : null; // UUIDs sort differently in the database. A YEAR is converted to a number, or
-      // 70 would be compared as 1970.
+          // UUIDs sort differently in the database.
+          comparison == Comparison.EQUAL ? readExpression(column) : null;
+      // A YEAR is converted to a number, or 70 would be compared as 1970.
       case INTEGER ->
           column.source().equals("year")
               ? number(quote(column.name()), "0")

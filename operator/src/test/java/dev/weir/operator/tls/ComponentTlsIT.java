@@ -239,9 +239,8 @@ class ComponentTlsIT {
     // Remove the old CA.
     mountAll(second, second);
     Eventually.holds(() -> assertRejected(service(0), client(first, second), NAME));
-    assertResponds(
-        old); // Uses an existing connection. The member restarted below is reached over new
-    // connections.
+    // Uses an existing connection. The member restarted below is reached over new connections.
+    assertResponds(old);
     nodes.remove(1).close();
     start(1);
     assertWrites("after");
