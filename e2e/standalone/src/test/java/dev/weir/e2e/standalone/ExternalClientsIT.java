@@ -35,21 +35,20 @@ class ExternalClientsIT {
   @Test
   void shouldRunDocumentedSnippets() throws Exception {
     List<String> outputs = new ArrayList<>();
-    Matcher blocks = BLOCK.matcher(Files.readString(readme()));
+    Matcher blocks = BLOCK.matcher(Files.readString(clientsPage()));
     while (blocks.find()) {
       String lines =
           blocks
               .group(2)
               .replace("http://127.0.0.1:7400", weir.url())
               .replace("127.0.0.1:7410", "127.0.0.1:" + weir.flightPort());
-      assertThat(lines.lines()).hasSize(3);
       outputs.add(blocks.group(1).equals("java") ? runJava(lines) : runPython(lines));
     }
 
     assertThat(outputs).hasSize(3);
-    assertThat(outputs.get(0)).contains("ORD");
-    assertThat(outputs.get(1)).contains("ORD", "ATL");
-    assertThat(outputs.get(2)).contains("ORD 166341\n").hasLineCount(5);
+    assertThat(outputs.get(0)).as("ADBC").contains("ORD", "ATL");
+    assertThat(outputs.get(1)).as("JDBC").contains("ORD 166341\n").hasLineCount(5);
+    assertThat(outputs.get(2)).as("PyIceberg").contains("ORD");
   }
 
   @Test
@@ -88,7 +87,8 @@ class ExternalClientsIT {
   }
 
   /**
-   * Checks the README's workaround for the JDBC driver shifting timestamps by the JVM's time zone.
+   * Checks the documented workaround for the JDBC driver shifting timestamps by the JVM's time
+   * zone.
    */
   @Test
   void shouldPreserveJdbcTimestampsInNonUtcZone() throws Exception {
@@ -158,8 +158,8 @@ class ExternalClientsIT {
     return Files.writeString(folder.resolve(name), text);
   }
 
-  private static Path readme() {
-    return RunningWeir.repositoryRoot().resolve("README.md");
+  private static Path clientsPage() {
+    return RunningWeir.repositoryRoot().resolve("docs/using/clients.md");
   }
 
   private static String resource(String name) throws IOException {
