@@ -74,7 +74,7 @@ class ContentAppliersTest {
   }
 
   private List<ParsedResource> add(String example) throws IOException {
-    Path file = Path.of("../examples").resolve(example);
+    Path file = Path.of("../../examples").resolve(example);
     List<ParsedResource> all = ResourceParser.parse(example, Files.readString(file));
     for (ParsedResource parsed : all) {
       parsed.resource().getMetadata().setGeneration(1L);

@@ -38,7 +38,7 @@ class SqlScriptTest {
    * identically.
    */
   static String[] singleStatements() throws IOException {
-    Path file = Path.of("../web/ui/src/features/console/singleStatements.json");
+    Path file = Path.of("../../web/ui/src/features/console/singleStatements.json");
     return new ObjectMapper().readValue(file.toFile(), String[].class);
   }
 
