@@ -10,6 +10,8 @@
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-core</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <!-- Outside Quarkus, SmallRye generates the implementation of ServerConfig at run time. -->
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><scope>test</scope></dependency>
   </dependencies>

@@ -11,6 +11,8 @@
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <!-- Outside Quarkus, SmallRye generates the implementation of ServerConfig at run time. -->
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>config</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

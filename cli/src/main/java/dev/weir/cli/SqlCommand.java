@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
       "  ./weir sql \"SELECT count(*) FROM flights\"",
       "  ./weir sql --format csv -f report.sql > report.csv",
       "  ./weir sql --export flights.parquet \"SELECT * FROM flights\"",
-      "  ./weir sql --async \"CREATE TABLE years AS SELECT * FROM flights\"",
+      "  ./weir sql --async \"INSERT INTO archive SELECT * FROM flights\"",
       "  echo 'SHOW TABLES' | ./weir sql -f -"
     })
 final class SqlCommand implements Callable<Integer> {
