@@ -1,6 +1,6 @@
 // Summarizes the test reports of all modules: failures, skipped tests with their reasons, the slowest classes
-// and the totals. Usage: report.mjs SECONDS, the start of the run in epoch seconds. Exits with 1 if a test
-// failed or no test ran.
+// and the totals. Usage: `report.mjs SECONDS`, where SECONDS is the start time of the test run in epoch
+// seconds. Exits with 1 if a test failed or no test ran.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 
 const SLOWEST = 10;

@@ -22,7 +22,10 @@ import org.slf4j.LoggerFactory;
 public final class AdmissionReviewer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AdmissionReviewer.class);
 
-  /** The timeout of one check. The API server waits five seconds. */
+  /**
+   * The timeout for validating one resource. It must be shorter than the five seconds that the API
+   * server waits for the webhook.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   /** The metric label for requests of unknown kinds. */

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTPS server of the admission webhook. The API server does not authenticate itself, so
- * knowledge of a secret path serves as authentication; this keeps other clients from learning table
- * names from hints. Thread-safe.
+ * The HTTPS server of the admission webhook. The API server sends no credentials, so it is
+ * authenticated by a secret URL path instead. Without authentication, any client could learn table
+ * names from the hints in validation errors. Thread-safe.
  */
 public final class AdmissionServer implements AutoCloseable {
   /** The maximum size of a request, which contains both the old and the new resource. */
@@ -39,7 +39,10 @@ public final class AdmissionServer implements AutoCloseable {
   /** The maximum total size of all requests in progress. */
   static final int ALL_BYTES_MAX = 4 * BODY_BYTES_MAX;
 
-  /** The minimum size charged per request, which limits concurrency to 192 requests. */
+  /**
+   * The minimum number of bytes that a request counts against {@link #ALL_BYTES_MAX}. This limits
+   * the server to 192 concurrent requests.
+   */
   static final int REQUEST_BYTES_MIN = 64 * 1024;
 
   /** The timeout for reading a request body. */
@@ -105,7 +108,9 @@ public final class AdmissionServer implements AutoCloseable {
     } catch (IOException e) {
       LOG.debug("connection lost", e);
     } catch (RuntimeException e) {
-      LOG.error("admission review failed", e); // The API server admits the resource unvalidated.
+      LOG.error(
+          "admission review failed",
+          e); // The webhook fails open: the API server admits the resource without validation.
     }
   }
 
@@ -134,9 +139,9 @@ public final class AdmissionServer implements AutoCloseable {
   }
 
   /**
-   * Responds with a status and no body. Drains the request first, as the server would otherwise do
-   * afterwards: when the response was sent first, one connection in a thousand hung until the
-   * server closed it.
+   * Responds with a status code and no body. Reads the rest of the request before responding: if
+   * the response is sent first, about one connection in a thousand hangs until the server closes
+   * it.
    */
   private static void reject(HttpExchange exchange, int status) throws IOException {
     exchange.getRequestBody().close();
@@ -145,7 +150,9 @@ public final class AdmissionServer implements AutoCloseable {
 
   private static long length(HttpExchange exchange) {
     String given = exchange.getRequestHeaders().getFirst("Content-Length");
-    return given == null ? -1 : Long.parseLong(given.strip()); // already validated by the server
+    return given == null
+        ? -1
+        : Long.parseLong(given.strip()); // the HTTP server has already validated this header
   }
 
   private void review(HttpExchange exchange) throws IOException {

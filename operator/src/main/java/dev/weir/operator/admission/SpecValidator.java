@@ -66,7 +66,8 @@ public final class SpecValidator {
           ComputeProblems.find(cluster, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
       default -> {
         ApplyResult applied = content(resource, object);
-        // The warnings already report the unimplemented fields that block the resource.
+        // Detects a resource that is blocked by an unimplemented field. The admission warnings
+        // already report such fields.
         boolean blocked =
             applied.hasReason(Reason.NOT_YET_SUPPORTED)
                 && UnimplementedField.blocking(resource).isPresent();

@@ -54,8 +54,9 @@ record WebhookKeys(TrustBundle trust, TlsCredential serving, String path) {
   }
 
   /**
-   * Returns renewed keys, or this instance if nothing is due. A new CA signs nothing until it has
-   * propagated, unless there is no valid certificate.
+   * Returns renewed keys, or this instance if no renewal is due. A new CA is used for signing only
+   * after it has had time to reach the API server, or at once if there is no valid serving
+   * certificate.
    */
   WebhookKeys renewed(Set<String> hosts, Instant now) {
     TrustBundle renewedTrust = trust.renewed(NAME, now, CA_LIFETIME);

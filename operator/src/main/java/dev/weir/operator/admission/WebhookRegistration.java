@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the webhook's CA bundle and secret path in its ValidatingWebhookConfiguration. The
- * installation owns the rules and all other fields. Thread-safe.
+ * rules and all other fields come from the Helm chart or install manifest and are left unchanged.
+ * Thread-safe.
  */
 final class WebhookRegistration {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookRegistration.class);

@@ -13,10 +13,10 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /**
- * Detects whether a live object has drifted from its desired state. The API server adds defaults,
- * so the two are never equal. Instead, the live object must contain every desired field and the
- * hash of the last applied state; without the hash, a field that is no longer desired would never
- * be removed.
+ * Detects whether a live Kubernetes object has drifted from its desired state. The two are never
+ * equal, because the API server adds defaults. A live object is therefore up to date if it contains
+ * every desired field and carries the hash of the desired state. The hash detects fields that are
+ * no longer desired and must be removed.
  */
 final class Drift {
   static final String HASH = "weir.dev/applied-hash";
@@ -34,7 +34,8 @@ final class Drift {
               .getBytes(StandardCharsets.UTF_8);
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 16);
     } catch (com.fasterxml.jackson.core.JsonProcessingException | NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // neither failure depends on the object
+      throw new IllegalStateException(
+          e); // serialization and hashing do not fail for any valid object
     }
   }
 
@@ -67,8 +68,9 @@ final class Drift {
   }
 
   /**
-   * Compares scalars as strings, so that numeric types do not matter, and then as quantities, which
-   * the API server normalizes.
+   * Returns whether two scalars are equal as strings or as Kubernetes quantities. String comparison
+   * ignores the numeric type. Quantity comparison is needed because the API server normalizes
+   * values, such as 1000m to 1.
    */
   private static boolean sameScalar(String live, String desired) {
     if (live.equals(desired)) {

@@ -108,7 +108,7 @@ public final class ObjectApplier {
       return live;
     }
     LOG.info(
-        "apply kind={} namespace={} name={} new={}",
+        "applying object kind={} namespace={} name={} new={}",
         desired.getKind(),
         desired.getMetadata().getNamespace(),
         desired.getMetadata().getName(),
@@ -142,7 +142,8 @@ public final class ObjectApplier {
         return;
       }
       LOG.info(
-          "delete kind={} namespace={} name={} reason=NotWanted",
+          "deleting an object that is no longer desired: kind={} namespace={} name={} "
+              + "reason=NotWanted",
           object.getKind(),
           object.getMetadata().getNamespace(),
           object.getMetadata().getName());
@@ -161,13 +162,15 @@ public final class ObjectApplier {
   }
 
   /**
-   * Deletes a StatefulSet but retains its volumes, regardless of the owner's deletion policy: no
-   * longer using a service does not imply that its data may be deleted. Scales to zero first, then
-   * deletes the set and orphans its claims.
+   * Deletes a StatefulSet but retains its volumes, regardless of the owner's deletion policy. A
+   * user who stops using a service has not asked for its data to be deleted. Scales the set to zero
+   * first, then deletes it and orphans its claims.
    */
   private void deleteRetainingVolumes(StatefulSet set) {
     if (set.getSpec().getReplicas() != 0) {
-      LOG.info("stop name={} reason=NotWanted", set.getMetadata().getName());
+      LOG.info(
+          "scaling a StatefulSet to zero before deleting it: name={} reason=NotWanted",
+          set.getMetadata().getName());
       client.resource(set).patch(MERGE, "{\"spec\":{\"replicas\":0}}");
       metrics.recordWrite(set.getKind(), "apply");
       return;
@@ -178,7 +181,8 @@ public final class ObjectApplier {
             && (set.getStatus().getReplicas() == null || set.getStatus().getReplicas() == 0);
     if (stopped) {
       LOG.info(
-          "delete name={} reason=NotWanted, retaining its volumes", set.getMetadata().getName());
+          "deleting a StatefulSet but retaining its volumes: name={} reason=NotWanted",
+          set.getMetadata().getName());
       var unused = client.resource(set).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
       metrics.recordWrite(set.getKind(), "delete");
     }

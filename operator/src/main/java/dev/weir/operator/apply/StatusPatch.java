@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a resource's status if it differs from the stored status.
  *
- * <p>JOSDK filters out the events caused by its own writes, and with them the event of a concurrent
- * change made during a status write (java-operator-sdk issue 3398). The response to the write
- * reveals such a change, so the resource is then reconciled again immediately.
+ * <p>The Java Operator SDK ignores the watch events that its own writes cause. If a user changes
+ * the resource during a status write, that event is lost too (java-operator-sdk issue 3398). This
+ * class detects such a change in the response to the write and reconciles the resource again
+ * immediately.
  */
 public final class StatusPatch {
   private StatusPatch() {}

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Records condition transitions as Kubernetes events: when reconciliation starts, finishes, is
- * paused or is blocked, and when readiness changes. The status shows only the latest state.
+ * paused or is blocked, and when readiness changes. The events provide a history, whereas the
+ * status shows only the latest state.
  */
 public final class TransitionRecorder {
   private static final Set<String> WARNING_REASONS =

@@ -30,8 +30,8 @@ public final class Watches {
         InformerEventSourceConfiguration.from(type, owner)
             .withNamespacesInheritedFromController()
             .withLabelSelector(Labels.watch(HasMetadata.getKind(owner)))
-            // Map by label rather than owner reference, because objects that outlive their owner
-            // have none.
+            // Find the owner by label, because objects that outlive their owner have no owner
+            // reference.
             .withSecondaryToPrimaryMapper(
                 object ->
                     Set.of(

@@ -12,7 +12,10 @@ import dev.weir.operator.apply.Labels;
  * @param name the Warehouse's name
  */
 public record WarehouseNames(String namespace, String name) {
-  /** The component label value of meta. The constants that follow name the other components. */
+  /**
+   * The value of the component label on the objects of the meta service. The following constants
+   * are the values for the other components.
+   */
   public static final String META = "meta";
 
   public static final String GATEWAY = "gateway";
@@ -26,10 +29,13 @@ public record WarehouseNames(String namespace, String name) {
   /** The name of a pod's data volume, which is also the prefix of its claim names. */
   public static final String DATA = "data";
 
-  /** The component of a ComputeCluster's nodes. */
+  /** The value of the component label on the nodes of a ComputeCluster. */
   public static final String COMPUTE = "compute";
 
-  /** The operator, which calls the components and therefore also has a certificate. */
+  /**
+   * The component name of the operator. The operator calls the other components, so it has its own
+   * certificate.
+   */
   public static final String OPERATOR = "operator";
 
   public static final int STORAGE_PORT = 9000;
@@ -49,7 +55,10 @@ public record WarehouseNames(String namespace, String name) {
     return new Labels("Warehouse", name, name);
   }
 
-  /** Returns the name of the meta StatefulSet and of the Service for its ready members. */
+  /**
+   * Returns the name of the meta StatefulSet, which is also the name of the Service that routes to
+   * its ready pods.
+   */
   public String meta() {
     return name + "-meta";
   }

@@ -46,7 +46,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reconciles ComputeClusters: dereference, validate, build, apply, status. */
+/**
+ * Reconciles ComputeClusters: resolves their references, validates the spec, builds and applies the
+ * desired objects, and writes the status.
+ */
 @ControllerConfiguration(name = "computecluster", fieldManager = Labels.OPERATOR)
 public final class ComputeClusterReconciler implements Reconciler<ComputeCluster> {
   private static final List<Class<? extends HasMetadata>> OWNED_TYPES =
@@ -55,7 +58,10 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
   /** The requeue delay while a StatefulSet is being recreated with a new volume claim template. */
   private static final Duration DISK_CHANGE_DELAY = Duration.ofSeconds(1);
 
-  /** Refreshes the query counts of an idle cluster, and keeps its gateways' streams open. */
+  /**
+   * The reconcile interval of an idle cluster. Each reconcile refreshes the query counts in the
+   * status and keeps the demand streams from the gateways open.
+   */
   private static final Duration IDLE_POLL = Duration.ofSeconds(30);
 
   private final OperatorConfig config;
@@ -159,7 +165,10 @@ public final class ComputeClusterReconciler implements Reconciler<ComputeCluster
         context, status.applied(nodes, scaling, reported), requeueDelay(scaling, reported));
   }
 
-  /** Rising demand triggers a reconcile; falling demand has to be polled. */
+  /**
+   * Returns the delay until the next reconcile. Polling is needed because only rising query demand
+   * triggers a reconcile; falling demand does not.
+   */
   private static Duration requeueDelay(@Nullable ScalingResult scaling, AggregateDemand reported) {
     Duration poll = reported.activeQueries() > 0 ? Autoscaler.SAMPLE_PERIOD : IDLE_POLL;
     return scaling != null && scaling.requeueAfter().compareTo(poll) < 0

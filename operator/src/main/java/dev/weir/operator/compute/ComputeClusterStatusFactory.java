@@ -188,8 +188,9 @@ final class ComputeClusterStatusFactory {
   }
 
   /**
-   * Returns the time of the last query. It is derived from unsynchronized clocks at one-second
-   * resolution, so a nearby value is treated as unchanged.
+   * Returns the time of the cluster's last query. The time is computed from unsynchronized clocks
+   * and varies slightly between reconciles, so the stored value is kept if the new value is close
+   * to it.
    */
   private @Nullable String lastQueryTime(@Nullable AggregateDemand demand) {
     String known = before == null ? null : before.lastQueryTime();

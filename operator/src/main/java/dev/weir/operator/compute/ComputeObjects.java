@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class ComputeObjects {
   private static final PodDefaults DEFAULTS = new PodDefaults("1", "4Gi");
 
-  /** The share of the disk that caches data files. The rest is for query spill. */
+  /** The fraction of a node's disk that caches data files. Queries spill to the rest. */
   private static final BigDecimal CACHE_SHARE = new BigDecimal("0.7");
 
   /** The termination grace period, in which running queries can finish. */

@@ -23,7 +23,10 @@ public final class DemandEvents extends AbstractEventSource<AggregateDemand, Com
     }
   }
 
-  /** Returns nothing: the autoscaler reads demand directly from the feed. */
+  /**
+   * Returns an empty set, because the autoscaler reads the demand directly from the {@code
+   * DemandFeed}.
+   */
   @Override
   public Set<AggregateDemand> getSecondaryResources(ComputeCluster cluster) {
     return Set.of();

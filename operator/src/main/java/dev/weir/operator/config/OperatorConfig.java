@@ -148,7 +148,7 @@ public record OperatorConfig(
         return address;
       }
     } catch (URISyntaxException e) {
-      // Reported below as an invalid URL.
+      // The exception below reports the invalid URL.
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
@@ -166,7 +166,7 @@ public record OperatorConfig(
         return seconds;
       }
     } catch (NumberFormatException e) {
-      // Reported below, like an out-of-range value.
+      // The exception below reports both non-numeric and out-of-range values.
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,

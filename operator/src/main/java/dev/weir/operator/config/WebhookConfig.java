@@ -53,7 +53,7 @@ public record WebhookConfig(String host, int port, @Nullable URI url) {
         return port;
       }
     } catch (NumberFormatException e) {
-      // Reported below, like an out-of-range value.
+      // The exception below reports both non-numeric and out-of-range values.
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
@@ -68,7 +68,7 @@ public record WebhookConfig(String host, int port, @Nullable URI url) {
         return url;
       }
     } catch (URISyntaxException e) {
-      // Reported below as an invalid URL.
+      // The exception below reports the invalid URL.
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,

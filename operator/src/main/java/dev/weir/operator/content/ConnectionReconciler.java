@@ -23,8 +23,9 @@ public final class ConnectionReconciler
   }
 
   /**
-   * Publishes the Connection's credentials, then reconciles it. Pods see the mounted Secret after a
-   * delay; until then the status reports it as missing.
+   * Copies the Connection's credentials into the Secret that pods mount, then reconciles the
+   * Connection. Kubernetes updates mounted Secrets with a delay, and until then the status reports
+   * the Secret as missing.
    */
   @Override
   public UpdateControl<Connection> reconcile(Connection resource, Context<Connection> context) {

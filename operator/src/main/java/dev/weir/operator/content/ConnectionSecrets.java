@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Distributes the credentials of Connections to gateways and compute nodes, and to no other pods.
  * All credentials are in one mounted Secret, so adding a Connection restarts no pod. Each
- * Connection owns its entries through server-side apply.
+ * Connection owns its keys of that Secret through server-side apply.
  */
 final class ConnectionSecrets {
   private static final String[] KEYS = {"username", "password", "ca.crt"};
 
   private ConnectionSecrets() {}
 
-  /** Applies a Connection's entries if they are missing or outdated. */
+  /** Writes a Connection's credentials to the shared Secret if they are missing or outdated. */
   static void sync(KubernetesClient client, Connection connection, Warehouse warehouse) {
     var ref = connection.getSpec().secretRef();
     String namespace = connection.namespaceOrDefault();
@@ -44,7 +44,7 @@ final class ConnectionSecrets {
     }
   }
 
-  /** Removes a Connection's entries. */
+  /** Removes a Connection's credentials from the shared Secret. */
   static void remove(KubernetesClient client, Connection connection, Warehouse warehouse) {
     Secret empty = desired(connection, warehouse, null);
     if (client.resource(empty).get() != null) {

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Applies content resources to the Warehouse that they reference. The reconcilers apply them, and
- * the webhook uses the same pipeline as a dry run. Thread-safe.
+ * Applies content resources, such as Tables and Dashboards, to the Warehouse that they reference.
+ * The reconcilers use it to apply resources, and the admission webhook uses it for dry runs.
+ * Thread-safe.
  */
 public final class ContentPipeline {
   /** The annotation in which {@code kubectl apply} stores a copy of the resource. */
@@ -105,7 +106,7 @@ public final class ContentPipeline {
     return apis.of(warehouse);
   }
 
-  /** Returns the appliers for a Warehouse. */
+  /** Returns the appliers that write content resources to a Warehouse. */
   ContentAppliers appliers(Warehouse warehouse) {
     return new ContentAppliers(apis.of(warehouse), lookup(warehouse));
   }

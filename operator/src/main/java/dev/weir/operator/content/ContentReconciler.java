@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The base reconciler for content kinds; the appliers hold the kind-specific logic. A finalizer
- * remains until the resource's objects are deleted from its Warehouse, or the Warehouse itself is
- * deleted.
+ * The base reconciler for content resources, such as Tables and Dashboards. The kind-specific logic
+ * is in {@code ContentAppliers}. A resource keeps its finalizer until its objects are deleted from
+ * its Warehouse, or the Warehouse itself is deleted.
  */
 abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends WeirStatus>
     implements Reconciler<R>, Cleaner<R> {
@@ -85,8 +85,8 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
               interim -> StatusPatch.interim(context, resource, interim, empty));
     }
     T status = statusType.cast(applied.status());
-    // Keep polling after these failures too: a poll that hits a restarting Warehouse can cause
-    // them, and the next poll recovers.
+    // Also keep polling after ApplyFailed and PermissionDenied. A restarting Warehouse can cause
+    // both temporarily, and the next poll then clears them.
     boolean polled =
         applied.isReady()
             || applied.hasReason(Reason.APPLY_FAILED)

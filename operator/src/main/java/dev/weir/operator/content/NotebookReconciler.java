@@ -22,7 +22,10 @@ public final class NotebookReconciler
 
   private final FailedRuns failedRuns;
 
-  /** Reaches Warehouses through {@code apis}, and exports failed runs to {@code failedRuns}. */
+  /**
+   * @param apis provides the REST clients of Warehouses
+   * @param failedRuns the metric that reports Notebooks whose last run failed
+   */
   public NotebookReconciler(WarehouseApis apis, FailedRuns failedRuns) {
     super(apis, NotebookStatus.class, NotebookSpec::warehouseRef, Notebook::new);
     this.failedRuns = failedRuns;

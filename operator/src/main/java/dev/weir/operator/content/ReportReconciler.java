@@ -20,7 +20,10 @@ public final class ReportReconciler extends ContentReconciler<Report, ReportSpec
 
   private final FailedRuns failedRuns;
 
-  /** Reaches Warehouses through {@code apis}, and exports failed runs to {@code failedRuns}. */
+  /**
+   * @param apis provides the REST clients of Warehouses
+   * @param failedRuns the metric that reports Reports whose last run failed
+   */
   public ReportReconciler(WarehouseApis apis, FailedRuns failedRuns) {
     super(apis, ReportStatus.class, ReportSpec::warehouseRef, Report::new);
     this.failedRuns = failedRuns;

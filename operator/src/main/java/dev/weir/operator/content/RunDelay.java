@@ -5,14 +5,20 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the delay before polling for the last run of a report or notebook, which no watch
- * reports.
+ * Computes when the operator next polls the Warehouse for the last run of a report or notebook.
+ * Polling is needed because runs cause no Kubernetes watch event.
  */
 final class RunDelay {
-  /** Most runs finish within this time; a later poll picks up longer ones. */
+  /**
+   * The delay between a scheduled start and the poll for its result. Most runs finish within this
+   * time; a later poll finds the longer ones.
+   */
   private static final Duration TYPICAL_RUN = Duration.ofSeconds(5);
 
-  /** Bounds the delay for long runs and for runs that a load or a user starts. */
+  /**
+   * The maximum delay between polls. It limits how late the status shows long runs, and unscheduled
+   * runs that a data load or a user started.
+   */
   private static final Duration MAX = Duration.ofSeconds(30);
 
   private RunDelay() {}

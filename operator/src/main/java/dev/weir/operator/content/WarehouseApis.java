@@ -64,8 +64,8 @@ public final class WarehouseApis implements AutoCloseable {
     WarehouseNames names = key.names();
     AtomicReference<TlsIdentity> identity = new AtomicReference<>();
     boolean tls = "https".equals(key.address().getScheme());
-    // Each request fetches the token before it connects, so the TLS identity is refreshed along
-    // with it.
+    // Refresh the TLS identity together with the token. This is early enough, because each request
+    // reads the token before it connects.
     CachedToken token =
         new CachedToken(
             () -> {

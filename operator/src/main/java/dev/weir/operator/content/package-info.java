@@ -1,5 +1,6 @@
 /**
- * Reconciles content resources into their Warehouse, using the same appliers as standalone mode.
+ * Applies content resources, such as Tables and Dashboards, to their Warehouse. Shares the apply
+ * logic with standalone mode.
  */
 @NullMarked
 package dev.weir.operator.content;

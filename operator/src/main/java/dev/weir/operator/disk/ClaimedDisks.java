@@ -52,7 +52,10 @@ public record ClaimedDisks(String path, String set, PersistentVolumeClaim desire
     return Optional.empty();
   }
 
-  /** Returns whether the template is smaller than desired or lacks a desired annotation. */
+  /**
+   * Returns whether a volume claim template requests less than the desired size or lacks a desired
+   * annotation.
+   */
   boolean differ(PersistentVolumeClaim template) {
     return areLarger(template)
         || !annotations(template).entrySet().containsAll(annotations().entrySet());

@@ -19,10 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Expands the volumes of running pods, and adds current annotations to claims created by earlier
- * versions. Kubernetes allows these changes on a claim but not on a claim template, so the claims
- * are patched and the StatefulSet is deleted with its pods orphaned; the recreated set adopts them.
- * If interrupted at any point, the next reconcile resumes.
+ * Expands the volumes of running pods, and adds missing annotations to claims that earlier releases
+ * created.
+ *
+ * <p>Kubernetes allows these changes on a claim but not on a StatefulSet's claim template. The
+ * claims are therefore patched, and the StatefulSet is deleted without its pods and recreated. The
+ * new StatefulSet adopts the running pods. If the change is interrupted, the next reconcile resumes
+ * it.
  */
 public final class DiskChange {
   private static final Logger LOG = LoggerFactory.getLogger(DiskChange.class);
@@ -46,7 +49,7 @@ public final class DiskChange {
       }
       boolean deleting = live.getMetadata().getDeletionTimestamp() != null;
       if (!deleting && disks.differ(ClaimedDisks.template(live))) {
-        LOG.info("updating volumes of={} size={}", disks.set(), disks.size());
+        LOG.info("updating the volumes of a StatefulSet: of={} size={}", disks.set(), disks.size());
         change(client, disks, live);
         deleting = true;
       }
@@ -69,8 +72,8 @@ public final class DiskChange {
       }
     }
     var unused = client.resource(live).withPropagationPolicy(DeletionPropagation.ORPHAN).delete();
-    // Unbound claims hold no data. Delete them only now, because the old StatefulSet would recreate
-    // them unchanged.
+    // Delete the unbound claims, which hold no data. This must follow the deletion of the old
+    // StatefulSet, which would recreate them from its old template.
     unbound.forEach(Resource::delete);
   }
 

@@ -59,7 +59,7 @@ public final class InstallManifest {
               watched ->
                   objects.addAll(
                       namespacedRbac(NAME, watched, namespace, Permissions.inWatchedNamespaces())));
-      if (settings.webhook()) { // disabling the webhook also opts out of all ClusterRoles
+      if (settings.webhook()) { // an installation without the webhook creates no ClusterRoles
         objects.addAll(
             clusterRbac(FINALIZERS + "-" + namespace, namespace, Permissions.ofFinalizers()));
       }

@@ -22,9 +22,9 @@ public final class Permissions {
   private Permissions() {}
 
   /**
-   * Returns the cluster-wide rules for removing finalizers, needed even if only some namespaces are
-   * watched. A terminating namespace loses its Role first, but is not deleted until the finalizers
-   * of its content are removed.
+   * Returns the cluster-wide rules for removing finalizers. They are needed even if only some
+   * namespaces are watched: deleting a namespace deletes the operator's Role in it first, and the
+   * deletion cannot finish until the operator has removed its finalizers.
    */
   public static List<PolicyRule> ofFinalizers() {
     List<String> content =
@@ -44,21 +44,24 @@ public final class Permissions {
         Arrays.stream(Kind.values()).filter(kind -> !kind.isContent()).map(Kind::plural).toList();
     return List.of(
         rule(ApiGroup.NAME, with(ALL, "/status"), List.of("patch")),
-        // To set the initial replica count of a cluster.
+        // Needed to set the initial replica count of a ComputeCluster.
         rule(ApiGroup.NAME, List.of(Kind.COMPUTE_CLUSTER.plural() + "/scale"), List.of("update")),
-        // To set blockOwnerDeletion on owner references, in clusters that enforce this permission.
+        // Needed to set blockOwnerDeletion on owner references, in Kubernetes clusters that enforce
+        // this permission.
         rule(ApiGroup.NAME, with(owners, "/finalizers"), List.of("update")),
-        // No delete: the data that a Secret gives access to may outlive its Warehouse.
+        // The operator may not delete these objects, because a Secret can hold the credentials for
+        // data that outlives its Warehouse.
         rule("", List.of("configmaps", "secrets"), MANAGE),
-        // To set the pod deletion cost, which selects the pods to remove on scale-down.
+        // Needed to set the pod deletion cost, which selects the pods to remove on scale-down.
         rule("", List.of("pods"), List.of("get", "list", "patch")),
-        // To expand volumes, and to delete those of members removed from the meta group.
+        // Needed to expand volumes, and to delete the volumes of pods that left the meta Raft
+        // group.
         rule("", List.of("persistentvolumeclaims"), List.of("get", "patch", "delete")),
         rule("", List.of("services"), MANAGE_AND_DELETE),
         rule("apps", List.of("deployments", "statefulsets"), MANAGE_AND_DELETE),
         rule("networking.k8s.io", List.of("ingresses", "networkpolicies"), MANAGE_AND_DELETE),
         rule("policy", List.of("poddisruptionbudgets"), MANAGE_AND_DELETE),
-        // For Warehouses that reference a cert-manager issuer.
+        // Needed for Warehouses that reference a cert-manager issuer.
         rule("cert-manager.io", List.of("certificates"), List.of("get", "create", "patch")),
         rule("events.k8s.io", List.of("events"), List.of("create")));
   }

@@ -8,13 +8,16 @@ public final class MemberDisks {
   private MemberDisks() {}
 
   /**
-   * Deletes the claims of pods that were removed from the group and are about to be deleted. They
-   * must not return with their old state: two of them would remember a group of three and form a
-   * majority of it. Kubernetes retains a claim until its pod is gone, so deleting the claims first
-   * is safe even if the operator stops in between.
+   * Deletes the volume claims of meta pods that have left the Raft group and are about to be
+   * deleted.
    *
-   * @param from the ordinal of the first such pod
-   * @param to the ordinal after the last; nothing is deleted unless it is greater than {@code from}
+   * <p>These pods must not return with their old state: two of them could form a majority of the
+   * former three-member group. Deleting the claims before the pods is safe even if the operator
+   * stops in between, because Kubernetes retains a claim until its pod is gone.
+   *
+   * @param from the ordinal of the first removed pod
+   * @param to the ordinal after the last removed pod; nothing is deleted unless it is greater than
+   *     {@code from}
    */
   public static void release(KubernetesClient client, WarehouseNames names, int from, int to) {
     for (int ordinal = from; ordinal < to; ordinal++) {

@@ -49,8 +49,8 @@ public final class MetaGroupClient {
 
   /**
    * Returns the statuses of the pods with ordinals below {@code count}, omitting those that do not
-   * respond. If none responds, tries once more: the first calls of a freshly started operator on a
-   * busy node may time out, which must not be reported as an outage.
+   * respond. Tries once more if no pod responds, because the first calls of a newly started
+   * operator can time out on a busy node, and that is not an outage.
    *
    * @param credentials the operator's credentials
    */
@@ -98,7 +98,8 @@ public final class MetaGroupClient {
               new HashSet<>(status.getPeerIdsList()),
               status.getTerm()));
     } catch (ExecutionException e) {
-      LOG.debug("no response from pod={}", names.metaPod(ordinal), e);
+      LOG.debug(
+          "no response from a meta pod to the status request: pod={}", names.metaPod(ordinal), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -133,7 +134,7 @@ public final class MetaGroupClient {
             .build();
     try {
       LOG.info(
-          "change members namespace={} warehouse={} members={}",
+          "changing the members of the meta group: namespace={} warehouse={} members={}",
           names.namespace(),
           names.name(),
           ordinals);
@@ -174,11 +175,13 @@ public final class MetaGroupClient {
       return true;
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        // Meta runs an earlier release, whose gateways read the cluster names from a ConfigMap.
+        // The meta service runs an earlier release without this RPC. No retry is needed, because
+        // gateways of that release read the cluster names from a ConfigMap.
         return true;
       }
       LOG.warn(
-          "cannot store settings namespace={} warehouse={} status={}",
+          "cannot store the Warehouse settings in the meta service: namespace={} "
+              + "warehouse={} status={}",
           names.namespace(),
           names.name(),
           e.getStatus());

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Exports one series for each Report or Notebook whose last run failed. It reads the informers'
- * caches at each scrape, so that a series ends with its resource. Thread-safe.
+ * Exports one Prometheus time series for each Report or Notebook whose last run failed. Each scrape
+ * reads the informer caches, so the series of a deleted resource disappears. Thread-safe.
  */
 public final class FailedRuns extends Collector {
   private final Map<String, Supplier<Stream<? extends WeirResource<?, ?>>>> kinds =
@@ -21,14 +21,18 @@ public final class FailedRuns extends Collector {
 
   FailedRuns() {}
 
-  /** Exports the resources of a kind from now on. Their cache must be started. */
+  /**
+   * Includes the resources of a kind in all later scrapes. The informer behind {@code resources}
+   * must already be started.
+   */
   public void track(String kind, Supplier<Stream<? extends WeirResource<?, ?>>> resources) {
     kinds.put(kind, resources);
   }
 
   @Override
   public List<MetricFamilySamples> collect() {
-    // Prometheus already uses the label "namespace" for the operator's own namespace.
+    // The label is named resource_namespace, because Prometheus uses "namespace" for the operator's
+    // own namespace.
     GaugeMetricFamily failed =
         new GaugeMetricFamily(
             "weir_operator_last_run_failed",

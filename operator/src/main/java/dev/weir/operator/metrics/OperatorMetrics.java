@@ -72,8 +72,9 @@ public final class OperatorMetrics implements Metrics {
   }
 
   /**
-   * Decrements the queue gauge. This callback follows every submission, whereas the start callback
-   * is skipped if the resource was deleted in the meantime.
+   * Decrements the gauge of queued reconciles. This is done here because the SDK calls this method
+   * for every submitted reconcile, but skips the start callback if the resource was deleted while
+   * queued.
    */
   @Override
   public void reconciliationFinished(

@@ -15,10 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Claims {
   /**
-   * The annotations for objects that outlive their owner. With label-based tracking, an Argo CD
-   * Application claims every ownerless object that has its name in {@code
-   * app.kubernetes.io/instance}, and prunes those that are not in Git. These annotations make Argo
-   * CD leave the object alone.
+   * The annotations that stop Argo CD from deleting objects that outlive their owner. With
+   * label-based tracking, Argo CD assigns an ownerless object to the Application named in its
+   * {@code app.kubernetes.io/instance} label, and prunes the object if it is not in Git.
    */
   public static final Map<String, String> RETAIN_ANNOTATIONS = outliving();
 

@@ -45,9 +45,10 @@ public final class ComponentPodBuilder {
   private static final long PRE_STOP_SECONDS = 5;
 
   /**
-   * The failure threshold of the readiness probe. Probes respond late on an overloaded node, and
-   * removing the only pod from its Service would turn slow responses into an outage. Terminating
-   * pods and pods on lost nodes are removed regardless of this threshold.
+   * The number of failed readiness probes after which a pod is unready. It is high because probes
+   * respond late on an overloaded node, and removing the only pod from its Service would turn slow
+   * responses into an outage. Terminating pods and pods on lost nodes are removed regardless of
+   * this threshold.
    */
   private static final int READINESS_FAILURE_THRESHOLD = 5;
 
@@ -161,7 +162,10 @@ public final class ComponentPodBuilder {
       String volume, String path, String secret, Map<String, String> files, boolean optional) {
     List<KeyToPath> items =
         files.entrySet().stream()
-            .sorted(Map.Entry.comparingByKey()) // deterministic order for any map type
+            .sorted(
+                Map.Entry
+                    .comparingByKey()) // sorted, so that the pod template does not depend on the
+                                       // map's iteration order
             .map(file -> new KeyToPath(file.getKey(), null, file.getValue()))
             .toList();
     volumes.add(
@@ -254,9 +258,10 @@ public final class ComponentPodBuilder {
   }
 
   /**
-   * Prefers zones and nodes that have no other pod with these labels. Uses anti-affinity rather
-   * than topology spread constraints, because a zone constraint excludes nodes without a zone
-   * label, and any constraint disables the cluster's default constraints.
+   * Makes the scheduler prefer zones and nodes that have no other pod with these labels. Uses
+   * anti-affinity, because topology spread constraints have two drawbacks: a zone constraint
+   * excludes nodes without a zone label, and any constraint disables the cluster's default
+   * constraints.
    */
   public ComponentPodBuilder spreadFrom(Map<String, String> others) {
     this.affinity =

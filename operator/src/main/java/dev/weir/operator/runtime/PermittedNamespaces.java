@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watched namespaces in which the operator has RBAC permissions. A deleted namespace has lost
- * its Role, so its informers would never sync, and startup waits for all informers. Determined
- * once; the process must restart to watch a different set. Thread-safe.
+ * The watched namespaces in which the operator has RBAC permissions. Other namespaces, such as
+ * deleted ones, must be skipped: their informers would never sync and would block startup. The set
+ * is determined once, so the process must restart when it changes. Thread-safe.
  */
 final class PermittedNamespaces implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PermittedNamespaces.class);
@@ -65,22 +65,26 @@ final class PermittedNamespaces implements AutoCloseable {
   }
 
   /**
-   * Falls back to all watched namespaces if none is permitted. No other namespace is blocked in
-   * that case, and the informers start once permissions exist.
+   * Returns the permitted namespaces, or all watched namespaces if none is permitted or the check
+   * fails. If none is permitted, waiting delays no usable namespace, and the informers start as
+   * soon as the permissions are granted.
    */
   private Set<String> orAll(Supplier<Set<String>> request) {
     try {
       Set<String> permitted = request.get();
       if (permitted.size() < watched.size()) {
         LOG.error(
-            "namespaces.forbidden: the operator has permissions only in {} of the "
-                + "watched namespaces {}; upgrade the Helm release to grant them",
+            "the operator has permissions only in {} of the watched namespaces {}; "
+                + "upgrade the Helm release to grant the missing permissions",
             permitted,
             watched);
       }
       return permitted.isEmpty() ? watched : permitted;
     } catch (KubernetesClientException e) {
-      LOG.warn("namespaces.unknown: cannot check the operator's permissions", e);
+      LOG.warn(
+          "cannot check the operator's permissions; assuming that all watched namespaces "
+              + "are permitted",
+          e);
       return watched;
     }
   }
@@ -90,7 +94,9 @@ final class PermittedNamespaces implements AutoCloseable {
       Set<String> now = withSecrets();
       if (!now.isEmpty() && !now.equals(ofOwners)) {
         LOG.warn(
-            "namespaces.changed: the permitted namespaces are now {} instead of {}", now, ofOwners);
+            "the namespaces in which the operator has permissions are now {} instead of" + " {}",
+            now,
+            ofOwners);
         onChange.run();
       }
     } catch (KubernetesClientException e) {
@@ -99,7 +105,8 @@ final class PermittedNamespaces implements AutoCloseable {
   }
 
   /**
-   * Returns the namespaces in which Secrets can be listed, which only the namespace's Role permits.
+   * Returns the namespaces in which the operator may list Secrets. Only a namespace's own Role
+   * grants this, so it shows that the Role exists.
    */
   private Set<String> withSecrets() {
     return permitted("", "secrets");

@@ -7,9 +7,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The thread pool for reconciles. On shutdown, JOSDK clears its caches before it waits for running
- * reconciles, which would then find no objects and act as if none had been created. This pool is
- * therefore shut down before JOSDK.
+ * The thread pool for reconciles. It must be shut down before the Java Operator SDK, because the
+ * SDK clears its caches before it waits for running reconciles. Those reconciles would find empty
+ * caches and act as if no objects had been created.
  */
 final class ReconcileThreads {
   private final ThreadPoolExecutor threads;

@@ -64,8 +64,8 @@ public final class WeirOperator implements AutoCloseable {
   private static final Duration RESYNC = Duration.ofMinutes(10);
 
   /**
-   * The maximum reconciles of one resource per period. Demand can change faster than the operator
-   * can react.
+   * The maximum number of reconciles of one resource per rate limit period. The limit is needed
+   * because query demand can change faster than the operator can react.
    */
   private static final int RATE_MAX = 10;
 
@@ -75,9 +75,9 @@ public final class WeirOperator implements AutoCloseable {
   private static final int THREADS = 16;
 
   /**
-   * The cache sync timeout. Initial lists are slow on a busy node and a restart would be no faster,
-   * so they are retried. Longer than the startup probe allows, because nothing may be reconciled
-   * from a partial cache.
+   * How long startup waits for the informer caches to sync. Initial list requests are slow on a
+   * busy node, and restarting would not make them faster. The timeout exceeds that of the startup
+   * probe, so that the operator never reconciles from a partial cache.
    */
   private static final Duration FILL_TIMEOUT = Duration.ofHours(1);
 
@@ -236,7 +236,10 @@ public final class WeirOperator implements AutoCloseable {
    */
   private void watchEnded(SharedIndexInformer<?> informer, @Nullable Throwable failure) {
     if (failure != null && informer.hasSynced()) {
-      LOG.error("watch.ended of={}", informer.getApiTypeClass().getSimpleName(), failure);
+      LOG.error(
+          "the watch on a resource type failed permanently: of={}",
+          informer.getApiTypeClass().getSimpleName(),
+          failure);
       stopLeading();
     }
   }
@@ -247,7 +250,9 @@ public final class WeirOperator implements AutoCloseable {
    */
   private void stopLeading() {
     if (!closing) {
-      LOG.error("lease.lost: this operator can no longer act as the leader and is exiting");
+      LOG.error(
+          "this operator lost its leader lease or a watch, can no longer act as the leader "
+              + "and is exiting");
       onLeaseLost.run();
     }
   }

@@ -25,7 +25,10 @@ public final class Autoscaler {
 
   private static final Duration IDLE_POLL = Duration.ofSeconds(30);
 
-  /** How long a busy cluster's query counts stay in its status; limits the rate of writes. */
+  /**
+   * The interval at which the query counts in a busy cluster's status are updated. It limits the
+   * rate of status writes.
+   */
   public static final Duration SAMPLE_PERIOD = Duration.ofSeconds(5);
 
   private static final int CLUSTERS_MAX = 10_000;
@@ -151,7 +154,7 @@ public final class Autoscaler {
               desired,
               ordered);
     } catch (WeirException e) {
-      // Without meta, there is no way to know whether a node is idle.
+      // Block a scale-down, because only the meta service knows whether a node is idle.
       return desired < current ? "meta is unavailable: " + e.getMessage() : null;
     }
     state.mayBeDraining = !plan.draining().isEmpty();

@@ -23,7 +23,7 @@ public final class DemandFeed implements AutoCloseable {
   /** The interval at which added, removed and disconnected gateways are detected. */
   private static final long REFRESH_MILLIS = 1_000;
 
-  /** The time after which a Warehouse whose demand is not read is no longer tracked. */
+  /** The feed stops tracking a Warehouse if its demand has not been read for this long. */
   private static final long EXPIRY_NANOS = TimeUnit.MINUTES.toNanos(30);
 
   private final ComponentAddresses addresses;
@@ -72,9 +72,10 @@ public final class DemandFeed implements AutoCloseable {
           feed.follow(addresses.gateways(names), () -> credentialsProvider.apply(names));
         }
       } catch (RuntimeException e) {
-        // Retried on the next refresh.
+        // The next refresh tries to open the streams again.
         LOG.debug(
-            "cannot refresh demand streams namespace={} warehouse={}",
+            "cannot refresh the query demand streams from the gateways: namespace={} "
+                + "warehouse={}",
             names.namespace(),
             names.name(),
             e);

@@ -13,8 +13,8 @@ import java.util.List;
  */
 record DrainPlan(List<ComputeNode> draining, boolean drained) {
   /**
-   * The time after the start of a drain from which a node's report is reliable. Gateways refresh
-   * the node list every second and nodes report their query count every two to three seconds, so an
+   * How long a node must have been draining before its reported query count can be trusted.
+   * Gateways refresh the node list every second and nodes report every two to three seconds, so an
    * earlier report may miss a query.
    */
   static final long SETTLED_MILLIS = 2_500;

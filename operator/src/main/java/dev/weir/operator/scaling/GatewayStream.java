@@ -21,8 +21,8 @@ final class GatewayStream implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayStream.class);
 
   /**
-   * The silence after which the stream is considered broken: three missed reports, at one report
-   * every two seconds.
+   * The stream is considered broken after this long without a report. A gateway reports every two
+   * seconds, so this is three missed reports.
    */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(6);
 
@@ -69,7 +69,7 @@ final class GatewayStream implements AutoCloseable {
 
       @Override
       public void onError(Throwable failure) {
-        LOG.debug("demand stream failed gateway={}", gateway, failure);
+        LOG.debug("the query demand stream from a gateway failed: gateway={}", gateway, failure);
         ended = true;
       }
 

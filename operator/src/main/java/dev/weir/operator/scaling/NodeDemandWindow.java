@@ -18,8 +18,8 @@ final class NodeDemandWindow {
   }
 
   /**
-   * Records the current need. Earlier samples that are not larger can never be the maximum and are
-   * dropped, so the history holds at most one sample per node count.
+   * Records the number of nodes that the cluster needs now. Earlier samples that are not larger can
+   * never be the maximum and are dropped, so the history holds at most one sample per node count.
    *
    * @param nanos a monotonic clock reading
    */

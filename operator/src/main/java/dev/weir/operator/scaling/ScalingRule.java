@@ -37,10 +37,11 @@ final class ScalingRule {
       Autoscaling settings, int current, AggregateDemand demand, @Nullable Integer peak) {
     int needed = bounded(settings, needed(settings, demand));
     if (current < settings.min()) {
-      return new Decision(Math.max(needed, settings.min()), "min is " + settings.min());
+      return new Decision(
+          Math.max(needed, settings.min()), "the autoscaling min is " + settings.min());
     }
     if (current > settings.max()) {
-      return new Decision(settings.max(), "max is " + settings.max());
+      return new Decision(settings.max(), "the autoscaling max is " + settings.max());
     }
     if (needed > current) {
       return new Decision(needed, describeDemand(settings, demand));

@@ -21,8 +21,8 @@ import java.util.stream.StreamSupport;
  */
 public final class WorkerScaler {
   /**
-   * A worker with a free slot takes a job immediately, so a longer wait indicates a lack of
-   * capacity.
+   * A job that is queued for longer than this shows that more workers are needed, because a worker
+   * with spare capacity starts a job immediately.
    */
   private static final long WAIT_MILLIS_MAX = 10_000;
 

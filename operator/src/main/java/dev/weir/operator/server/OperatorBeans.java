@@ -33,8 +33,8 @@ public class OperatorBeans {
           OperatorBeans::halt);
 
   /**
-   * Halts immediately: a graceful shutdown would wait for reconciles that this process may no
-   * longer run.
+   * Halts the JVM immediately. A graceful shutdown would let running reconciles finish, although
+   * another replica may already be the leader.
    */
   private static void halt() {
     Runtime.getRuntime().halt(LEASE_LOST);

@@ -142,7 +142,10 @@ public final class CertificateAuthority {
     };
   }
 
-  /** Builds the name with a builder, so that special characters are not parsed as DN syntax. */
+  /**
+   * Returns an X.500 name with this common name. Uses a builder, so that special characters are not
+   * parsed as distinguished name syntax.
+   */
   private static X500Name commonName(String name) {
     return new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
   }

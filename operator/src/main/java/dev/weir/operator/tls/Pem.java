@@ -30,7 +30,8 @@ public final class Pem {
     try {
       return block("CERTIFICATE", certificate.getEncoded());
     } catch (CertificateEncodingException e) {
-      throw new IllegalStateException(e); // the certificate was built or parsed from this encoding
+      throw new IllegalStateException(
+          e); // cannot happen: a certificate that was built or parsed is always encodable
     }
   }
 

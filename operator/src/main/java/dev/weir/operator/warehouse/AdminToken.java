@@ -9,8 +9,8 @@ public final class AdminToken {
   private AdminToken() {}
 
   /**
-   * Returns the Secret key that the spec references, or that of the Secret that the operator
-   * generates.
+   * Returns the Secret name and key of the token: the reference in the spec if there is one,
+   * otherwise the Secret that the operator generates.
    */
   public static SecretKeyRef of(Warehouse warehouse) {
     SecretKeyRef given = warehouse.getSpec().auth().adminTokenSecretRef();

@@ -16,7 +16,7 @@ final class CertManagerRequests {
   private CertManagerRequests() {}
 
   /**
-   * Applies a Certificate for each holder.
+   * Applies a cert-manager Certificate for each component that needs one.
    *
    * @param observed the observed Secrets
    * @return the problems that block creating the components; empty once every Secret exists

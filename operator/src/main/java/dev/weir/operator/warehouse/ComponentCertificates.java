@@ -112,7 +112,7 @@ final class ComponentCertificates {
             Pem.write(trust.ca().self().key())));
   }
 
-  /** Returns the data of a holder's Secret. */
+  /** Returns the data of the TLS Secret of the component {@code holder}. */
   Map<String, String> entries(String holder, TrustBundle trust) {
     TlsCredential credential =
         currentCredential(holder)
@@ -149,14 +149,17 @@ final class ComponentCertificates {
         LIFETIME);
   }
 
-  /** Returns whether the holder accepts connections. All holders act as clients. */
+  /**
+   * Returns whether the component {@code holder} accepts TLS connections. Every component also acts
+   * as a client.
+   */
   static boolean isServer(String holder) {
     return !holder.equals(WarehouseNames.OPERATOR);
   }
 
   /**
-   * Returns the DNS names in a holder's certificate, which clients verify even when they connect by
-   * IP address.
+   * Returns the DNS names in the certificate of the component {@code holder}. Clients verify these
+   * names even when they connect by IP address.
    */
   static Set<String> hosts(WarehouseNames names, String holder) {
     return switch (holder) {

@@ -14,14 +14,14 @@ import java.util.Map;
  * Builds the Ingress that exposes the web app and the Iceberg REST catalog. Has no side effects.
  */
 final class IngressObjects {
-  // Contour requires these annotations to enable the features; other ingress controllers ignore
-  // them.
+  // The Contour ingress controller needs these annotations for WebSockets and long responses. Other
+  // controllers ignore them.
   private static final String WEBSOCKET_ROUTES = "projectcontour.io/websocket-routes";
   private static final String REDIRECT_TO_TLS = "ingress.kubernetes.io/force-ssl-redirect";
 
   /**
-   * By default, Contour aborts responses after 15 s, such as queries that wait for nodes and event
-   * streams.
+   * Overrides Contour's 15 s response timeout, which would abort event streams and queries that
+   * wait for compute nodes.
    */
   private static final String RESPONSE_TIMEOUT = "projectcontour.io/response-timeout";
 
@@ -30,7 +30,10 @@ final class IngressObjects {
 
   private static final String LIVE = "/api/v1/live";
 
-  /** The path of the Iceberg REST catalog. PyIceberg, Trino and Spark request its version 1. */
+  /**
+   * The path of the Iceberg REST catalog. Clients such as PyIceberg, Trino and Spark append {@code
+   * /v1} to it.
+   */
   private static final String CATALOG = "/iceberg";
 
   private static final String ICEBERG = CATALOG + "/v1";

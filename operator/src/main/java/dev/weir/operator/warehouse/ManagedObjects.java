@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Builds the objects of managed services: the object store and database unless external ones are
- * specified, and Redis and OpenSearch on request. Has no side effects.
+ * Builds the objects of the services that the operator runs for a Warehouse. These are the object
+ * store and the database, unless the spec names external ones, and Redis and OpenSearch if the spec
+ * enables them. Has no side effects.
  */
 final class ManagedObjects {
   private static final PodDefaults STORAGE = new PodDefaults("100m", "512Mi");
@@ -29,7 +30,7 @@ final class ManagedObjects {
   private static final String SEARCH_HOME = "/usr/share/opensearch";
   private static final String SEARCH_SETTINGS = "/tmp/settings";
 
-  /** The only user that can read the configuration in the OpenSearch image. */
+  /** The UID of the only user that can read the configuration files in the OpenSearch image. */
   private static final long SEARCH_USER = 1_000;
 
   private ManagedObjects() {}
@@ -51,7 +52,8 @@ final class ManagedObjects {
             // MinIO creates a certificate directory in its home directory.
             .environment("HOME", "/tmp")
             .claimedVolume(WarehouseNames.DATA, STORAGE_FOLDER)
-            // MinIO treats a directory that exists on every volume as a bucket.
+            // Create the bucket as a directory: MinIO treats a directory that exists on every
+            // volume as a bucket.
             .initContainer(
                 "bucket", "mkdir", "-p", STORAGE_FOLDER + "/" + WarehouseNames.MANAGED_NAME)
             .port("s3", WarehouseNames.STORAGE_PORT)

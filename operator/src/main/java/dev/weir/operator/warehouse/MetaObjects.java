@@ -18,12 +18,12 @@ import java.util.Map;
  */
 final class MetaObjects {
   /**
-   * All components depend on meta, so it needs enough CPU share when it runs next to a compute
-   * node.
+   * The default resources of a meta pod. All components depend on meta, so its CPU request must be
+   * high enough that a compute node on the same machine cannot starve it.
    */
   private static final PodDefaults DEFAULTS = new PodDefaults("500m", "768Mi");
 
-  /** Long enough to transfer leadership and close the Raft log. */
+  /** The termination grace period, long enough to transfer leadership and close the Raft log. */
   private static final long GRACE_SECONDS = 30;
 
   private MetaObjects() {}
@@ -52,8 +52,8 @@ final class MetaObjects {
   }
 
   /**
-   * Builds the ConfigMap that names the group's founder. It is separate from the pod template, so
-   * changing it restarts no pod.
+   * Builds the ConfigMap that names the pod that bootstraps the Raft group. The name is not in the
+   * pod template, so changing it restarts no pod.
    */
   private static HasMetadata group(WarehouseModel model) {
     WarehouseNames names = model.names();
@@ -86,7 +86,7 @@ final class MetaObjects {
             .spreadFrom(selector);
     WeirPods.mountAdminToken(pod, model);
     model.storage().addTo(pod);
-    // Meta needs the metadata DB for the audit entries of Iceberg REST.
+    // The meta service writes the audit log of the Iceberg REST catalog to the metadata DB.
     DatabaseSettings.of(model.warehouse()).addTo(pod);
     return new StatefulSetBuilder()
         .withMetadata(model.metadata(WarehouseNames.META, names.meta()))

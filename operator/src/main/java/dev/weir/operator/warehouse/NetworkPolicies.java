@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Builds the NetworkPolicies that restrict access to internal ports, which trust their callers.
- * Client-facing ports authenticate with user tokens and are left to the cluster's own policies:
- * web, Iceberg REST, and all gateway ports except the internal one. Has no side effects.
+ * Client-facing ports are not restricted here, because they require user tokens. They are the web
+ * port, the Iceberg REST port, and all gateway ports except the internal one. Has no side effects.
  */
 public final class NetworkPolicies {
   private NetworkPolicies() {}

@@ -24,13 +24,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restarts the pods that hold a generated credential which has since been replaced.
+ * Restarts pods after a generated Secret that they read at startup has been replaced.
  *
- * <p>A workload's own annotations record a fingerprint of each such Secret. Its pod template
- * changes only when a recorded fingerprint does, so that adopting a workload without fingerprints
- * restarts nothing. Certificates are not covered, because pods reload them. Neither are the
- * database password and the administrator's token: they are also stored with the data, and a
- * restart would not make a new value valid.
+ * <p>Each workload records a fingerprint of these Secrets in its annotations. The pod template
+ * changes only when a recorded fingerprint changes, so a workload that has no fingerprints yet is
+ * not restarted.
+ *
+ * <p>Certificates are excluded, because pods reload them. The database password and the
+ * administrator's token are excluded too: they are also stored with the data, so a restart would
+ * not make a new value valid.
  */
 public final class SecretRestarts {
   /** The pod template annotation whose change triggers a rollout. */
@@ -82,7 +84,8 @@ public final class SecretRestarts {
     boolean replaced = false;
     for (String secret : secretsOf(template)) {
       String before = recorded.get(FINGERPRINT + secret);
-      // A missing Secret keeps its fingerprint, against which its replacement is compared.
+      // If the Secret is missing, keep its old fingerprint, so that a recreated Secret is detected
+      // as a change.
       String now = fingerprints.getOrDefault(secret, before);
       if (now != null) {
         current.put(FINGERPRINT + secret, now);

@@ -22,15 +22,21 @@ final class StatelessComponentObjects {
   private static final PodDefaults GATEWAY = new PodDefaults("250m", "1536Mi");
 
   /**
-   * CPU is shared in proportion to requests; with a smaller request, web would starve next to a
-   * starting compute node.
+   * The default resources of a web pod. CPU is shared in proportion to requests, so with a smaller
+   * request a starting compute node on the same machine would starve the web pod.
    */
   private static final PodDefaults WEB = new PodDefaults("250m", "768Mi");
 
-  /** The concurrent jobs of a worker. Higher than for a web server, which also serves users. */
+  /**
+   * The number of jobs that a worker runs concurrently. A web server runs fewer, because it also
+   * serves users.
+   */
   private static final String JOBS_PER_WORKER = "4";
 
-  /** The drain time, plus the preStop delay before it and the shutdown time after it. */
+  /**
+   * The termination grace period of a gateway: the time to drain its queries, plus the preStop
+   * delay and the time to shut down.
+   */
   private static final long GATEWAY_GRACE_SECONDS = PodEnvironment.GATEWAY_DRAIN_SECONDS + 30;
 
   private static final long WEB_GRACE_SECONDS = PodEnvironment.WEB_DRAIN_SECONDS + 20;
@@ -57,8 +63,9 @@ final class StatelessComponentObjects {
     DatabaseSettings.of(model.warehouse()).addTo(pod);
     WeirPods.mountConnections(pod, model.warehouse());
     List<HasMetadata> objects = new ArrayList<>();
-    // Gateways read the clusters from meta. These names serve images of earlier releases, and
-    // gateways that start before the settings are stored.
+    // Gateways normally read the cluster names from the meta service. This ConfigMap is the
+    // fallback for gateways of earlier releases, and for gateways that start before the names are
+    // stored there.
     objects.add(
         new ConfigMapBuilder()
             .withMetadata(model.metadata(WarehouseNames.GATEWAY, names.clusters()))
@@ -136,7 +143,8 @@ final class StatelessComponentObjects {
     RedisPodSettings.addTo(pod, model.warehouse());
     SearchPodSettings.addTo(pod, model.warehouse());
     ReportPodSettings.addTo(pod, model.spec());
-    // The catalog pages list a table's files from its metadata in the object store.
+    // The web pods need object store access, because the catalog pages read a table's file list
+    // from its Iceberg metadata.
     return model.storage().addTo(pod);
   }
 
@@ -158,7 +166,8 @@ final class StatelessComponentObjects {
       objects.add(Services.clusterIp(model.metadata(component, name), selector, ports));
     }
     if (replicas > 1) {
-      // For a single replica, a disruption budget would only block node drains.
+      // Only replicated components get a disruption budget. With a single replica it would only
+      // block node drains.
       objects.add(DisruptionBudgets.oneAtATime(model.metadata(component, name), selector));
     }
     objects.add(

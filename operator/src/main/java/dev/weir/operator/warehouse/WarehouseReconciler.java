@@ -54,7 +54,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reconciles Warehouses: dereference, validate, build, apply, status. */
+/**
+ * Reconciles Warehouses: resolves their references, validates the spec, builds and applies the
+ * desired objects, and writes the status.
+ */
 @ControllerConfiguration(name = "warehouse", fieldManager = Labels.OPERATOR)
 public final class WarehouseReconciler implements Reconciler<Warehouse> {
   private static final List<Class<? extends HasMetadata>> OWNED_TYPES =
@@ -71,7 +74,10 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
   /** The polling interval while the meta group is changing. No watch reports its state. */
   private static final Duration GROUP_CHANGING_POLL = Duration.ofSeconds(2);
 
-  /** The polling interval for a settled meta group. A volume can be lost without a pod restart. */
+  /**
+   * The polling interval while the meta group has its desired members. Polling continues because a
+   * member can lose its volume without a pod restart, which no watch reports.
+   */
   private static final Duration GROUP_SETTLED_POLL = Duration.ofSeconds(30);
 
   /** The polling interval for missing user-provided Secrets, which are not watched. */
@@ -225,9 +231,9 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
   }
 
   /**
-   * Returns the current number of meta replicas. While the StatefulSet is being recreated, uses the
-   * count in the status, so that the set does not come back with fewer pods than the group has
-   * members.
+   * Returns the current number of meta replicas. While the StatefulSet is being recreated, returns
+   * the count in the status, so that the new StatefulSet has a pod for every member of the Raft
+   * group.
    */
   private static int metaReplicas(Warehouse warehouse, ObservedObjects observed) {
     return observed

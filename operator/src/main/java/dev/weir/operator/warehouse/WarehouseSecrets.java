@@ -119,8 +119,9 @@ final class WarehouseSecrets {
   }
 
   /**
-   * Creates a Secret or fills an empty one. A Secret is empty if its metadata was applied just
-   * after the garbage collector deleted it along with a previous Warehouse of the same name.
+   * Creates a Secret or fills an empty one. An empty Secret can result from recreating a Warehouse
+   * under the same name: the garbage collector deletes the old Secret, and the operator then
+   * applies only its metadata.
    */
   private static Secret write(KubernetesClient client, Secret fresh, @Nullable Secret empty) {
     try {
@@ -140,7 +141,9 @@ final class WarehouseSecrets {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
         throw e;
       }
-      return client.resource(fresh).require(); // the informer's cache lags
+      return client
+          .resource(fresh)
+          .require(); // the Secret exists but is not in the informer cache yet
     }
   }
 

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * once, each with an example. Has no side effects.
  */
 final class WarehouseValidation {
-  /** Leaves room for the suffixes of derived object names, which are limited to 63 characters. */
+  /**
+   * The maximum length of a Warehouse name. It leaves room for the suffixes of derived object
+   * names, which are limited to 63 characters.
+   */
   private static final int NAME_MAX = 40;
 
   private static final Pattern NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");

@@ -56,7 +56,8 @@ public final class WeirPods {
   }
 
   /**
-   * Returns the holder of the certificate that a role presents. Workers use the web certificate.
+   * Returns the component whose certificate a server role presents. Workers use the web
+   * certificate.
    */
   private static String holder(String role) {
     return role.equals(WarehouseNames.WORKER) ? WarehouseNames.WEB : role;
@@ -67,8 +68,8 @@ public final class WeirPods {
   }
 
   /**
-   * Mounts the credentials of external databases, which follow changes to Connections without a
-   * restart.
+   * Mounts the Secret with the credentials of external databases. Changes to Connections reach the
+   * mounted files without a pod restart.
    */
   public static void mountConnections(ComponentPodBuilder pod, Warehouse warehouse) {
     ComponentPodBuilder unused =

@@ -1,6 +1,7 @@
 /**
- * Reconciles Warehouses: dereference, validate, build, apply, status. Only the reconciler and its
- * lookups call the API server; validation and building are pure functions.
+ * Reconciles Warehouses: resolves their references, validates the spec, builds and applies the
+ * desired objects, and writes the status. Only the reconciler and its lookups call the API server;
+ * validation and building are pure functions.
  */
 @NullMarked
 package dev.weir.operator.warehouse;
