@@ -6,16 +6,16 @@ import java.util.regex.Pattern;
 /** Formats CSV fields as specified by RFC 4180. */
 final class CsvFields {
   /**
-   * Matches strings that a CSV reader could mistake for a comment or a separator line, or strip of
-   * quotes and whitespace.
+   * Matches strings that must be quoted. Without quotes, a CSV reader could mistake them for a
+   * comment or a separator line, or strip their leading or trailing apostrophes and whitespace.
    */
   private static final Pattern AMBIGUOUS = Pattern.compile("(?s)['#\\s].*|.*['\\s]|[-=_+|*:]+");
 
   private CsvFields() {}
 
   /**
-   * Formats a value as a field. Null is empty; strings are quoted when necessary, and the empty
-   * string always is.
+   * Formats a value as a CSV field. Null becomes an empty field. A string is quoted only when
+   * necessary; an empty string is always quoted, to distinguish it from null.
    */
   static String field(JsonNode value) {
     if (value.isNull()) {

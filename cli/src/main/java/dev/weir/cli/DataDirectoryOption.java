@@ -11,8 +11,8 @@ class DataDirectoryOption {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Data directory (default: WEIR_DATA, else ${sys:weir.data.default:-.weir "
-              + "beside the launcher}).")
+          "Data directory (default: the WEIR_DATA environment variable, else "
+              + "${sys:weir.data.default:-.weir beside the launcher}).")
   @Nullable Path data;
 
   DataDirectory folder() {

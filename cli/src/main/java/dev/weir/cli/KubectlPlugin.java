@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 final class KubectlPlugin {
   private KubectlPlugin() {}
 
-  /** The local end of the port-forward, which is valid only while this command runs. */
+  /**
+   * Returns the local URL that kubectl forwards to the server in the cluster. The URL is valid only
+   * while this command runs.
+   */
   static @Nullable String url() {
     return System.getenv("WEIR_PLUGIN_URL");
   }

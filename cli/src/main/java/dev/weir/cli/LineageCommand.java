@@ -21,9 +21,9 @@ import picocli.CommandLine.Parameters;
     footer = {"", "  ./weir lineage flights", "  ./weir lineage sales.orders --depth 1"})
 final class LineageCommand implements Callable<Integer> {
   enum Format {
-    /** Human-readable trees. */
+    /** Prints the lineage as human-readable trees. */
     text,
-    /** The server's responses, unchanged. */
+    /** Prints the server's JSON responses unchanged. */
     json
   }
 
@@ -31,7 +31,9 @@ final class LineageCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "TABLE",
-      description = "NAMESPACE.TABLE, or TABLE in the namespace default.")
+      description =
+          "The table, as NAMESPACE.TABLE. A name without a namespace refers to the "
+              + "namespace 'default'.")
   String table;
 
   @Option(

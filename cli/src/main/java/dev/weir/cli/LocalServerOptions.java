@@ -3,8 +3,8 @@ package dev.weir.cli;
 import picocli.CommandLine.Option;
 
 /**
- * The options of commands that start, stop or check the local server and so take only a data
- * directory.
+ * The options of commands that start, stop or check the local server. These commands take a data
+ * directory but no server URL.
  */
 final class LocalServerOptions extends DataDirectoryOption {
   /** Accepts and ignores {@code --url}, for compatibility with existing scripts. */

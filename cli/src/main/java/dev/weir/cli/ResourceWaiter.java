@@ -25,8 +25,8 @@ final class ResourceWaiter {
       List<JsonNode> pending = inPhase(items, "Pending");
       inPhase(items, "Ready").forEach(item -> print(item, printed));
       if (pending.isEmpty()) {
-        // Report failures only now: a resource may fail temporarily while its dependencies are
-        // pending.
+        // Failures are reported only after the wait has ended, because a resource may fail
+        // temporarily while its dependencies are pending.
         List<JsonNode> failed = inPhase(items, "Failed");
         failed.forEach(item -> print(item, printed));
         Terminal.endProgress();

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** The output formats of {@code weir sql}. All except {@link #table} stream results of any size. */
 enum ResultFormat {
-  /** Human-readable aligned columns, truncated at 1,000 rows. */
+  /** Prints human-readable aligned columns. Only the first 1,000 rows are shown. */
   table {
     @Override
     void print(RestClient client, String id, OutputStream out) throws IOException {

@@ -51,8 +51,9 @@ final class RowsDifference {
    *
    * @param old the chart's current result, with {@code columns} and {@code rows}
    * @param now the result after the change
-   * @param keyCandidates the candidate key columns; the shortest unique prefix is used
-   * @param displayed the columns that the chart displays; empty to compare all
+   * @param keyCandidates columns that may identify a row; rows are matched by the fewest leading
+   *     columns that are unique together
+   * @param displayed the columns that the chart displays; empty to compare all columns
    */
   static String text(
       JsonNode old, JsonNode now, List<String> keyCandidates, List<String> displayed) {
@@ -61,8 +62,8 @@ final class RowsDifference {
   }
 
   /**
-   * Returns the shortest prefix of the columns that uniquely identifies each row, or an empty list
-   * if there is none.
+   * Returns the fewest leading columns of {@code keyCandidates} that together identify each row, or
+   * an empty list if even all of them do not.
    */
   private List<String> keys(List<String> keyCandidates) {
     return IntStream.rangeClosed(1, keyCandidates.size())

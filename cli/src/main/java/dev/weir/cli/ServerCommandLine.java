@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 /** Builds the JVM command lines of the standalone server. */
 final class ServerCommandLine {
   /**
-   * Small limits, because standalone mode shares a workstation. The heap holds plans and pages;
-   * direct memory holds in-flight Arrow batches. The SQL engine allocates its own memory, which the
-   * engine configuration limits.
+   * JVM memory limits. They are small because standalone mode shares a workstation with other
+   * applications. The heap holds query plans and result pages; direct memory holds in-flight Arrow
+   * batches. DuckDB allocates its own memory, which the engine configuration limits.
    */
   private static final List<String> MEMORY =
       List.of(
@@ -29,10 +29,13 @@ final class ServerCommandLine {
           "-XX:+ExitOnOutOfMemoryError");
 
   /**
-   * Restricts C2 compilation to methods that are hot in this process, rather than those that were
-   * hot in the training run, which took half of the CPU time at startup. Measured startup CPU time:
-   * 12 s with the defaults, 6.7 s with these flags, and 5.8 s without C2, which plans over many
-   * files need.
+   * JIT compiler flags that reduce CPU time at startup. By default, the optimizing compiler (C2)
+   * compiles every method that was hot in the training run that created the AOT cache, which takes
+   * half of the startup CPU time. With these flags, C2 compiles only methods that are hot in this
+   * process.
+   *
+   * <p>Measured startup CPU time: 12 s with the defaults, 6.7 s with these flags, and 5.8 s without
+   * C2. C2 stays enabled because planning a query over many files needs it.
    */
   private static final List<String> COMPILER =
       List.of(
@@ -43,7 +46,10 @@ final class ServerCommandLine {
           "-XX:Tier4CompileThreshold=600000",
           "-XX:Tier4BackEdgeThreshold=1600000");
 
-  /** The age after which an unfinished training run is assumed to have been killed. */
+  /**
+   * The age after which an unfinished training run (the process that creates the JVM's AOT cache)
+   * is assumed to have been killed.
+   */
   private static final Duration TRAINING_TIMEOUT = Duration.ofHours(1);
 
   private ServerCommandLine() {}
@@ -71,8 +77,8 @@ final class ServerCommandLine {
 
   /**
    * Returns the command line of a training run, which exercises a server on a temporary directory
-   * and writes the AOT cache atomically. Also creates a marker file that keeps other starts from
-   * training concurrently.
+   * and writes the JVM's AOT cache atomically. Also creates a marker file, which prevents other
+   * {@code weir up} commands from starting a second training run.
    */
   static List<String> trainingLine() throws IOException {
     Path cache = aotCache();
@@ -94,8 +100,8 @@ final class ServerCommandLine {
   }
 
   /**
-   * Returns whether to start a training run. False if the cache exists, the installation is
-   * read-only, or another start is already training.
+   * Returns whether to start a training run to create the JVM's AOT cache. Returns false if the
+   * cache exists, the installation is read-only, or another training run is in progress.
    */
   static boolean canMakeAotCache() throws IOException {
     if (Files.exists(aotCache()) || !Files.isWritable(app())) {
@@ -130,7 +136,10 @@ final class ServerCommandLine {
     }
   }
 
-  /** Returns the marker file that exists during a training run and after a killed one. */
+  /**
+   * Returns the marker file that exists while the JVM's AOT cache is being created. The file is
+   * left behind if that process is killed.
+   */
   private static Path unfinishedCache() {
     Path cache = aotCache();
     return cache.resolveSibling(cache.getFileName() + ".unfinished");

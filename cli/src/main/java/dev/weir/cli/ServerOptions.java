@@ -16,7 +16,8 @@ final class ServerOptions extends DataDirectoryOption {
       names = "--url",
       paramLabel = "URL",
       description =
-          "Connect to the Weir server at this URL instead. The token is read from WEIR_TOKEN.")
+          "Connect to the Weir server at this URL instead of the local server. The "
+              + "token is read from WEIR_TOKEN.")
   @Nullable String url;
 
   /**

@@ -109,8 +109,8 @@ final class ServerProcess {
   }
 
   /**
-   * Creates the JVM's AOT cache for the next start, at the lowest priority, if it does not exist.
-   * {@code WEIR_AOT=off} disables this.
+   * Starts a lowest-priority background process that creates the JVM's AOT cache, which speeds up
+   * the next server start. Does nothing if the cache exists or {@code WEIR_AOT=off} is set.
    */
   void trainInBackground() throws IOException {
     boolean enabled = !"off".equals(System.getenv("WEIR_AOT"));

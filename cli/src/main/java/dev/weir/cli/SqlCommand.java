@@ -80,7 +80,8 @@ final class SqlCommand implements Callable<Integer> {
   @Option(
       names = {"-n", "--namespace"},
       paramLabel = "NAMESPACE",
-      description = "Namespace for unqualified table names (default: default).")
+      description =
+          "Namespace for unqualified table names (default: the namespace named 'default').")
   @Nullable String namespace;
 
   @Option(
@@ -160,7 +161,10 @@ final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  /** Runs a statement to completion and returns its status. Applies USE CLUSTER. */
+  /**
+   * Runs a statement to completion and returns its status. A USE CLUSTER statement selects the
+   * compute cluster for the statements that follow.
+   */
   private JsonNode execute(RestClient client, String sql) {
     JsonNode status = QueryWaiter.await(client, submit(client, sql, false));
     JsonNode error = status.path("error");
@@ -294,9 +298,10 @@ final class SqlCommand implements Callable<Integer> {
   }
 
   /**
-   * Allows a statement to begin with a {@code --} comment, which would otherwise be parsed as an
-   * option. An argument that has a second line, or whitespace after the dashes, cannot be an
-   * option. It is prefixed with a space, which does not change line numbers or errors.
+   * Allows a SQL argument to begin with a {@code --} comment, which picocli would otherwise parse
+   * as an option. An argument is treated as SQL if it has a second line or whitespace after the
+   * dashes. Such an argument is prefixed with a space, which does not change line numbers or
+   * errors.
    */
   static final class LeadingCommentPreprocessor implements IParameterPreprocessor {
     @Override

@@ -35,8 +35,8 @@ final class TextTable {
       numeric[c] = isNumeric(columns.get(c).path("type").asText());
       for (int r = 0; r < rows.size(); r++) {
         String text = text(rows.get(r).get(c));
-        // The last cell of a single row can keep its line breaks, so SHOW CREATE output is printed
-        // as written.
+        // If the result has only one row, its last cell keeps its line breaks, so that SHOW CREATE
+        // output is printed as written.
         boolean keepsLines = rows.size() == 1 && c == count - 1;
         cells[r + 1][c] =
             keepsLines ? text : truncate(text.replace("\n", "⏎").replace("\t", " "), cellWidthMax);

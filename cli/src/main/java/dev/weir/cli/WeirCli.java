@@ -45,8 +45,8 @@ import picocli.CommandLine.ParameterException;
       "  ./weir up -f examples/flights     a warehouse with three million flights and a dashboard",
       "  ./weir sql \"SELECT origin, count(*) FROM flights GROUP BY 1 ORDER BY 2 DESC LIMIT 5\"",
       "",
-      "In a source checkout also: test (all tests), bench (benchmarks), cluster (a "
-          + "local Kubernetes cluster),",
+      "A source checkout also has these commands: test (all tests), bench (benchmarks),"
+          + " cluster (a local Kubernetes cluster),",
       "images (container images), package (an archive for machines without a JDK). Each"
           + " accepts --help.",
       "Completion for bash and zsh: source <(./weir generate-completion)"
@@ -90,8 +90,9 @@ public final class WeirCli {
   }
 
   /**
-   * Adds {@code --help} to every command, including nested subcommands, which the {@code help}
-   * command does not support. Also adapts the examples so that they can be run as printed.
+   * Adds a {@code --help} option to every command, because picocli's {@code help} command does not
+   * support nested subcommands. Also adapts the examples in the help text so that they can be run
+   * as printed.
    */
   private static void addHelpOption(CommandLine line) {
     CommandSpec command = line.getCommandSpec();

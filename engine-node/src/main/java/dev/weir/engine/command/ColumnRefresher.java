@@ -29,16 +29,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Updates the columns of external tables in the catalog before a statement is bound to them.
+ * Updates the columns of external tables in the catalog before a statement is bound to those
+ * tables.
  *
- * <p>This is best effort, so that statements can be described while a database is down. The fetch
- * verifies the columns again and rejects rows with a stale schema. Thread-safe.
+ * <p>Failures are ignored, so that a statement can be described while the external database is
+ * down. This is safe because the columns are checked again when rows are fetched, and rows with a
+ * stale schema are rejected. Thread-safe.
  */
 final class ColumnRefresher {
   private static final Logger LOG = LoggerFactory.getLogger(ColumnRefresher.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** How long a slow connection is skipped, so that not every statement waits for it twice. */
+  /**
+   * How long column refreshes are skipped for a slow external database. Otherwise every statement
+   * would wait for that database twice: for the columns and then for the rows.
+   */
   private static final Duration BACKOFF = Duration.ofSeconds(30);
 
   private static final int SLOW_CONNECTIONS_MAX = 1_000;
@@ -77,7 +82,11 @@ final class ColumnRefresher {
                 () -> ConnectionStatements.put(catalogs.views(service), name, columns));
           } catch (WeirException e) {
             // Usually a concurrent statement has just committed the same columns.
-            LOG.info("connection.refresh_failed table={} code={}", name, e.code());
+            LOG.info(
+                "cannot update the columns of an external table in the catalog: table={} "
+                    + "code={}",
+                name,
+                e.code());
           }
         });
     return !stale.isEmpty();
@@ -103,7 +112,7 @@ final class ColumnRefresher {
       if (Instant.now().plus(TIMEOUT.dividedBy(2)).isAfter(timeout)) {
         slow.put(connection, true);
       }
-      return Map.of(); // the fetch reports the failure
+      return Map.of(); // reported later, when the table's rows are fetched
     }
   }
 

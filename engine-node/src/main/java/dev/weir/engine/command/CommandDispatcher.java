@@ -91,8 +91,9 @@ public final class CommandDispatcher implements CommandRunner {
   @Override
   public List<String> parameterTypes(Command command, QueryContext context) {
     if (command instanceof ConnectionCommand.CreateConnection create) {
-      // A background statement is described before it is queued. Validate the settings now so that
-      // no password reaches the queue.
+      // A background statement passes through here before it is stored in the job queue. Validate
+      // the connection settings now, so that settings that contain a password are rejected and
+      // never stored.
       TableAccess.requireAdmin(context.caller(), create.kind());
       var unused = ConnectionSettings.parse(create.name(), create.settings());
     }
@@ -127,7 +128,10 @@ public final class CommandDispatcher implements CommandRunner {
     }
   }
 
-  /** Runs a write unless an execution with the same write ID has already committed. */
+  /**
+   * Runs a write statement, unless an earlier execution with the same write ID (its idempotency
+   * key) has already committed.
+   */
   private CommandResult runOnce(
       Command write, TableIdentifier table, QueryContext context, Progress progress)
       throws InterruptedException {

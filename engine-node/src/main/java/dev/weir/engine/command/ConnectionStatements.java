@@ -82,7 +82,8 @@ final class ConnectionStatements {
     }
     boolean changed = !settings.equals(existing.orElse(null));
     if (!changed) {
-      // Reconcilers repeat the statement to refresh the list of tables.
+      // The settings are unchanged. This is normal: reconcilers repeat CREATE OR REPLACE CONNECTION
+      // to refresh the list of tables.
       progress.unchanged();
     }
     if (changed && create.orReplace() && hasNoTables(root, context.caller())) {
@@ -155,7 +156,10 @@ final class ConnectionStatements {
         });
   }
 
-  /** Creates or replaces the view of an external table, unless it is up to date. */
+  /**
+   * Creates or replaces the catalog view that represents an external table, unless the view is up
+   * to date.
+   */
   static void put(ViewCatalog views, TableIdentifier name, ExternalTableColumns columns) {
     Schema schema = columns.schema();
     boolean existing = views.viewExists(name);

@@ -143,8 +143,8 @@ public final class DataStatementExecutor implements AutoCloseable {
   }
 
   /**
-   * Returns the executor of VACUUM, which deletes orphan files that are not in any journal of this
-   * node.
+   * Returns the executor of VACUUM, which deletes orphan files. Files listed in this node's
+   * journals of uncommitted writes are not deleted.
    */
   public Vacuum vacuum() {
     return new Vacuum(store, catalogs, access);
@@ -185,7 +185,8 @@ public final class DataStatementExecutor implements AutoCloseable {
                         "the parameter rows of the batch are no longer available",
                         "Send the batch again."));
     try (StagedWork work = writer.begin(context)) {
-      // Sessions cannot read files outside the staging directory.
+      // Copy the upload to the staging directory, because DuckDB sessions cannot read files outside
+      // it.
       Path file = Files.copy(upload.file(), work.newPath("parameters"));
       CancellableSqlRunner run = new CancellableSqlRunner(context, progress);
       List<Map.Entry<String, String>> columns;
@@ -308,8 +309,8 @@ public final class DataStatementExecutor implements AutoCloseable {
   }
 
   /**
-   * Returns the client whose option syntax messages should use. For an upload, the user did not
-   * write the COPY statement.
+   * Returns the client (SQL, CLI or REST) whose option syntax error messages should use. For an
+   * upload this is not SQL, because Weir generated the COPY statement.
    */
   private static FileOption.Tool toolOf(DataCommand.Copy copy, QueryContext context) {
     if (!copy.files().getFirst().startsWith(UploadDirectory.REFERENCE_PREFIX)) {

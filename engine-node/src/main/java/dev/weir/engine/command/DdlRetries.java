@@ -15,12 +15,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries a statement with IF [NOT] EXISTS or OR REPLACE that lost a race between its existence
- * check and its commit. Such a statement is valid regardless of which competitor commits first.
- * Thread-safe.
+ * Retries a statement with IF [NOT] EXISTS or OR REPLACE when a concurrent statement changed the
+ * object between the existence check and the commit. Such a statement should succeed regardless of
+ * which one commits first. Thread-safe.
  */
 final class DdlRetries {
-  /** Retries in one process are serialized, so this bounds races with other gateways only. */
+  /**
+   * Maximum number of retries of one statement. Retries within this process hold a lock, so only
+   * conflicts with other gateway processes can reach this limit.
+   */
   private static final int RETRIES_MAX = 10;
 
   private static final Set<ErrorCode> CREATE_RACES =
@@ -66,8 +69,8 @@ final class DdlRetries {
   }
 
   /**
-   * Returns the name of the object that a conditional statement changes, or null for any other
-   * statement.
+   * Returns the name of the object that a statement with IF [NOT] EXISTS or OR REPLACE changes, or
+   * null for any other statement.
    */
   private static @Nullable String targetOf(TableCommand command, QueryContext context) {
     return switch (command) {

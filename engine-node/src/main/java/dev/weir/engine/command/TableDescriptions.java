@@ -186,7 +186,8 @@ final class TableDescriptions {
     return result.result();
   }
 
-  // Key bounds would reveal values that a row filter or column mask hides.
+  // The minimum and maximum keys of data files are shown only to unrestricted users, because they
+  // would reveal values that a row filter or column mask hides.
   private static boolean isUnrestricted(Policy policy) {
     return policy.getRowFiltersCount() == 0 && policy.getColumnMasksCount() == 0;
   }

@@ -4,7 +4,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryUsage;
 import java.util.List;
 
-/** The recorded usage, for SHOW USAGE. Thread-safe. */
+/** Provides the recorded query usage per user and day, for SHOW USAGE. Thread-safe. */
 @FunctionalInterface
 public interface UsageSource {
   /**

@@ -19,7 +19,10 @@ final class ConnectionGuard {
       Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,62}");
 
-  /** Names that are reserved because they have another meaning in queries. */
+  /**
+   * Names that a connection cannot have, because they already denote a catalog or namespace in
+   * queries.
+   */
   private static final Set<String> RESERVED_NAMES =
       Set.of(
           "default",
@@ -31,7 +34,10 @@ final class ConnectionGuard {
           "temp",
           "weir");
 
-  /** Cloud metadata services outside the link-local ranges, which are blocked entirely. */
+  /**
+   * Blocked addresses of cloud metadata services. Link-local addresses are not listed, because all
+   * of them are blocked.
+   */
   private static final List<InetAddress> METADATA =
       List.of(
           InetAddress.ofLiteral("100.100.100.200"),

@@ -80,7 +80,10 @@ public record ConnectionSettings(
     }
   }
 
-  /** The parser's own message names Java classes, and may quote a password. */
+  /**
+   * Describes a parse failure for the user. The JSON parser's own message is not used, because it
+   * names Java classes and may quote a password.
+   */
   private static String describe(JsonProcessingException failure) {
     if (failure instanceof UnrecognizedPropertyException unknown) {
       return "there is no setting " + unknown.getPropertyName();

@@ -15,14 +15,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores connection settings in the object store, where all nodes can read them. They are not in
- * the catalog, because users with the CREATE privilege can write to it. Thread-safe.
+ * Stores connection settings in the object store, where all nodes can read them. The settings are
+ * not stored in the catalog, because any user with the CREATE privilege can write to the catalog.
+ * Thread-safe.
  */
 public final class ConnectionStore {
   private static final String KEY_PREFIX = "connections/";
   private static final String KEY_SUFFIX = ".json";
 
-  /** The largest page that the object store lists. */
+  /** Maximum number of objects that the object store returns in one page of a listing. */
   private static final int PAGE_OBJECTS = 1_000;
 
   private final ObjectStore store;

@@ -8,10 +8,13 @@ public enum Conversion {
   /** An exact number, fetched as a string, is rounded to the nearest double. */
   ROUND_TO_DOUBLE,
   /**
-   * A date or timestamp is fetched as a string, and an instant as epoch seconds. An empty string
-   * marks an invalid date, which becomes NULL.
+   * A date or timestamp is fetched as a string; a timestamp with time zone is fetched as epoch
+   * seconds. An invalid date is fetched as an empty string and becomes NULL.
    */
   INVALID_DATE_TO_NULL,
-  /** A JSON array whose number of dimensions may vary between values. */
+  /**
+   * An array is fetched as JSON. Its number of dimensions may differ from row to row, and so from
+   * the column's type.
+   */
   VARIABLE_DIMENSIONS
 }

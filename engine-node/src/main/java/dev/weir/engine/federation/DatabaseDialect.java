@@ -21,9 +21,9 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to and queries one type of external database. DuckDB receives the expressions that
- * {@link #readExpression} selects, converted by {@link #value}, and applies the filter again.
- * Implementations are stateless.
+ * Connects to and queries one type of external database. Columns are selected with {@link
+ * #readExpression}, converted by {@link #value} and passed to DuckDB, which applies the query's
+ * filter again. Implementations are stateless.
  */
 interface DatabaseDialect {
   int DECIMAL_DIGITS_MAX = 38;
@@ -70,7 +70,8 @@ interface DatabaseDialect {
   ExternalQuery columnsQuery(ConnectionSettings settings, @Nullable TableName only);
 
   /**
-   * Returns the actual scale of a column for which {@link #columnsQuery} reported {@code declared}.
+   * Returns the actual decimal scale of a column, given the scale {@code declared} that {@link
+   * #columnsQuery} reported for it.
    */
   default int scale(ExternalSession session, String type, int declared) throws SQLException {
     return declared;
@@ -91,9 +92,9 @@ interface DatabaseDialect {
   String readExpression(ExternalColumn column);
 
   /**
-   * Returns the SQL expression to compare in a pushed-down predicate, or null if the predicate
+   * Returns the SQL expression for the column in a pushed-down predicate, or null if the predicate
    * cannot be pushed down. The predicate may match extra rows, but must match every row that DuckDB
-   * would; DuckDB's string comparison is binary.
+   * would match. Note that DuckDB compares strings byte by byte.
    */
   @Nullable String comparisonExpression(
       ExternalColumn column, Comparison comparison, Collection<?> values);
@@ -107,8 +108,8 @@ interface DatabaseDialect {
   }
 
   /**
-   * Returns a wider predicate that can use an index when {@link #comparisonExpression} cannot, or
-   * null.
+   * Returns an additional, less selective predicate that lets the database use an index when {@link
+   * #comparisonExpression} prevents that. Returns null if there is none.
    */
   default @Nullable ExternalQuery indexRange(
       ExternalColumn column, Comparison comparison, Collection<?> values) {
@@ -123,8 +124,8 @@ interface DatabaseDialect {
   }
 
   /**
-   * Returns the select item for a column: {@link #readExpression}, unless its conversion needs the
-   * original value.
+   * Returns the SELECT list expression for a column. This is {@link #readExpression}, unless the
+   * column's {@link Conversion} needs the original value.
    */
   default String selectItem(ExternalColumn column) {
     return readExpression(column);

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record ExternalCatalog(String server, Map<TableName, ExternalTableColumns> tables) {
   /**
-   * More tables would make the catalog hard to use. A connection can be restricted to some schemas
-   * instead.
+   * Maximum number of tables of one connection; more would make the catalog hard to use. For a
+   * larger database, restrict the connection to some of its schemas.
    */
   static final int TABLES_MAX = 2_000;
 
   /** The name of a table in the external database. */
   public record TableName(String schema, String table) {
-    /** Returns the external name of a table in Weir's catalog. */
+    /** Returns the name that a table registered in Weir's catalog has in the external database. */
     public static TableName of(ResolvedExternalTable table) {
       return new TableName(table.externalSchema(), table.name().name());
     }
@@ -55,7 +55,8 @@ public record ExternalCatalog(String server, Map<TableName, ExternalTableColumns
   }
 
   /**
-   * Reads the tables that the connection's user can access, stopping at one more than the limit.
+   * Lists the tables that the connection's database user can access. Stops after {@link
+   * #TABLES_MAX} + 1 tables, which is enough to detect that the limit is exceeded.
    */
   public static ExternalCatalog read(ConnectionSettings settings, ExternalSession session)
       throws SQLException {
@@ -90,8 +91,8 @@ public record ExternalCatalog(String server, Map<TableName, ExternalTableColumns
           NestedField.builder()
               .withId(id)
               .withName(rows.getString(3))
-              // Always nullable: the source may drop NOT NULL later, and IS NULL filters must stay
-              // correct.
+              // Columns are always nullable: the external database may drop a NOT NULL constraint
+              // later, and IS NULL filters must stay correct.
               .isOptional(true)
               .ofType(dialect.mapType(type, rows.getInt(5), scale, id + 1))
               .withDoc(rows.getString(7))

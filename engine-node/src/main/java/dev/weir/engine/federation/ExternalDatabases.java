@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 
 /**
  * Runs calls against external databases. Each call has its own thread and JDBC connection, so that
- * the caller can stop waiting for an unresponsive database. Concurrent calls are limited per
- * connection. Thread-safe.
+ * the caller can stop waiting for an unresponsive database. Each configured connection has a limit
+ * on concurrent calls. Thread-safe.
  */
 public final class ExternalDatabases {
   /** Timeout for the TCP connection and the handshake. */
@@ -176,8 +176,8 @@ public final class ExternalDatabases {
   }
 
   /**
-   * A secret that lists its hosts is never sent to any other host, even if the settings are
-   * changed.
+   * Fails unless the connection's host is among the hosts that its secret lists. This prevents a
+   * change of the settings from sending the credentials to another host.
    */
   private static void requireSecretHost(ConnectionSettings settings, List<String> hosts) {
     if (!hosts.isEmpty() && hosts.stream().noneMatch(settings.host()::equalsIgnoreCase)) {
@@ -189,8 +189,8 @@ public final class ExternalDatabases {
   }
 
   /**
-   * Checks every address of the host. The driver's own lookup returns the same addresses from the
-   * JVM's DNS cache.
+   * Fails if any IP address of the host is blocked. The JDBC driver later connects to the same
+   * addresses, because its lookup is served from the JVM's DNS cache.
    */
   private static void requireAllowedHost(String host) {
     try {

@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates failures of external databases to Weir errors. The user name and password are
- * redacted, and no cause is attached, because logs would print it.
+ * Translates failures of external databases to Weir errors. The user name and password are redacted
+ * from the message. The original exception is not attached as the cause, because logs would print
+ * it unredacted.
  */
 final class ExternalFailures {
   private ExternalFailures() {}
@@ -82,7 +83,7 @@ final class ExternalFailures {
             + "check that the database is responsive.");
   }
 
-  /** Returns the error for a connection with no free slot. */
+  /** Returns the error for a connection that has reached its limit of concurrent queries. */
   static WeirException busy(ConnectionSettings settings) {
     return failure(
         ErrorCode.QUEUE_FULL,

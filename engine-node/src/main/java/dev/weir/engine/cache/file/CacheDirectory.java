@@ -37,8 +37,8 @@ final class CacheDirectory {
   private static final String EXTENSION = ".parquet";
 
   /**
-   * Includes the version of the index format. An index of another version is deleted like any
-   * unknown file.
+   * File name prefix of the saved cache index. The number is the version of the index format; an
+   * index file of another version is deleted at startup.
    */
   private static final String INDEX = "index-2-";
 
@@ -46,8 +46,8 @@ final class CacheDirectory {
   private final @Nullable HolePunch holes;
 
   /**
-   * The saved index. Its name includes the caching granularity, so an index saved with another
-   * granularity is ignored.
+   * The file that stores the cache index across restarts. Its name records whether whole files or
+   * single columns are cached, so an index saved with another setting is ignored.
    */
   private final Path index;
 
@@ -75,23 +75,23 @@ final class CacheDirectory {
     return holes != null;
   }
 
-  /** Returns the path of a copy, which may not exist. */
+  /** Returns the path of a data file's cached copy. The file may not exist. */
   Path file(LocalCopy copy) {
     return copy.rowGroup() == LocalCopy.ALL
         ? directory.resolve(hash(copy.location()) + EXTENSION)
         : directory.resolve(hash(copy.location()) + "-" + copy.rowGroup() + EXTENSION);
   }
 
-  /** Returns the path prefix shared by all copies of a data file. */
+  /** Returns the path prefix shared by all cached copies of the data file at {@code location}. */
   String pathPrefix(String location) {
     return directory.resolve(hash(location)).toString();
   }
 
   /**
-   * Writes bytes to a copy, creating the file if necessary.
+   * Writes bytes to the cached copy of a data file, creating the file if necessary.
    *
-   * @param evict evicts about the given number of bytes of other copies; returns false if nothing
-   *     can be evicted
+   * @param evict called when the disk is full, to evict about the given number of bytes from the
+   *     cache; returns false if nothing can be evicted
    * @throws WeirException DISK_FULL, recognized by {@link #isUnwritable}
    */
   void write(LocalCopy copy, long offset, ByteBuffer bytes, LongPredicate evict) {
@@ -127,7 +127,10 @@ final class CacheDirectory {
     return failure.code() == ErrorCode.DISK_FULL && cause instanceof IOException;
   }
 
-  /** Reads a range of a copy. Returns null if the file is missing, too short or unreadable. */
+  /**
+   * Reads a byte range from the cached copy of a data file. Returns null if the file is missing,
+   * too short or unreadable.
+   */
   byte @Nullable [] read(LocalCopy copy, ByteRange range) {
     ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(range.length()));
     try (FileChannel channel = FileChannel.open(file(copy), StandardOpenOption.READ)) {
@@ -140,15 +143,20 @@ final class CacheDirectory {
     } catch (NoSuchFileException none) {
       return null;
     } catch (IOException failure) {
-      LOG.warn("file-cache.read path=" + file(copy), failure);
+      LOG.warn("cannot read a cached data file: path=" + file(copy), failure);
       return null;
     }
   }
 
-  /** Frees the given ranges of a copy by punching holes. */
+  /**
+   * Frees the disk space of the given byte ranges by punching holes in the cached copy of a data
+   * file.
+   */
   void delete(LocalCopy copy, List<ByteRange> ranges) {
     if (holes != null && !holes.punch(file(copy), ranges)) {
-      LOG.warn("file-cache.punch path=" + file(copy));
+      LOG.warn(
+          "cannot free the disk space of evicted columns in a cached data file: path="
+              + file(copy));
     }
   }
 
@@ -156,8 +164,9 @@ final class CacheDirectory {
     try {
       Files.deleteIfExists(file(copy));
     } catch (IOException e) {
-      // The cache exceeds its limit by this file until the next start; queries are not affected.
-      LOG.warn("file-cache.delete path=" + file(copy), e);
+      // The undeleted file takes up space beyond the cache's size limit until the next restart.
+      // Queries are not affected.
+      LOG.warn("cannot delete a cached data file: path=" + file(copy), e);
     }
   }
 
@@ -166,14 +175,18 @@ final class CacheDirectory {
     try {
       SavedIndex.write(index, entries);
     } catch (IOException e) {
-      LOG.warn("file-cache.save failed; the cache may be empty after a restart", e);
+      LOG.warn(
+          "cannot save the index of the data file cache; the cache may be empty after a "
+              + "restart",
+          e);
     }
   }
 
   /**
-   * Restores the parts listed in the saved index and deletes all other cached data.
+   * Restores the cached columns that the saved index lists, and deletes all other cached data.
    *
-   * @param accept receives each part with its checksums and returns whether to retain it
+   * @param accept receives each cached part of a file with its checksums and returns whether to
+   *     retain it
    */
   void restore(BiPredicate<FilePart, int[]> accept) {
     Map<Path, List<ByteRange>> retained = new HashMap<>();
@@ -188,7 +201,7 @@ final class CacheDirectory {
               }
             });
       } catch (IOException | RuntimeException e) {
-        LOG.warn("file-cache.restore the index is corrupt", e);
+        LOG.warn("cannot restore the data file cache completely: its saved index is corrupt", e);
       }
     }
     try (Stream<Path> files = Files.list(directory)) {
@@ -200,7 +213,8 @@ final class CacheDirectory {
         }
       }
     } catch (IOException e) {
-      LOG.warn("file-cache.restore path=" + directory, e);
+      LOG.warn(
+          "cannot clean up the directory of the data file cache at startup: path=" + directory, e);
     }
   }
 

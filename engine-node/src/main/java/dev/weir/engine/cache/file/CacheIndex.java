@@ -11,35 +11,41 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the cached parts of data files and their users, and chooses parts to evict. A part in use
- * is never evicted. Space is reserved when a part is requested, not when it arrives. Performs no
- * I/O. Not thread-safe.
+ * Tracks the cached parts of data files (see {@link FilePart}) and the number of readers of each,
+ * and chooses parts to evict. A part in use is never evicted. Space is reserved when a part is
+ * requested, not when it arrives. Performs no I/O. Not thread-safe.
  *
  * <p>Eviction follows S3-FIFO (Yang et al., "FIFO queues are all you need for cache eviction", SOSP
  * 2023): new parts enter a small queue of a tenth of the capacity and are promoted only if reused,
  * so one scan of a large table does not evict frequently read data.
  */
 final class CacheIndex {
-  /** Fraction of the capacity for the small queue, which holds new parts until they are reused. */
+  /**
+   * Fraction of the cache capacity given to the small queue of the S3-FIFO eviction algorithm. That
+   * queue holds new cache entries until they are reused.
+   */
   private static final double SMALL_QUEUE_FRACTION = 0.1;
 
   /** Cap on an entry's access frequency counter. */
   private static final int FREQUENCY_MAX = 3;
 
   /**
-   * Size of the ghost queue: recently evicted parts, which enter the main queue directly if
-   * requested again.
+   * Maximum size of the ghost queue of the S3-FIFO eviction algorithm. That queue remembers
+   * recently evicted entries, which go directly to the main queue if they are requested again.
    */
   private static final int GHOST_ENTRIES_MAX = 10_000;
 
   private enum State {
     FETCHING,
     CACHED,
-    /** On disk, but its checksums must be verified before the next read. */
+    /** The entry's data is on disk, but its checksums must be verified before the next read. */
     UNVERIFIED
   }
 
-  /** A part that is cached or being fetched. Only the index modifies it. */
+  /**
+   * A cache entry: one part of a data file, usually a column, that is cached or being fetched. Only
+   * {@link CacheIndex} modifies it.
+   */
   static final class Entry {
     private final FilePart part;
     private final long bytes;
@@ -47,7 +53,10 @@ final class CacheIndex {
     private int users;
     private int frequency;
 
-    /** Checksums of the part's slices; empty until the part has been fetched. */
+    /**
+     * One checksum for each byte range (slice) of the cached data; empty until the data has been
+     * fetched.
+     */
     private int[] checksums = new int[0];
 
     private Entry(FilePart part) {
@@ -63,18 +72,21 @@ final class CacheIndex {
       return bytes;
     }
 
-    /** Returns the slice checksums computed when the part was fetched; empty if it never was. */
+    /**
+     * Returns one checksum for each byte range (slice) of the cached data; empty if the data has
+     * not been fetched yet.
+     */
     int[] checksums() {
       return checksums;
     }
   }
 
   /**
-   * The entries reserved for one user.
+   * The cache entries reserved for one reader.
    *
    * @param desired all requested entries
    * @param missing the entries that must be fetched or verified
-   * @param evicted the entries whose bytes must be deleted before fetching
+   * @param evicted the entries evicted to make room, whose bytes must be deleted before fetching
    */
   record Reservation(List<Entry> desired, List<Entry> missing, List<Entry> evicted) {}
 
@@ -83,7 +95,10 @@ final class CacheIndex {
   private long bytesMax;
   private final Map<LocalCopy, Map<Integer, Entry>> copies = new HashMap<>();
 
-  /** The S3-FIFO queues, oldest first: small (not reused yet), main and ghost. */
+  /**
+   * The three queues of the S3-FIFO eviction algorithm, each ordered oldest first: small (new
+   * entries), main (reused entries) and ghost (keys of evicted entries).
+   */
   private final SequencedSet<Entry> smallQueue = new LinkedHashSet<>();
 
   private final SequencedSet<Entry> mainQueue = new LinkedHashSet<>();
@@ -99,24 +114,27 @@ final class CacheIndex {
     return bytesMax;
   }
 
-  /** Sets the size limit. Nothing is evicted until space is needed or eviction is requested. */
+  /**
+   * Sets the cache's size limit. Nothing is evicted until space is needed or eviction is requested.
+   */
   void limit(long newBytesMax) {
     bytesMax = newBytesMax;
   }
 
   /**
-   * Returns the size of all parts, including parts being fetched and abandoned parts still on disk.
+   * Returns the total size of all cache entries, including entries still being fetched and
+   * abandoned entries whose bytes are still on disk.
    */
   long bytes() {
     return bytes;
   }
 
-  /** Returns whether the index has any part of the copy. */
+  /** Returns whether any part of this local copy of a data file is cached or being fetched. */
   boolean hasAnyOf(LocalCopy copy) {
     return copies.containsKey(copy);
   }
 
-  /** Returns whether the part is cached or being fetched. */
+  /** Returns whether this part of a data file is cached or being fetched. */
   boolean has(FilePart part) {
     return find(part) != null;
   }
@@ -126,10 +144,11 @@ final class CacheIndex {
   }
 
   /**
-   * Pins parts that have already been fetched, without counting an access or starting a fetch.
+   * Protects already cached parts of a data file from eviction. Does not count as an access and
+   * does not start a fetch.
    *
-   * @param ids distinct part IDs
-   * @return null if any part is not cached
+   * @param ids distinct {@link FilePart} IDs
+   * @return the pinned entries, or null if any part is not cached
    */
   @Nullable List<Entry> pinIfCached(LocalCopy copy, Collection<Integer> ids) {
     Map<Integer, Entry> parts = copies.getOrDefault(copy, Map.of());
@@ -146,10 +165,10 @@ final class CacheIndex {
   }
 
   /**
-   * Reserves all parts for one user. Reserves nothing and returns null if the parts in use leave
-   * too little space.
+   * Reserves cache space for the given parts of data files and protects them from eviction.
+   * Reserves nothing and returns null if the entries in use leave too little space.
    *
-   * @param desired distinct parts
+   * @param desired the parts, without duplicates
    */
   @Nullable Reservation reserve(Collection<FilePart> desired) {
     List<Entry> all = new ArrayList<>();
@@ -188,10 +207,11 @@ final class CacheIndex {
   }
 
   /**
-   * Adds a part that an earlier process may have left on disk. It is verified on first use.
+   * Adds an entry for data that an earlier process may have left on disk. The data is verified on
+   * first use.
    *
-   * @param checksums checksums of the part's slices
-   * @return false if the part does not fit or is already indexed
+   * @param checksums the expected checksums of the data, one for each byte range (slice)
+   * @return false if the entry does not fit in the cache or is already indexed
    */
   boolean restore(FilePart part, int[] checksums) {
     if (bytes + part.bytes() > bytesMax || has(part)) {
@@ -203,7 +223,7 @@ final class CacheIndex {
     return true;
   }
 
-  /** Returns all fetched entries in eviction order. */
+  /** Returns all cache entries whose data has been fetched, in eviction order. */
   List<Entry> arrived() {
     return Stream.concat(smallQueue.stream(), mainQueue.stream())
         .filter(entry -> entry.checksums.length > 0)
@@ -240,8 +260,8 @@ final class CacheIndex {
   }
 
   /**
-   * Evicts up to about {@code desired} bytes of idle entries. The caller must delete their bytes
-   * from disk.
+   * Evicts about {@code desired} bytes of cache entries that are not in use, or fewer if there are
+   * not enough. The caller must delete the evicted data from disk.
    */
   List<Entry> giveUp(long desired) {
     return evict(Math.min(desired, idleBytes()));
@@ -279,7 +299,10 @@ final class CacheIndex {
     return entry.users == 0 && entry.state != State.FETCHING;
   }
 
-  /** The base part of a copy is evicted last, because the other parts are unreadable without it. */
+  /**
+   * Returns whether the entry can be evicted. The entry that holds a file's footer (the base part)
+   * is evicted last, because the file's columns are unreadable without it.
+   */
   private boolean isEvictable(Entry entry) {
     return isIdle(entry) && (!entry.part.isBase() || copies.get(entry.part.copy()).size() == 1);
   }
@@ -304,7 +327,9 @@ final class CacheIndex {
         old.frequency--;
         mainQueue.addLast(old);
       } else {
-        throw new IllegalStateException("no entry is evictable although enough bytes are idle");
+        throw new IllegalStateException(
+            "the data file cache found no entry to evict, although it counted enough unused"
+                + " bytes");
       }
     }
   }
@@ -317,9 +342,9 @@ final class CacheIndex {
   }
 
   /**
-   * Marks a part as fetched.
+   * Marks a cache entry as completely fetched.
    *
-   * @param checksums checksums of the part's slices
+   * @param checksums the checksums of the fetched data, one for each byte range (slice)
    */
   void arrived(Entry entry, int[] checksums) {
     entry.state = State.CACHED;
@@ -336,24 +361,27 @@ final class CacheIndex {
   }
 
   /**
-   * Abandons a fetch, so that the next request fetches the part again. Its space stays reserved
-   * until {@link #freeSpace}.
+   * Removes an entry whose fetch was abandoned, so that the next request fetches the data again.
+   * The entry's space stays reserved until {@link #freeSpace} is called.
    */
   void giveUp(Entry entry) {
     remove(entry);
   }
 
-  /** Frees the space of an abandoned entry. */
+  /** Releases the cache space that is still reserved for an entry whose fetch was abandoned. */
   void freeSpace(Entry entry) {
     bytes -= entry.bytes;
   }
 
-  /** Releases one user's pin on the entries. */
+  /**
+   * Records that one reader no longer uses these cache entries. An entry without readers can be
+   * evicted.
+   */
   void release(Collection<Entry> taken) {
     taken.forEach(entry -> entry.users--);
   }
 
-  /** Returns whether any user has pinned the entry. */
+  /** Returns whether any reader is using the cache entry. */
   boolean isUsed(Entry entry) {
     return entry.users > 0;
   }

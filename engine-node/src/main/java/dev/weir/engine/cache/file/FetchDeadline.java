@@ -28,7 +28,8 @@ final class FetchDeadline {
       if (e.getCause() instanceof WeirException failure) {
         throw new WeirException(failure.code(), failure.getMessage(), failure.hint(), failure);
       }
-      throw new IllegalStateException("a fetch failed with an unexpected exception", e);
+      throw new IllegalStateException(
+          "fetching a data file failed with an unexpected exception", e);
     }
   }
 

@@ -57,7 +57,8 @@ final class FileCache implements DataFileLocator, AutoCloseable {
   private final Map<CacheIndex.Entry, FileFetch> fetches = new HashMap<>();
 
   /**
-   * Requests waiting for space. They are served in order so that a large statement does not starve.
+   * Requests waiting for cache space. They are served in arrival order, so that a statement that
+   * needs much space is not starved by smaller ones.
    */
   private final Deque<Object> waiting = new ArrayDeque<>();
 
@@ -207,7 +208,10 @@ final class FileCache implements DataFileLocator, AutoCloseable {
     }
   }
 
-  /** Returns a lease if no new fetch is needed, otherwise null. */
+  /**
+   * Returns a lease that protects the requested columns from eviction, or null if any of them would
+   * need a new fetch from the object store.
+   */
   @Nullable Lease leaseIfCached(Collection<FileRead> reads, Instant deadline) {
     try {
       List<MappedFile> desired = maps.find(reads, this::has, deadline);
@@ -338,8 +342,8 @@ final class FileCache implements DataFileLocator, AutoCloseable {
   }
 
   /**
-   * Reserves all parts atomically, so that no request waits for space while holding some of its
-   * parts.
+   * Reserves cache space for all requested columns at once, so that no request waits for space
+   * while it holds space that other requests need.
    */
   private CacheLease reserve(List<MappedFile> desired, Instant deadline, @Nullable Neighbour peer)
       throws InterruptedException {
@@ -376,7 +380,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
   }
 
   /**
-   * Evicts about {@code bytes} bytes of idle parts.
+   * Evicts about {@code bytes} bytes of cached data that no query is using.
    *
    * @return false if nothing could be evicted
    */
@@ -402,7 +406,10 @@ final class FileCache implements DataFileLocator, AutoCloseable {
     }
   }
 
-  /** Deletes the entry's bytes from disk, unless the part has been added to the index again. */
+  /**
+   * Deletes a removed cache entry's bytes from disk, unless the same data has been requested again
+   * in the meantime.
+   */
   private void delete(CacheIndex.Entry entry) {
     FilePart part = entry.part();
     if (!index.hasAnyOf(part.copy())) {
@@ -412,7 +419,10 @@ final class FileCache implements DataFileLocator, AutoCloseable {
     }
   }
 
-  /** Starts fetching the missing parts and returns all fetches that the caller must wait for. */
+  /**
+   * Starts fetching the reserved cache entries that are missing, and returns all fetches that the
+   * caller must wait for.
+   */
   private Set<FileFetch> fetch(
       List<MappedFile> desired, CacheIndex.Reservation reservation, @Nullable Neighbour peer) {
     Set<FileFetch> pendingFetches = new HashSet<>();
@@ -468,14 +478,17 @@ final class FileCache implements DataFileLocator, AutoCloseable {
     }
   }
 
-  /** A lease that pins its cache entries until it is closed. */
+  /** A query's lease on cache entries, which protects them from eviction until it is closed. */
   private final class CacheLease implements Lease {
     private final List<CacheIndex.Entry> entries;
 
     /** Fetches of the entries that were not cached when the lease was acquired. */
     private final Set<FileFetch> pendingFetches;
 
-    /** Paths of the single-row-group copies, by data file location. */
+    /**
+     * Paths of the cached files that each hold a single row group, keyed by the location of the
+     * original data file.
+     */
     private final Map<String, List<String>> rowGroups = new HashMap<>();
 
     private final long bytesFetched;
@@ -485,7 +498,7 @@ final class FileCache implements DataFileLocator, AutoCloseable {
       this.entries = reservation.desired();
       this.bytesFetched =
           reservation.missing().stream()
-              .filter(entry -> entry.checksums().length == 0) // the others are only re-verified
+              .filter(entry -> entry.checksums().length == 0) // not yet fetched
               .mapToLong(CacheIndex.Entry::bytes)
               .sum();
       this.pendingFetches = pendingFetches;
@@ -531,10 +544,14 @@ final class FileCache implements DataFileLocator, AutoCloseable {
       try {
         index.release(entries);
         for (FileFetch fetch : pendingFetches) {
-          // Cancels a fetch that no lease needs. Entries of a completed fetch stay cached.
+          // Cancel a fetch once no query needs any of its entries. If the fetch has already
+          // completed, its data stays cached.
           if (fetch.entries().stream().noneMatch(index::isUsed)) {
             fetch.entries().stream().filter(fetches::containsKey).forEach(index::giveUp);
-            fetch.stop(new WeirException(ErrorCode.CANCELLED, "no query needs the file any more"));
+            fetch.stop(
+                new WeirException(
+                    ErrorCode.CANCELLED,
+                    "the fetch was cancelled because no query needs the data file any more"));
           }
         }
         spaceAvailable.signalAll();

@@ -25,7 +25,10 @@ public final class FileCacheWithFallback implements DataFileLocator, AutoCloseab
   private static final Logger LOG = LoggerFactory.getLogger(FileCacheWithFallback.class);
   private static final Duration DISK_RETRY_DELAY = Duration.ofMinutes(1);
 
-  /** The fallback may use 1/8 of the query memory limit, in addition to that limit. */
+  /**
+   * The in-memory fallback cache may use 1/8 of the query memory limit. This memory is not counted
+   * against that limit.
+   */
   private static final int MEMORY_DIVISOR = 8;
 
   private final FileCache disk;
@@ -92,7 +95,7 @@ public final class FileCacheWithFallback implements DataFileLocator, AutoCloseab
       fallback = open;
     }
     diskRetryAt = Instant.now().plus(DISK_RETRY_DELAY);
-    LOG.error("file-cache.unwritable falling back to memory temporarily", reason);
+    LOG.error("cannot write to the data file cache on disk; caching in memory temporarily", reason);
     return open;
   }
 

@@ -15,8 +15,9 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches parts of one copy, stopping early if no lease needs them. Slices already on disk, for
- * example from before a restart, are reused if their checksums match.
+ * Fetches columns of one data file into the local cache, stopping early if no query needs them.
+ * Byte ranges that are already on disk, for example from before a restart, are reused if their
+ * checksums match.
  */
 final class FileFetch {
   private final RemoteFile remote;
@@ -32,15 +33,16 @@ final class FileFetch {
   private final AtomicInteger pendingRequests = new AtomicInteger();
 
   /**
-   * Reads a request's bytes from another node. Returns null if they must be read from the store.
+   * Reads the bytes of a range request from another node's cache. Returns null if they must be read
+   * from the object store instead.
    */
   interface PeerReader {
     byte @Nullable [] read(LocalCopy copy, RangeRequest request, List<FilePart> parts);
   }
 
   /**
-   * @param evict evicts about the given number of bytes of other copies; returns false if nothing
-   *     can be evicted
+   * @param evict called when the disk is full, to evict about the given number of bytes from the
+   *     cache; returns false if nothing can be evicted
    */
   FileFetch(
       RemoteFile remote,
@@ -60,12 +62,15 @@ final class FileFetch {
     this.checksums = new int[entries.size()][];
   }
 
-  /** Returns the entries being fetched. */
+  /** Returns the cache entries that this fetch fills. */
   List<CacheIndex.Entry> entries() {
     return entries;
   }
 
-  /** Returns the slice checksums of the entry at the given index. */
+  /**
+   * Returns the checksums of the data fetched for the cache entry at index {@code entry}, one for
+   * each byte range (slice).
+   */
   int[] checksums(int entry) {
     return checksums[entry];
   }
@@ -75,7 +80,7 @@ final class FileFetch {
     return failure.get();
   }
 
-  /** Returns a future that completes when all parts are on disk or the fetch has failed. */
+  /** Returns a future that completes when all requested data is on disk or the fetch has failed. */
   CompletableFuture<Void> completion() {
     return completion;
   }
@@ -88,7 +93,7 @@ final class FileFetch {
   /**
    * Starts the fetch.
    *
-   * @param threads an executor whose threads may block on the store
+   * @param threads an executor whose threads may block on object store requests
    * @param done called after the last request has ended
    */
   void start(Executor threads, Consumer<FileFetch> done) {

@@ -42,10 +42,10 @@ final class FileLayoutCache {
   private final AsyncCache<LocalCopy, FileLayout> layouts;
 
   /**
-   * @param requests sends hedged requests to the store
-   * @param cacheByColumn whether columns are cached separately; otherwise each file is one part
+   * @param requests sends hedged requests to the object store
+   * @param cacheByColumn true to cache each column separately, false to cache only whole files
    * @param bytesMax memory limit for cached layouts
-   * @param threads an executor whose threads may block on the store
+   * @param threads an executor whose threads may block on object store requests
    */
   FileLayoutCache(
       ObjectStore store,
@@ -67,12 +67,12 @@ final class FileLayoutCache {
   }
 
   /**
-   * Locates the requested columns in all files concurrently. Reads of the same file are merged. If
-   * few row groups of a file are needed, the result has one entry for its footer and one for each
-   * of those row groups.
+   * Finds the byte ranges of the requested columns in all files concurrently. Reads of the same
+   * file are merged. If only a few row groups of a file are needed, the result has one element for
+   * the file's footer and one for each of those row groups.
    *
-   * @param isCached tests whether parts are already cached, in which case row group pruning is
-   *     skipped
+   * @param isCached tests whether the columns are already cached, in which case row group pruning
+   *     is skipped
    * @throws WeirException CORRUPT_DATA_FILE, DEADLINE_EXCEEDED, UNAVAILABLE
    */
   List<MappedFile> find(

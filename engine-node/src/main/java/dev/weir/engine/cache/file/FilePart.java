@@ -3,7 +3,8 @@ package dev.weir.engine.cache.file;
 import java.util.List;
 
 /**
- * The unit of fetching and eviction: one column of a copy, or its base part.
+ * The unit in which the file cache fetches and evicts data: either one column of a data file, or
+ * the file's base part, which holds the footer.
  *
  * @param id the column's Iceberg field ID, or {@link #BASE}
  * @param ranges the part's byte ranges, ordered by offset

@@ -21,7 +21,10 @@ final class HedgedRequests implements AutoCloseable {
   /** Number of responses needed to estimate latency before hedging starts. */
   static final int WARMUP_RESPONSES = 20;
 
-  /** A request is hedged after this multiple of the average latency. */
+  /**
+   * A duplicate (hedged) request is sent when the first request has taken this multiple of the
+   * average latency.
+   */
   private static final int DELAY_FACTOR = 5;
 
   private static final long DELAY_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);

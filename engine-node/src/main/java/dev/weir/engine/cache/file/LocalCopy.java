@@ -7,10 +7,16 @@ package dev.weir.engine.cache.file;
  * @param rowGroup the index of the only row group in the copy, or {@link #ALL}
  */
 record LocalCopy(String location, int rowGroup) {
-  /** Row group value of the copy that has the data file's original footer. */
+  /**
+   * The {@code rowGroup} value of a copy that covers all row groups and has the data file's
+   * original footer.
+   */
   static final int ALL = -1;
 
-  /** Returns the copy that has the data file's original footer. */
+  /**
+   * Returns the identifier of the cached copy that covers all row groups of the data file at {@code
+   * location}.
+   */
   static LocalCopy of(String location) {
     return new LocalCopy(location, ALL);
   }

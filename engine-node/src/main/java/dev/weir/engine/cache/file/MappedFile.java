@@ -3,8 +3,9 @@ package dev.weir.engine.cache.file;
 import java.util.List;
 
 /**
- * A data file, the layout of one of its copies, and the parts to read from that copy.
+ * A data file together with the byte ranges that a query needs from it.
  *
- * @param parts the needed parts of {@code map}
+ * @param map the layout of the file's cached copy
+ * @param parts the columns and the footer to read, taken from {@code map}
  */
 record MappedFile(RemoteFile file, FileLayout map, List<FilePart> parts) {}

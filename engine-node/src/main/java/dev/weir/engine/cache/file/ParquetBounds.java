@@ -10,9 +10,9 @@ import org.apache.parquet.format.SchemaElement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts column bounds from a Parquet footer to Iceberg's binary form. There is no bound unless
- * the file's type is one that Iceberg writes for the column's type, or for a type it was widened
- * from.
+ * Converts a column's minimum and maximum from a Parquet footer to Iceberg's binary form. A bound
+ * is converted only if the column's Parquet type matches its Iceberg type, or a narrower type that
+ * the column may have been promoted from.
  */
 final class ParquetBounds {
   private ParquetBounds() {}

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * average. Thread-safe.
  */
 final class PeerCacheReader {
-  /** While other nodes are slower than the store, one in this many requests still probes them. */
+  /**
+   * While other nodes respond more slowly than the object store, one in this many requests is still
+   * sent to them, to detect when they become faster.
+   */
   private static final int PROBE_INTERVAL = 50;
 
   /** Weight of the latest sample in the moving average. */
@@ -33,10 +36,10 @@ final class PeerCacheReader {
   }
 
   /**
-   * Reads a request's bytes from another node.
+   * Reads the bytes of a range request from another node's cache.
    *
-   * @param parts the parts that the request's slices refer to
-   * @return null if the bytes must be read from the store
+   * @param parts the parts of the data file that the request covers
+   * @return null if the bytes must be read from the object store instead
    */
   byte @Nullable [] read(
       Neighbour peer, LocalCopy copy, RangeRequest request, List<FilePart> parts) {

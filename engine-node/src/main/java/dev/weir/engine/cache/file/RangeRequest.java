@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * One range request for a file, and the slices of parts that it covers.
+ * One object store request for a byte range of a data file.
  *
- * @param slices ordered by offset
+ * @param slices the checksummed pieces of column data that the range covers, ordered by offset
  */
 record RangeRequest(ByteRange range, List<Slice> slices) {
   /** Maximum size of one request. */
   static final int BYTES_MAX = 4 << 20;
 
-  /** Slices separated by at most this gap are coalesced into one request. */
+  /** Byte ranges separated by at most this many bytes are coalesced into one request. */
   private static final int GAP_BYTES = 32 << 10;
 
   private static final Comparator<Slice> IN_ORDER =
@@ -23,14 +23,18 @@ record RangeRequest(ByteRange range, List<Slice> slices) {
           .thenComparingLong(slice -> slice.range().end());
 
   /**
-   * A checksummed piece of a part. A part is always sliced the same way, however it is fetched.
+   * A byte range of a {@link FilePart} that has its own checksum. A part is always split into the
+   * same slices, regardless of how requests are coalesced.
    *
    * @param part the part's index among the parts being fetched
    * @param number the slice's index within its part
    */
   record Slice(int part, int number, ByteRange range) {}
 
-  /** Splits a part into one or more slices of at most {@link #BYTES_MAX} bytes. */
+  /**
+   * Splits a part of a data file into one or more byte ranges (slices) of at most {@link
+   * #BYTES_MAX} bytes each.
+   */
   static List<Slice> slices(int number, FilePart part) {
     List<Slice> slices = new ArrayList<>();
     for (ByteRange range : part.ranges()) {
@@ -44,7 +48,10 @@ record RangeRequest(ByteRange range, List<Slice> slices) {
     return slices;
   }
 
-  /** Returns the requests for parts of one file, coalescing nearby slices. */
+  /**
+   * Returns the range requests that fetch the given parts of one data file. Nearby byte ranges are
+   * coalesced into one request.
+   */
   static List<RangeRequest> of(List<FilePart> parts) {
     List<Slice> slices = new ArrayList<>();
     for (int number = 0; number < parts.size(); number++) {
@@ -63,7 +70,7 @@ record RangeRequest(ByteRange range, List<Slice> slices) {
     return requests;
   }
 
-  /** Returns the CRC32C checksum of a slice. */
+  /** Returns the CRC32C checksum of the bytes. */
   static int checksum(ByteBuffer bytes) {
     CRC32C sum = new CRC32C();
     sum.update(bytes);

@@ -79,7 +79,10 @@ final class RowGroups {
     return groups;
   }
 
-  /** Describes a row group as a data file, so that the same evaluator can prune both. */
+  /**
+   * Wraps a row group's statistics in an Iceberg {@code DataFile}, so that the evaluator that
+   * prunes data files can also prune row groups.
+   */
   private DataFile asDataFile(RowGroup group, NeededRows rows) {
     Map<Integer, Long> counts = new HashMap<>();
     Map<Integer, Long> nulls = new HashMap<>();
@@ -118,8 +121,8 @@ final class RowGroups {
   FileMetaData footerFor(int group) {
     RowGroup alone = new RowGroup(metadata.getRow_groups().get(group));
     for (ColumnChunk chunk : alone.getColumns()) {
-      // Drop the Bloom filter: the row group is known to be needed, and the filter is stored far
-      // from the columns.
+      // Remove the Bloom filter from the footer. This row group is read anyway, and fetching the
+      // filter would take an extra request because it is stored far from the column data.
       chunk.getMeta_data().unsetBloom_filter_offset();
       chunk.getMeta_data().unsetBloom_filter_length();
     }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Persists the cache index across restarts. The saved index may be out of date; checksums determine
- * which parts are really on disk.
+ * Persists the index of the data file cache across restarts. The saved index may be out of date, so
+ * cached data is verified against the saved checksums before it is used.
  */
 final class SavedIndex {
   private SavedIndex() {}
@@ -45,7 +45,10 @@ final class SavedIndex {
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Passes each saved part and its checksums to {@code parts}. */
+  /**
+   * Reads the index file and passes each cached part of a data file, with its checksums, to {@code
+   * parts}.
+   */
   static void read(Path file, BiConsumer<FilePart, int[]> parts) throws IOException {
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
@@ -69,7 +72,7 @@ final class SavedIndex {
   /** Validates the checksum count, so that a corrupt file cannot cause a huge allocation. */
   private static int countOf(FilePart part, int count) throws IOException {
     if (count != RangeRequest.slices(0, part).size()) {
-      throw new EOFException("the number of checksums is wrong");
+      throw new EOFException("the saved cache index is corrupt: the number of checksums is wrong");
     }
     return count;
   }

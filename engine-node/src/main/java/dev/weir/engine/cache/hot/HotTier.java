@@ -27,25 +27,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches frequently read columns in DuckDB database files on local disk, up to a size limit that
- * shrinks while the disk is nearly full. A statement uses the hot tier for a table only if all
- * columns it may read are there; otherwise it reads the data files. Files are written in the
- * background, one at a time, when {@link HotTierCandidate} finds it worthwhile. If a snapshot only
- * appended data files, its file is built incrementally from that of an earlier snapshot.
- * Thread-safe.
+ * The hot tier: a cache of frequently read columns in DuckDB database files on local disk. Its size
+ * limit shrinks while the disk is nearly full. A statement uses the hot tier for a table only if
+ * all columns it may read are there; otherwise it reads the data files.
+ *
+ * <p>Database files are written in the background, one at a time, when {@link HotTierCandidate}
+ * finds it worthwhile. If a snapshot only appended data files, its database file is built
+ * incrementally from that of an earlier snapshot. Thread-safe.
  */
 public final class HotTier implements HotTables, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HotTier.class);
 
-  /** Maximum number of snapshots, and of tables, that are tracked. */
+  /**
+   * Maximum size of each bookkeeping map: the snapshots that are candidates for caching, and the
+   * current snapshot of each table.
+   */
   private static final int TRACKED_MAX = 1_000;
 
-  /** Maximum number of tables queued for writing. */
+  /** Maximum number of tables waiting to be written to the hot tier. */
   private static final int WAITING_MAX = 64;
 
   private static final long SWEEP_INTERVAL_SECONDS = 60;
 
-  /** How long the file of a superseded snapshot is retained after its last read. */
+  /**
+   * How long the cached columns of a snapshot that is no longer current are retained after their
+   * last read.
+   */
   private static final long SUPERSEDED_RETENTION_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private static final long CLOSE_TIMEOUT_SECONDS = 30;
@@ -63,7 +70,7 @@ public final class HotTier implements HotTables, AutoCloseable {
   /** The current snapshot ID of each table as of its last read, by table UUID. */
   private final Map<String, Long> current = new LruMap<>();
 
-  /** UUIDs of the tables that are queued or being written. */
+  /** UUIDs of the tables that are waiting to be written to the hot tier or are being written. */
   private final Set<String> waiting = new HashSet<>();
 
   private boolean closed;
@@ -145,7 +152,10 @@ public final class HotTier implements HotTables, AutoCloseable {
     return null;
   }
 
-  /** One statement's lease on an entry. */
+  /**
+   * One statement's lease on the cached columns of a table snapshot. Their database file stays open
+   * until the lease is closed.
+   */
   private final class EntryLease implements Lease {
     private final HotTierEntry entry;
 
@@ -160,7 +170,7 @@ public final class HotTier implements HotTables, AutoCloseable {
 
     @Override
     public void invalidate() {
-      LOG.warn("hot.unusable file=" + entry.database().file());
+      LOG.warn("removing an unusable file from the hot tier: file=" + entry.database().file());
       synchronized (HotTier.this) {
         closeLater(index.retire(entry));
       }
@@ -176,7 +186,10 @@ public final class HotTier implements HotTables, AutoCloseable {
     closeLater(index.release(entry));
   }
 
-  /** Records the cost of a miss, and schedules a write once the accumulated cost justifies it. */
+  /**
+   * Records the extra cost of reading these columns from data files, and schedules writing them to
+   * the hot tier once the accumulated cost justifies it.
+   */
   private void recordMiss(
       ResolvedTable table,
       @Nullable HotTierEntry entry,
@@ -220,7 +233,12 @@ public final class HotTier implements HotTables, AutoCloseable {
     }
   }
 
-  /** Schedules a background write, after which {@code previous} is released. */
+  /**
+   * Schedules writing the columns to the hot tier in the background.
+   *
+   * @param previous the entry of an earlier snapshot to extend, or null; it is released after the
+   *     write
+   */
   private void scheduleWrite(
       ResolvedTable table, Set<Integer> columns, @Nullable HotTierEntry previous) {
     waiting.add(table.metadata().uuid());
@@ -229,9 +247,9 @@ public final class HotTier implements HotTables, AutoCloseable {
           try {
             writeNow(table, columns, previous);
           } catch (IOException | RuntimeException e) {
-            // Queries are not affected. Reset the accumulated cost so that the write is not retried
-            // immediately.
-            LOG.warn("hot.failed table=" + table.name(), e);
+            // Queries are not affected: they read the data files. Reset the table's accumulated
+            // cache miss cost so that the write is not retried immediately.
+            LOG.warn("cannot load columns into the hot tier: table=" + table.name(), e);
             resetCandidate(table);
           } finally {
             if (previous != null) {
@@ -255,7 +273,8 @@ public final class HotTier implements HotTables, AutoCloseable {
       double seconds = (System.nanoTime() - startNanos) / (double) TimeUnit.SECONDS.toNanos(1);
       metrics.filled(seconds);
       LOG.info(
-          "hot.filled table=%s snapshot=%d columns=%d bytes=%d added=%b seconds=%.2f"
+          ("loaded columns into the hot tier: table=%s snapshot=%d columns=%d bytes=%d"
+                  + " added=%b seconds=%.2f")
               .formatted(
                   table.name(),
                   written.key().snapshot(),
@@ -309,7 +328,10 @@ public final class HotTier implements HotTables, AutoCloseable {
     boolean ignored = makeRoom(0); // other processes may have filled the disk
   }
 
-  /** Closes files on the background thread, to keep the I/O off the query's thread. */
+  /**
+   * Closes the database files of evicted entries on the background thread, so that the query's
+   * thread does not wait for the I/O.
+   */
   private void closeLater(List<HotTierEntry> evicted) {
     if (!evicted.isEmpty() && !closed) {
       thread.execute(() -> evicted.forEach(this::close));
@@ -320,8 +342,9 @@ public final class HotTier implements HotTables, AutoCloseable {
     try {
       entry.database().close();
     } catch (IOException e) {
-      // The hot tier exceeds its limit by this file until the next start; queries are not affected.
-      LOG.warn("hot.close file=" + entry.database().file(), e);
+      // The leftover file takes up space beyond the hot tier's size limit until the next restart.
+      // Queries are not affected.
+      LOG.warn("cannot close and delete a hot tier file: file=" + entry.database().file(), e);
     }
     synchronized (this) {
       index.freeSpace(entry);
@@ -338,7 +361,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     writer.cancel();
     try {
       if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("hot.close timed out");
+        LOG.warn("timed out waiting for the hot tier's background writer to stop");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

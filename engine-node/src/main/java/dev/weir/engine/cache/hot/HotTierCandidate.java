@@ -7,17 +7,21 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Accumulates the cost that statements incur because columns of one snapshot are not in the hot
- * tier, and decides when to load them: once that cost equals the cost of loading. For a single
- * column this is at most twice the optimal cost (the ski-rental rule; Karlin et al., "Competitive
- * snoopy caching", 1988). Accumulated cost decays with a half-life of one hour. Not thread-safe.
+ * Decides when to load columns of one table snapshot into the hot tier. It accumulates the extra
+ * cost that statements incur by reading the columns from data files. The columns are loaded once
+ * that cost equals the cost of loading them.
+ *
+ * <p>For a single column, the total is at most twice the optimal cost (the ski-rental rule; Karlin
+ * et al., "Competitive snoopy caching", 1988). Accumulated cost decays with a half-life of one
+ * hour. Not thread-safe.
  */
 final class HotTierCandidate {
   private static final double HALF_LIFE_NANOS = TimeUnit.HOURS.toNanos(1);
 
   /**
-   * Columns that have accumulated this fraction of their load cost are included, because rewriting
-   * the file for them later would cost more.
+   * When a hot tier file is written, a column is included if its cache misses have already cost
+   * this fraction of the cost of loading it. Rewriting the file to add the column later would cost
+   * more.
    */
   private static final double NEARLY_DUE_FRACTION = 0.5;
 
@@ -31,11 +35,11 @@ final class HotTierCandidate {
   }
 
   /**
-   * Records that a statement read these columns from data files.
+   * Records that a statement read these columns from data files instead of the hot tier.
    *
    * @param rows the number of rows read
-   * @param checked how many of those rows are in files with deletes, which the hot tier has already
-   *     applied
+   * @param checked how many of those rows had to be checked against delete files, which the hot
+   *     tier avoids
    * @param costs the cost profiles of all columns of the table
    */
   void recordMiss(
@@ -46,7 +50,8 @@ final class HotTierCandidate {
       long nowNanos) {
     double decay = Math.pow(0.5, (nowNanos - lastNanos) / HALF_LIFE_NANOS);
     lastNanos = nowNanos;
-    // A column can be dropped without a new snapshot.
+    // Forget columns that the table no longer has: a column can be dropped without creating a new
+    // snapshot.
     missCosts.keySet().retainAll(costs.keySet());
     missCosts.replaceAll((column, nanos) -> nanos * decay);
     tableMissCost = tableMissCost * decay + HotTierCosts.TABLE_SAVED;
@@ -56,7 +61,10 @@ final class HotTierCandidate {
     }
   }
 
-  /** Returns the columns worth including in the next write. */
+  /**
+   * Returns the columns that have missed the hot tier often enough to be included when the
+   * snapshot's hot tier file is next written.
+   */
   Set<Integer> nearlyDue(long rows, Map<Integer, HotTierCosts.Column> costs) {
     Set<Integer> columns = new HashSet<>();
     missCosts.forEach(
@@ -69,7 +77,8 @@ final class HotTierCandidate {
   }
 
   /**
-   * Returns whether the accumulated cost justifies writing a file with these columns.
+   * Returns whether the accumulated cost of cache misses justifies writing these columns to the hot
+   * tier.
    *
    * @param rows the number of rows to write
    * @param extra any additional cost of the write, in nanoseconds
@@ -85,12 +94,18 @@ final class HotTierCandidate {
     return gain >= cost;
   }
 
-  /** Records that the snapshot is not a pure append to a snapshot in the hot tier. */
+  /**
+   * Records that the snapshot's hot tier file cannot be built by extending that of an earlier
+   * snapshot, because the table has had changes other than appends.
+   */
   void requireFullWrite() {
     fullWrite = true;
   }
 
-  /** Returns whether the file must be built from all data files instead of incrementally. */
+  /**
+   * Returns whether the snapshot's hot tier file must be built from all data files, rather than by
+   * extending the file of an earlier snapshot.
+   */
   boolean needsFullWrite() {
     return fullWrite;
   }

@@ -11,21 +11,24 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
 /**
- * The hot tier's cost model, in CPU nanoseconds. Measured column by column on TPC-H lineitem and
- * the flights data set. Long strings are expensive to write, and high-precision numbers gain the
- * most for their cost; a column's compressed bytes per value capture both.
+ * Estimates the cost and the benefit of caching a column in the hot tier, in CPU nanoseconds. The
+ * constants were measured column by column on TPC-H lineitem and the flights data set.
+ *
+ * <p>The estimates are based on a column's compressed bytes per value. That measure reflects that
+ * long strings are expensive to write, and that high-precision numbers gain the most relative to
+ * their cost.
  */
 final class HotTierCosts {
-  /** Time saved by opening a native DuckDB table instead of a Parquet file. */
+  /** CPU nanoseconds saved by opening a native DuckDB table instead of a Parquet file. */
   static final double TABLE_SAVED = 150_000;
 
-  /** Cost of creating, opening and closing an empty database file. */
+  /** CPU nanoseconds needed to create, open and close an empty DuckDB database file. */
   static final double TABLE_FILL = 8_000_000;
 
-  /** Cost of copying one byte of a file. */
+  /** CPU nanoseconds needed to copy one byte of a file. */
   static final double BYTE_COPIED = 1;
 
-  /** Cost of checking one row against the deletes of its data file. */
+  /** CPU nanoseconds needed to check whether one row of a data file has been deleted. */
   static final double ROW_CHECKED = 25;
 
   private static final double VALUE_SAVED = 1;

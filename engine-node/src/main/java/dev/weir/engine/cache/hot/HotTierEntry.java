@@ -19,7 +19,7 @@ import org.apache.iceberg.types.Types.NestedField;
  */
 final class HotTierEntry {
 
-  /** A table at a snapshot. */
+  /** Identifies a hot tier entry by table UUID and snapshot ID. */
   record Key(String table, long snapshot) {
     static Key of(ResolvedTable table) {
       return new Key(table.metadata().uuid(), table.snapshot().snapshotId());
@@ -114,7 +114,7 @@ final class HotTierEntry {
     return users > 0;
   }
 
-  /** Returns when the entry was last acquired. */
+  /** Returns when a statement last started using this entry, as a {@link System#nanoTime} value. */
   long lastUsedNanos() {
     return lastUsedNanos;
   }
@@ -124,7 +124,7 @@ final class HotTierEntry {
     retired = true;
   }
 
-  /** Returns whether the entry is retired and has no readers. */
+  /** Returns whether the entry has been removed from the hot tier and has no readers left. */
   boolean isClosable() {
     return retired && users == 0;
   }

@@ -10,9 +10,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the hot tier's entries and their readers, and chooses entries to evict. A retired entry
- * can no longer be found, and is returned for closing once its last reader has released it.
- * Performs no I/O. Not thread-safe.
+ * Tracks the hot tier's entries (one database file for each table snapshot) and their readers, and
+ * chooses entries to evict. A removed entry is called retired: lookups no longer find it, and it is
+ * returned to the caller for closing once its last reader has released it. Performs no I/O. Not
+ * thread-safe.
  */
 final class HotTierIndex {
   /** Limits the number of entries, because DuckDB keeps each entry's file open. */
@@ -21,24 +22,34 @@ final class HotTierIndex {
   private final Map<HotTierEntry.Key, HotTierEntry> entries = new HashMap<>();
   private long bytes;
 
-  /** Returns the size of all files, including retired files that are not deleted yet. */
+  /**
+   * Returns the total size of the hot tier's files, including evicted files that are not deleted
+   * yet.
+   */
   long bytes() {
     return bytes;
   }
 
-  /** Returns the number of entries that are not retired. */
+  /**
+   * Returns the number of table snapshots in the hot tier, not counting evicted snapshots that are
+   * still being read.
+   */
   int size() {
     return entries.size();
   }
 
-  /** Returns the entry for a snapshot, regardless of its columns, or null. */
+  /**
+   * Returns the hot tier entry for a table snapshot, whichever columns it holds, or null if there
+   * is none.
+   */
   @Nullable HotTierEntry find(HotTierEntry.Key key) {
     return entries.get(key);
   }
 
   /**
-   * Returns the largest entry for another snapshot of the table that has these columns and no
-   * columns that the table lacks, or null.
+   * Returns the largest entry for another snapshot of the same table, or null if none qualifies.
+   * The entry must contain all of {@code columns}, and must not contain a column that the table no
+   * longer has.
    */
   @Nullable HotTierEntry findOtherSnapshot(
       HotTierEntry.Key key, ResolvedTable table, Set<Integer> columns) {
@@ -51,9 +62,9 @@ final class HotTierIndex {
   }
 
   /**
-   * Adds an entry, retiring any other entry for the same snapshot.
+   * Adds an entry to the hot tier, replacing any other entry for the same snapshot.
    *
-   * @return the entries to close
+   * @return the removed entries that have no readers, which the caller must close
    */
   List<HotTierEntry> add(HotTierEntry entry) {
     HotTierEntry replaced = entries.put(entry.key(), entry);
@@ -62,9 +73,9 @@ final class HotTierIndex {
   }
 
   /**
-   * Retires an entry.
+   * Removes an entry from the hot tier; its current readers can finish.
    *
-   * @return the entries to close
+   * @return the removed entries that have no readers, which the caller must close
    */
   List<HotTierEntry> retire(HotTierEntry entry) {
     entries.remove(entry.key(), entry);
@@ -73,25 +84,29 @@ final class HotTierIndex {
   }
 
   /**
-   * Releases an entry for one reader.
+   * Records that one reader has finished with the entry.
    *
-   * @return the entries to close
+   * @return the removed entries that now have no readers, which the caller must close
    */
   List<HotTierEntry> release(HotTierEntry entry) {
     entry.release();
     return entry.isClosable() ? List.of(entry) : List.of();
   }
 
-  /** Frees the space of a closed entry after its file has been deleted. */
+  /**
+   * Stops counting a closed entry toward the hot tier's size. Called after the entry's file has
+   * been deleted.
+   */
   void freeSpace(HotTierEntry entry) {
     bytes -= entry.bytes();
   }
 
   /**
-   * Makes room for a new file by evicting idle entries, least recently used first.
+   * Makes room for a new file by evicting entries without readers, least recently used first.
    *
    * @param bytesMax the size limit for all files
-   * @return the entries to close; null, with nothing evicted, if not enough space can be freed
+   * @return the evicted entries, which the caller must close; null, with nothing evicted, if not
+   *     enough space can be freed
    */
   @Nullable List<HotTierEntry> makeRoom(long needed, long bytesMax) {
     long missing = bytes + needed - bytesMax;
@@ -112,10 +127,10 @@ final class HotTierIndex {
   }
 
   /**
-   * Retires entries for superseded snapshots that have not been read recently.
+   * Removes the entries of snapshots that are no longer current and have not been read recently.
    *
    * @param current the current snapshot ID of each table
-   * @return the entries to close
+   * @return the removed entries that have no readers, which the caller must close
    */
   List<HotTierEntry> retireSuperseded(Map<String, Long> current, long usedBeforeNanos) {
     List<HotTierEntry> evicted = new ArrayList<>();

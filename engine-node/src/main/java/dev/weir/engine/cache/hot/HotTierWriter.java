@@ -41,7 +41,10 @@ final class HotTierWriter {
     this.planner = planner;
   }
 
-  /** Returns whether the table's snapshot contains all data files of the entry. */
+  /**
+   * Returns whether data was only appended to the table since {@code previous} was written: the
+   * table's snapshot still contains all data files that {@code previous} was built from.
+   */
   boolean isAppendOnlySince(ResolvedTable table, HotTierEntry previous) {
     PlannedTable now = planner.plan(table, Expressions.alwaysTrue());
     return now.files().stream()
@@ -51,10 +54,10 @@ final class HotTierWriter {
   }
 
   /**
-   * Writes a file. Returns null if there is not enough space.
+   * Writes the columns to a new hot tier file. Returns null if there is not enough space.
    *
-   * @param previous an entry whose file is copied and extended with the remaining data files; null
-   *     to write everything
+   * @param previous the entry of an earlier snapshot, whose file is copied and extended with the
+   *     newer data files; null to write all rows
    * @param hasSpace receives the estimated size in bytes and returns whether that much space is
    *     available
    */

@@ -34,8 +34,9 @@ public final class TablePrefetcher {
   /**
    * Creates the prefetcher.
    *
-   * @param metadata the cache that queries use, so that they benefit from the metadata read here
-   * @param planner likewise, the planner that queries use
+   * @param metadata the metadata cache that queries use, so that they benefit from the metadata
+   *     read here
+   * @param planner the file planner that queries use, for the same reason
    * @param registry registry for the node's metrics
    */
   public TablePrefetcher(

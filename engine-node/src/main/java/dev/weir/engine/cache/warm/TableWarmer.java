@@ -29,7 +29,7 @@ public final class TableWarmer implements AutoCloseable {
   private static final long POLL_MILLIS = 3_000;
   private static final long META_MILLIS = 5_000;
 
-  /** The only tenant. */
+  /** The tenant whose tables are prefetched. Weir currently has only this tenant. */
   private static final String TENANT = "default";
 
   private final MetaServiceBlockingStub meta;
@@ -59,11 +59,11 @@ public final class TableWarmer implements AutoCloseable {
   }
 
   /**
-   * Starts polling.
+   * Starts polling the catalog.
    *
-   * @param strategy must not be LOAD_ON_DEMAND
-   * @param affinity supplies a predicate on table UUIDs that tests whether a table's queries are
-   *     currently routed to this node
+   * @param strategy what to prefetch; must not be LOAD_ON_DEMAND
+   * @param affinity supplies a predicate that tests, for a table UUID, whether queries on that
+   *     table are currently routed to this node
    */
   public static TableWarmer start(
       MetaServiceBlockingStub meta,
@@ -88,9 +88,9 @@ public final class TableWarmer implements AutoCloseable {
       }
       prefetched = now;
     } catch (StatusRuntimeException e) {
-      LOG.warn("warm.look status=" + e.getStatus());
+      LOG.warn("cannot list the tables to prefetch: status=" + e.getStatus());
     } catch (RuntimeException e) {
-      LOG.warn("warm.look failed", e);
+      LOG.warn("polling for tables to prefetch failed", e);
     }
   }
 
@@ -101,12 +101,12 @@ public final class TableWarmer implements AutoCloseable {
     try {
       boolean complete = prefetcher.prefetch(table, strategy == FileCacheStrategy.LOAD_ALL);
       LOG.info(
-          "warm.table uuid="
+          "prefetched a table: uuid="
               + table.getUuid()
-              + (complete ? "" : " incomplete: the cache is full"));
+              + (complete ? "" : " (incomplete: the cache is full)"));
     } catch (WeirException e) {
       // Queries will hit the same failure and report it with more context.
-      LOG.warn("warm.table uuid=" + table.getUuid(), e);
+      LOG.warn("cannot prefetch a table: uuid=" + table.getUuid(), e);
     }
   }
 
