@@ -15,7 +15,10 @@ public final class ApiErrors {
     return toException(error, ErrorCode.INTERNAL);
   }
 
-  /** Uses {@code fallback} for a code that this release does not know. */
+  /**
+   * Converts an {@code error} object to an exception. Uses {@code fallback} if this release does
+   * not know the object's error code.
+   */
   static WeirException toException(JsonNode error, ErrorCode fallback) {
     String name = error.path("code").asText();
     ErrorCode code =

@@ -30,7 +30,10 @@ sealed interface RequestBody {
       return "application/x-tar";
     }
 
-    /** Closes {@code out} only on success: closing ends the request as if it were complete. */
+    /**
+     * Writes the tar archive. Closes {@code out} only on success, because the server would treat a
+     * closed stream as a complete request.
+     */
     void writeTo(OutputStream out) throws IOException {
       TarArchiveOutputStream tar = new TarArchiveOutputStream(out, "UTF-8");
       tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);

@@ -37,9 +37,10 @@ public final class RestClient implements AutoCloseable {
   private static final int NOT_FOUND = 404;
 
   /**
-   * The differences between a command and a reconciler.
+   * The client settings that differ between CLI commands and reconcilers.
    *
-   * @param fallbackCode the error code for a failed response that has none, by HTTP status
+   * @param fallbackCode maps the HTTP status to an error code when a failed response contains no
+   *     code
    */
   private record Profile(
       ObjectMapper json,
@@ -60,7 +61,7 @@ public final class RestClient implements AutoCloseable {
     this.profile = profile;
   }
 
-  /** Creates a client for a command that talks to the standalone server on this machine. */
+  /** Creates a client for a CLI command that connects to the standalone server on this machine. */
   public static RestClient forCommand(String baseUrl, String token) {
     return forCommand(baseUrl, token, "Start Weir with ./weir up, or run ./weir doctor.");
   }
@@ -85,7 +86,8 @@ public final class RestClient implements AutoCloseable {
   }
 
   /**
-   * Creates a client for a reconciler, whose reads the server does not record as visits.
+   * Creates a client for a reconciler. Its requests carry a header that stops the server from
+   * counting them as user visits.
    *
    * @param base the base URL without a path
    * @param token called for each request, so that the token can be rotated
@@ -210,7 +212,7 @@ public final class RestClient implements AutoCloseable {
     return transport.send(method, URI.create(baseUrl + path), headers, body);
   }
 
-  /** Returns a missing node for an empty body. */
+  /** Parses the response body as JSON. Returns a {@code MissingNode} if the body is empty. */
   private JsonNode parse(String path, HttpTransport.Response response) throws IOException {
     try (InputStream in = body(path, response)) {
       return profile.json().readTree(in);
@@ -231,7 +233,7 @@ public final class RestClient implements AutoCloseable {
     try (InputStream in = response.body()) {
       error = profile.json().readTree(in).path("error");
     } catch (JsonProcessingException notJson) {
-      // Probably the error page of a proxy.
+      // The body is not JSON; it is probably the error page of a proxy.
       error = MissingNode.getInstance();
     }
     ErrorCode fallback = profile.fallbackCode().apply(response.status());

@@ -10,7 +10,10 @@ final class EngineSettings {
   private static final long STANDALONE_MEMORY_MIN = 1L << 30;
   private static final long STANDALONE_MEMORY_MAX = 8L << 30;
 
-  /** Leaves the machine usable for other work. */
+  /**
+   * The share of the machine's memory for the SQL engine in standalone mode. Low enough to leave
+   * the machine usable for other work.
+   */
   private static final int STANDALONE_MEMORY_PERCENT = 25;
 
   /** The share of a compute pod's memory for the SQL engine. The heap takes another 35%. */
@@ -65,8 +68,8 @@ final class EngineSettings {
   }
 
   /**
-   * Returns the role's share of the container's memory limit, or of the machine's memory if there
-   * is no limit.
+   * Returns the default memory limit of the SQL engine in bytes: a role-specific percentage of the
+   * container's memory limit, or of the machine's memory if the container has no limit.
    */
   private static long defaultMemory(Role role) {
     long total =

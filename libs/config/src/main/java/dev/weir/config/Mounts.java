@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Secrets and ConfigMaps of a pod, at the paths of {@link PodEnvironment}. Reads on every call.
+ * Reads the Secrets and ConfigMaps that are mounted into a pod, at the paths defined in {@link
+ * PodEnvironment}. File contents are not cached.
  */
 public final class Mounts {
   private final Path root;

@@ -13,7 +13,7 @@ import java.util.Locale;
 public enum Role {
   /** Standalone mode: all components in one process. */
   ALL(List.of("/")),
-  /** A member of the meta group. */
+  /** A member of the Raft group that runs the meta service, which stores the catalog. */
   META(List.of("/iceberg/v1/")),
   /** The SQL entry point: Flight SQL for clients and gRPC for the other components. */
   GATEWAY(List.of()),
@@ -25,8 +25,8 @@ public enum Role {
   WORKER(List.of());
 
   /**
-   * Endpoints that exist only in standalone mode. A cluster has other mechanisms for resources and
-   * backups.
+   * Endpoints that exist only in standalone mode. On Kubernetes, resources and backups are not
+   * managed through the REST API.
    */
   private static final List<String> STANDALONE_PATHS =
       List.of("/api/v1/resources", "/api/v1/backup");
@@ -81,7 +81,10 @@ public enum Role {
     return hasWeb() || this == WORKER;
   }
 
-  /** Returns whether the process runs a meta group member with its embedded database. */
+  /**
+   * Returns whether the process runs a member of the meta service's Raft group, including its
+   * embedded database.
+   */
   public boolean hasMeta() {
     return this == ALL || this == META;
   }

@@ -36,7 +36,10 @@ public final class ServerSettings {
   private static final int ENVIRONMENT_ORDINAL = 300;
   private static final Pattern PROPERTY = Pattern.compile("weir\\.[a-z.-]*[a-z]");
 
-  /** The gateway and meta use the metadata DB only for their batch writers and SHOW USAGE. */
+  /**
+   * Maximum number of metadata DB connections of a gateway or meta process. Few are needed, because
+   * these roles only write log records in batches and serve SHOW USAGE.
+   */
   private static final int LOG_CONNECTIONS_MAX = 3;
 
   private final ServerConfig config;
@@ -62,8 +65,8 @@ public final class ServerSettings {
   }
 
   /**
-   * Reads and validates the settings. Values are taken literally, without the expansion of
-   * expressions: URLs may contain passwords.
+   * Reads and validates the settings. Configuration expressions are not expanded, because a
+   * password in a URL could be mistaken for an expression.
    *
    * @throws WeirException INVALID_CONFIGURATION, naming every invalid or missing setting
    */
@@ -158,7 +161,10 @@ public final class ServerSettings {
     return folder == null ? null : new ComponentTls(TlsDirectory.open(folder));
   }
 
-  /** Returns this process's address in the meta group, under the given member ID. */
+  /**
+   * Returns this process as a member of the meta service's Raft group: the given member ID and the
+   * process's address.
+   */
   public MetaConfig.Peer member(String id) {
     String address = config.meta().member().orElseThrow();
     int colon = address.lastIndexOf(':');

@@ -27,8 +27,8 @@ public record DataDirectory(Path root) {
   private static final int TOKEN_BYTES = 32;
 
   /**
-   * The entries allowed in an uninitialized directory: the lock of the initializing process, and
-   * the user's secrets.
+   * The files that a data directory may contain before it is initialized: the lock file of the
+   * initializing process, and the user's secrets directory.
    */
   private static final Set<String> ALLOWED_BEFORE_INIT = Set.of("lock", "secrets");
 
@@ -48,8 +48,8 @@ public record DataDirectory(Path root) {
   }
 
   /**
-   * Returns the file that names the bucket storing the tables. It does not exist if tables are
-   * stored locally.
+   * Returns the file that records which S3 bucket stores the tables. The file does not exist if
+   * tables are stored locally.
    */
   public Path bucketFile() {
     return root.resolve("bucket");
@@ -67,7 +67,7 @@ public record DataDirectory(Path root) {
     return root.resolve("scratch");
   }
 
-  /** Returns the directory of applied resources. */
+  /** Returns the directory that stores the applied resources, such as Tables and Dashboards. */
   public Path resources() {
     return root.resolve("resources");
   }

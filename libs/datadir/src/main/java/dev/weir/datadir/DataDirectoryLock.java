@@ -48,8 +48,9 @@ public final class DataDirectoryLock implements AutoCloseable {
   }
 
   /**
-   * Returns whether a process holds the lock. The check briefly acquires a free lock, so it suits a
-   * command that is about to stop the server but must not be polled.
+   * Returns whether a process holds the lock. Must not be polled: the check briefly acquires the
+   * lock if it is free, which could make a starting server fail. Intended for commands that are
+   * about to stop the server.
    */
   public static boolean isHeld(DataDirectory folder) throws IOException {
     if (!Files.exists(folder.lockFile())) {

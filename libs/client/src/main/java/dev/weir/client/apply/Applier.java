@@ -73,7 +73,10 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
         now);
   }
 
-  /** Like {@link #apply}, for a resource whose warehouse is not reachable yet. */
+  /**
+   * Returns the status of a resource that cannot be applied yet because its warehouse is
+   * unreachable.
+   */
   ApplyResult postpone(R resource, Reason reason, String message, Instant now) {
     Conditions conditions = conditions(resource, now);
     ApplyResult rejected = validate(resource, conditions);

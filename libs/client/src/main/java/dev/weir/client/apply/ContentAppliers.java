@@ -19,7 +19,10 @@ import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableStatus;
 import java.time.Instant;
 
-/** Reconciles content resources of all kinds with one warehouse. Thread-safe. */
+/**
+ * Reconciles content resources (such as Tables, Dashboards and Reports) with one warehouse.
+ * Thread-safe.
+ */
 public final class ContentAppliers {
   private static final Applier<Table, TableStatus> TABLES = new Applier<>(new TableKind());
   private static final Applier<Dashboard, DashboardStatus> DASHBOARDS =
@@ -68,8 +71,9 @@ public final class ContentAppliers {
   }
 
   /**
-   * Predicts the result of {@link #apply} as far as possible without writing. The {@code Accepted}
-   * and {@code ResolvedRefs} conditions, including their messages, are those that it would set.
+   * Performs a dry run of {@link #apply}: predicts its result as far as possible without writing.
+   * The {@code Accepted} and {@code ResolvedRefs} conditions, including their messages, are the
+   * same as in a real run.
    *
    * @param resource the resource that the caller wants to store
    * @param now the transition time for conditions

@@ -40,8 +40,8 @@ final class FailureClassifier {
    */
   static boolean isRetryable(ErrorCode code) {
     return switch (reason(code)) {
-      // The web service reports all problems of a dashboard as one INVALID_RESOURCE, which may
-      // include a missing table.
+      // INVALID_SPEC is retryable because the web service reports all problems of a dashboard as
+      // one error, and one of them may be a table that does not exist yet.
       case UNAVAILABLE, CONFLICT, TABLE_NOT_FOUND, INVALID_SPEC -> true;
       default -> false;
     };

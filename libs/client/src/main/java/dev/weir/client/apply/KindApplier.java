@@ -29,8 +29,9 @@ interface KindApplier<R extends WeirResource<?, T>, T extends WeirStatus> {
   }
 
   /**
-   * Combines the kind-specific {@code facts} with the common status fields. {@code facts} is null
-   * before the first successful apply. Has no side effects.
+   * Builds the resource's status from the kind-specific fields ({@code facts}) and the fields
+   * common to all kinds. {@code facts} is null before the first successful apply. Has no side
+   * effects.
    */
   T status(
       R resource,

@@ -7,9 +7,9 @@ import dev.weir.crds.condition.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last run of a report or notebook, as reflected in conditions. A failed run makes the resource
- * {@code Degraded} but leaves it {@code Ready}: only a later run can clear the failure, and a
- * deployment that waits for readiness must not wait for that.
+ * The last run of a report or notebook, as reflected in conditions. After a failed run the resource
+ * is {@code Degraded} but stays {@code Ready}. Otherwise a deployment that waits for readiness
+ * would block until the next successful run.
  *
  * @param time start time in RFC 3339 format; null before the first run
  * @param error the failure; null if the run succeeded or no further run is expected
@@ -27,7 +27,10 @@ public record LastRun(@Nullable String time, @Nullable String error) {
         active ? status.path("lastError").textValue() : null);
   }
 
-  /** Sets {@code Degraded} and the reason of {@code Ready} for a resource that was applied. */
+  /**
+   * Sets the {@code Ready} and {@code Degraded} conditions of an applied resource according to
+   * whether its last run failed.
+   */
   public void addTo(Conditions conditions, String readyMessage) {
     if (error == null) {
       conditions

@@ -108,7 +108,11 @@ final class TableKind implements KindApplier<Table, TableStatus> {
         null);
   }
 
-  /** Only the status stores warnings: they quote values that readers of the table may not see. */
+  /**
+   * Returns the warnings of earlier loads. They are stored in the resource status and not in the
+   * table's properties, because they quote data values that some readers of the table are not
+   * allowed to see.
+   */
   private static List<String> warnings(Table resource, @Nullable JsonNode stored) {
     TableStatus before = resource.getStatus();
     List<String> warnings = before == null ? List.of() : before.warnings();

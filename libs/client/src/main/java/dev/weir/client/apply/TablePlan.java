@@ -141,8 +141,8 @@ record TablePlan(List<String> statements, List<String> problems) {
   }
 
   /**
-   * Returns the statement that marks a table as unmanaged when its resource is deleted, or empty if
-   * it is already unmanaged.
+   * Returns the statement that marks a table as no longer managed by a Table resource, for use when
+   * the resource is deleted. Empty if the table is already unmanaged.
    */
   static Optional<String> release(Table table, JsonNode stored) {
     return set(table, TableSettings.released(stored));

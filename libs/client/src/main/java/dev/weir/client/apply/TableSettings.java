@@ -21,9 +21,9 @@ record TableSettings(String option, @Nullable String property, String value) {
   private static final long DAY_MILLIS = 86_400_000L;
 
   /**
-   * Table property that marks a table as managed by a resource. It also lists the descriptions that
-   * the resource sets, as column IDs with 0 for the table. The web app makes those descriptions
-   * read-only, because reconciliation would overwrite edits.
+   * Table property that marks a table as managed by a Table resource. Its value lists the IDs of
+   * the columns whose descriptions the resource sets; 0 stands for the table's own description. The
+   * web app makes those descriptions read-only, because reconciliation would overwrite edits.
    */
   private static final String MANAGED = "weir.managed";
 
@@ -63,7 +63,8 @@ record TableSettings(String option, @Nullable String property, String value) {
     if (description != null && !description.equals(stored.path("doc").asText(null))) {
       changed.add(new TableSettings("comment", null, description));
     }
-    // A Warehouse of an older version does not support this property.
+    // Older warehouses do not support the weir.managed property. They are recognized by the missing
+    // docManaged field.
     if (stored.has("docManaged")) {
       String managed = managed(spec, stored);
       if (!managed.equals(managed(stored))) {
@@ -74,8 +75,8 @@ record TableSettings(String option, @Nullable String property, String value) {
   }
 
   /**
-   * Returns the setting that makes descriptions editable again after the resource is deleted; empty
-   * if they already are.
+   * Returns the setting that makes the table's descriptions editable again after its Table resource
+   * is deleted. Empty if they are already editable.
    */
   static List<TableSettings> released(JsonNode stored) {
     return managed(stored).isEmpty() ? List.of() : List.of(icebergProperty(MANAGED, ""));

@@ -44,7 +44,8 @@ final class TypeNames {
     try {
       return canonical(SqlType.parse(type));
     } catch (SqlSyntaxException e) {
-      // The engine reports the error when the type is applied.
+      // The type name cannot be parsed. Leave it to the SQL engine to report the error when the
+      // table is applied.
       return type.strip().toUpperCase(Locale.ROOT);
     }
   }

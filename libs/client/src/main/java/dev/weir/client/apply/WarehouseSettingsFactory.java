@@ -19,14 +19,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the settings that are stored in meta from a Warehouse and its ComputeClusters. Used by the
- * operator and in standalone mode.
+ * Builds the warehouse settings, which the meta service stores, from a Warehouse and its
+ * ComputeClusters. Used by the operator and in standalone mode.
  */
 public final class WarehouseSettingsFactory {
   /** The default cluster's name while there is no ComputeCluster. */
   private static final String FALLBACK_CLUSTER = "default";
 
-  /** The schema allows numbers of any size; larger values are clamped to these limits. */
+  /**
+   * Upper limits for durations and sizes. The CRD schema accepts numbers of any size, so larger
+   * values are clamped.
+   */
   private static final BigInteger MILLIS_MAX =
       BigInteger.valueOf(Duration.ofDays(3_650).toMillis());
 

@@ -55,7 +55,7 @@ final class WebContent {
    */
   private static boolean isSame(JsonNode stored, WeirResource<?, ?> resource) {
     if (!stored.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)) {
-      return false; // Stored by an older version, or by a user in the browser.
+      return false; // The stored copy was written by an older version, or by a user in the browser.
     }
     return ResourceWriter.fromTree(resource.getClass(), stored)
         .map(existing -> resource.getSpec().equals(existing.getSpec()))

@@ -15,9 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Downloads files of npm packages, where the example data sets are published, and caches them
- * outside the repository. Uses the host's npm, which is configured with proxies and credentials, or
- * else downloads directly from the registry that npm would use. Thread-safe.
+ * Downloads example data sets, which are published as files in npm packages, and caches them
+ * outside the repository. Prefers the host's npm executable, because it knows the host's proxies
+ * and credentials. Without npm, downloads directly from the registry that npm would use.
+ * Thread-safe.
  */
 public final class NpmFileCache {
   private static final Pattern URI =

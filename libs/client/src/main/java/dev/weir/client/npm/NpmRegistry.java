@@ -64,7 +64,7 @@ public final class NpmRegistry {
     this(registry, folder, BYTES_MAX);
   }
 
-  /** Creates a client with another size limit for tarballs and extracted files. */
+  /** Creates a client with a custom size limit for tarballs and extracted files. */
   NpmRegistry(URI registry, Path folder, long bytesMax) {
     this.bytesMax = bytesMax;
     String text = registry.toString();
@@ -128,8 +128,8 @@ public final class NpmRegistry {
   }
 
   /**
-   * Makes a tarball URL of the public registry relative. Mirrors pass such URLs on unchanged, and
-   * npm also fetches them from the mirror.
+   * Strips the public npm registry's address from a tarball URL, so that the tarball is fetched
+   * from the configured registry, as npm does. Mirrors often return the public URL unchanged.
    */
   private static String relativizeTarballUrl(JsonNode tarball) {
     return PUBLIC_REGISTRY.matcher(tarball.asText()).replaceFirst("");
@@ -195,7 +195,7 @@ public final class NpmRegistry {
     try (TarArchiveInputStream tar =
         new TarArchiveInputStream(new GZIPInputStream(Files.newInputStream(archive)))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        // Ignore the top-level directory, which can have any name.
+        // Ignore the tarball's top-level directory, which can have any name.
         String name = entry.getName();
         if (entry.isFile() && name.substring(name.indexOf('/') + 1).equals(npmFile.path())) {
           String last = npmFile.path().substring(npmFile.path().lastIndexOf('/') + 1);

@@ -30,9 +30,9 @@ import java.util.regex.Pattern;
 
 /**
  * A directory or bucket that stores backups. {@code files/} holds file contents, with unchanged
- * files shared between backups. {@code backups/} holds one manifest per backup, which is written
- * last and has a prefix of its own hash in its name. Only one process may modify a location at a
- * time; see {@link BackupLocationLock}.
+ * files shared between backups. {@code backups/} holds one manifest per backup. The manifest is
+ * written last, and its file name includes the first characters of its hash. Only one process may
+ * modify a location at a time; see {@link BackupLocationLock}.
  */
 public final class BackupLocation implements AutoCloseable {
   static final String FILES = "files/";
