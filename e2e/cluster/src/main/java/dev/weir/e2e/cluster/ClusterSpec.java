@@ -22,7 +22,8 @@ public record ClusterSpec(String name, Path parent, int nodes, List<ContainerIma
 
   private static final int NODES_MAX = 9;
   private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,18}[a-z0-9])?");
-  // Each node mounts its own copy of these directories.
+  // Each node mounts its own directories at these paths, so the host's files there are not visible
+  // inside a node.
   private static final List<String> HIDDEN_IN_NODES = List.of("/run", "/var/log", "/var/lib");
 
   public ClusterSpec {
@@ -50,7 +51,10 @@ public record ClusterSpec(String name, Path parent, int nodes, List<ContainerIma
     images = List.copyOf(images);
   }
 
-  /** Returns whether a node's own mounts hide this host directory. */
+  /**
+   * Returns whether a host directory is invisible inside nodes, because nodes mount their own
+   * directory over it.
+   */
   public static boolean isHiddenInNodes(Path folder) {
     return HIDDEN_IN_NODES.stream().anyMatch(folder::startsWith);
   }

@@ -94,8 +94,8 @@ public final class BackupRun {
         List<Backup.File> files = new ArrayList<>();
         List<NamedFile> tables = copySnapshot(id, files);
         Set<String> notFound = copyTables(tables, files);
-        // A file that is missing from two consecutive snapshots is lost rather than concurrently
-        // deleted.
+        // If the same files are missing in two consecutive attempts, they are permanently lost, not
+        // just deleted by a concurrent write.
         if (notFound.equals(missing)) {
           Backup backup = new Backup(Backup.FORMAT, id, files);
           location.save(backup);

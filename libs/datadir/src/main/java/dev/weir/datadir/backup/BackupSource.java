@@ -12,8 +12,9 @@ public interface BackupSource {
   String TABLES = "tables.jsonl";
 
   /**
-   * The entry of {@link #snapshot} with the tables that reference files outside of their location,
-   * as a JSON array of locations. Absent if there are none.
+   * The zip entry of {@link #snapshot} that lists the tables that cannot be backed up completely,
+   * because they reference files outside their own location. It is a JSON array of table locations,
+   * and is absent if there are no such tables.
    */
   String INCOMPLETE = "incomplete-tables.json";
 
@@ -27,8 +28,9 @@ public interface BackupSource {
   record NamedFile(String key, long size, long modifiedEpochMillis) {}
 
   /**
-   * Returns a point-in-time snapshot as a zip stream: the list of table files, and all other files
-   * under their paths in the data directory. The caller closes the stream.
+   * Returns a point-in-time snapshot of the server as a zip stream. Table files are only listed
+   * (see {@link #TABLES}). All other files are included in full, under their paths in the data
+   * directory. The caller closes the stream.
    */
   InputStream snapshot() throws IOException;
 

@@ -118,8 +118,8 @@ public final class RestoreRun {
           "Set WEIR_STORAGE_PREFIX to restore the tables under another prefix.",
           taken);
     }
-    // Preserve the modification time, by which the next backup recognizes files it has already
-    // copied.
+    // Preserve the modification time, because the next backup uses it to recognize files that are
+    // already backed up.
     Optional<Path> local = objects.localPath(key);
     if (local.isPresent()) {
       Files.setLastModifiedTime(local.get(), FileTime.fromMillis(file.modifiedEpochMillis()));

@@ -117,7 +117,7 @@ public final class BuildCache {
     try {
       Files.setLastModifiedTime(entry, FileTime.from(Instant.now()));
     } catch (IOException readOnly) {
-      // A read-only cache is not pruned either.
+      // Safe to ignore: a read-only cache is never pruned, so the time of last use does not matter.
     }
   }
 

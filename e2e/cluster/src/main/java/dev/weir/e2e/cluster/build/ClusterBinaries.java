@@ -107,7 +107,8 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
   private static final DebianPackages TOOLS =
       new DebianPackages(
           List.of("containerd", "runc", "containernetworking-plugins", "nftables", "iptables"));
-  // Use the host's C library: the dynamic loader and the library must match.
+  // Debian packages that are not unpacked because the host provides them. The C library must match
+  // the host's dynamic loader.
   private static final List<String> HOST_PACKAGES = List.of("libc6_", "libgcc-s1_", "gcc-");
 
   /** Returns the directory with the etcd and Kubernetes component executables. */
@@ -116,8 +117,8 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
   }
 
   /**
-   * Downloads Kubernetes but builds etcd: conda-forge has etcd 3.4, and this Kubernetes version is
-   * released with 3.6.
+   * Downloads the Kubernetes executables from conda-forge, but builds etcd from source: conda-forge
+   * only has etcd 3.4, whereas this Kubernetes version is released with etcd 3.6.
    */
   private Path fetchKubernetes() {
     GoBuild etcd = new GoBuild("etcd", sources, "go.etcd.io/etcd/server/v3", List.of());
@@ -174,7 +175,10 @@ public record ClusterBinaries(BuildCache cache, Path sources, Progress progress)
     return folder.resolve("minio");
   }
 
-  /** Returns the Helm executable. Without a cluster, Helm assumes the pinned Kubernetes version. */
+  /**
+   * Returns the Helm executable. When it renders charts without a cluster, it assumes {@link
+   * #KUBERNETES_VERSION}.
+   */
   public Path helm() {
     if (hasPrebuiltClients()) {
       return clients().resolve("helm");

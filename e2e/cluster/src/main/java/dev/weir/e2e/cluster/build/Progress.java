@@ -8,12 +8,12 @@ public final class Progress {
   private final PrintStream out;
   private final long start = System.nanoTime();
 
-  /** Starts the clock. */
+  /** Creates a printer that measures elapsed time from now. */
   public Progress(PrintStream out) {
     this.out = out;
   }
 
-  /** Prints one step. */
+  /** Prints a progress message, prefixed with the elapsed seconds. */
   public void report(String step) {
     out.printf(Locale.ROOT, "  %6.1f s  %s%n", seconds(), step);
   }

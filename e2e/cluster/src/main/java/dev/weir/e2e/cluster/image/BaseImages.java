@@ -21,7 +21,10 @@ public final class BaseImages {
 
   private final ClusterBinaries binaries;
 
-  /** Creates the images from these executables and stores the layers in the same build cache. */
+  /**
+   * Creates a factory for images that contain the given executables. Image layers are stored in the
+   * executables' build cache.
+   */
   public BaseImages(ClusterBinaries binaries) {
     this.binaries = binaries;
   }

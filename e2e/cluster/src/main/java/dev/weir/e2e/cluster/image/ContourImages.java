@@ -13,7 +13,10 @@ public final class ContourImages {
 
   private final ClusterBinaries binaries;
 
-  /** Creates the images from these executables and stores the layers in the same build cache. */
+  /**
+   * Creates a factory for images that contain the given executables. Image layers are stored in the
+   * executables' build cache.
+   */
   public ContourImages(ClusterBinaries binaries) {
     this.binaries = binaries;
   }

@@ -121,8 +121,8 @@ final class DebianLayer {
   }
 
   /**
-   * Strips leading dots and surrounding slashes from a path, and moves merged directories under
-   * usr.
+   * Normalizes a path from a package archive: strips leading dots and surrounding slashes, and
+   * moves bin, sbin, lib and lib64 under usr.
    */
   static String merged(String name) {
     String path = name.replaceAll("^[./]+", "").replaceAll("/+$", "");

@@ -25,8 +25,8 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
  */
 public final class LayerWriter implements AutoCloseable {
   /**
-   * Included in the hash of every layer. Increment it when the same input produces different
-   * output.
+   * The version of the layer format, which is part of every layer's cache key. Increment it when a
+   * change to this class alters the output for the same input.
    */
   static final String FORMAT = "1";
 

@@ -16,8 +16,8 @@ public final class RuntimeLayer {
   /** The path of the runtime in the layer. */
   public static final String HOME = "opt/java";
 
-  // Needed by Quarkus, JDBC, gRPC and Flight, charts (AWT), Lucene (vector API), the operator's
-  // webhook server, and debugging (jcmd).
+  // The JDK modules to include. They are needed by Quarkus, JDBC, gRPC and Flight, chart rendering
+  // (AWT), Lucene (vector API), the operator's webhook server, and debugging (jcmd).
   private static final List<String> MODULES =
       List.of(
           "java.se",
@@ -35,8 +35,9 @@ public final class RuntimeLayer {
           "jdk.unsupported",
           "jdk.zipfs");
 
-  // Uncompressed, because compressing the whole layer in transit is more effective. The CDS archive
-  // halves the run time of short commands.
+  // The jlink options. The runtime is left uncompressed, because compressing the whole layer for
+  // transfer is more effective. The class data sharing (CDS) archive halves the run time of short
+  // commands.
   private static final List<String> LINK =
       List.of(
           "--strip-debug",
@@ -46,7 +47,10 @@ public final class RuntimeLayer {
           "zip-0",
           "--generate-cds-archive");
 
-  /** The CDS archive for heaps too large for compressed pointers, which no Weir component uses. */
+  /**
+   * The class data sharing archive for heaps too large for compressed pointers. No Weir component
+   * has such a heap, so the file is left out.
+   */
   private static final String UNUSED = "lib/server/classes_nocoops.jsa";
 
   private RuntimeLayer() {}

@@ -35,8 +35,8 @@ public final class Contour {
   private static final long TIMEOUT_SECONDS = 120;
 
   /**
-   * The manifest sets no CPU request, so its pods starve on a busy host. Envoy then resets requests
-   * that it has not read for 15 seconds.
+   * The CPU request for Contour and Envoy pods. The upstream manifest sets none, so on a busy host
+   * Envoy gets too little CPU and resets HTTP requests that it has not read for 15 seconds.
    */
   private static final Map<String, Quantity> REQUESTS = Map.of("cpu", new Quantity("250m"));
 

@@ -8,7 +8,10 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 final class ClusterClients {
   private static final int SHORT_MILLIS = 3_000;
 
-  /** Generous because the host runs a whole cluster and builds at the same time. */
+  /**
+   * The long request timeout. The API server can be slow, because the host runs a whole cluster and
+   * builds at the same time.
+   */
   private static final int LONG_MILLIS = 60_000;
 
   private ClusterClients() {}

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A persistent record of a cluster's resources. It is written before they are created, so that it
- * is sufficient to tear the cluster down even after a crash.
+ * The nodes and port of a cluster, saved to a file. The file is written before anything else is
+ * created, so that the cluster can be torn down even after a crash during startup.
  *
  * @param nodes the node names; empty for a control-plane-only cluster
  * @param port the API server's port on loopback

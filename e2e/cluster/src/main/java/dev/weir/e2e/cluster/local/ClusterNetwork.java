@@ -41,7 +41,8 @@ record ClusterNetwork(ClusterLayout layout) {
     forwardPackets(control);
     nodes.forEach(this::connect);
     if (!nodes.isEmpty()) {
-      // Only nodes run kube-proxy, so forwarded connections reach Services through the first one.
+      // Only nodes run kube-proxy, so route the control plane's traffic to Services through the
+      // first node.
       ip(
           control,
           "route add",

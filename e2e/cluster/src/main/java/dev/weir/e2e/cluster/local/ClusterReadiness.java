@@ -63,8 +63,8 @@ record ClusterReadiness(ClusterLayout layout, KubernetesClient client) {
   }
 
   /**
-   * Waits until every node reaches DNS through its Service, which lags slightly behind the
-   * Deployment's readiness.
+   * Waits until every node can reach the DNS Service. The Service becomes reachable slightly later
+   * than the CoreDNS Deployment reports ready.
    */
   void awaitDns(List<String> nodes) {
     await(

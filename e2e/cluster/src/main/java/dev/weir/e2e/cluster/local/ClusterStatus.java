@@ -34,9 +34,10 @@ public record ClusterStatus(Map<String, String> components, boolean isHealthy) {
       for (String name : cluster.nodes()) {
         Node node = client.nodes().withName(name).get();
         boolean ready = node != null && client.resource(node).isReady();
-        // The API server takes several seconds to detect a power failure.
+        // A powered-off node has no entry in components. Check that too, because the API server
+        // still reports the node as ready for several seconds.
         healthy &= ready && components.containsKey(name);
-        components.putIfAbsent(name, "no power");
+        components.putIfAbsent(name, "powered off");
         components.computeIfPresent(
             name, (key, state) -> state + (ready ? ", Ready" : ", not ready"));
       }

@@ -88,7 +88,8 @@ record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints e
                 "--requestheader-group-headers=X-Remote-Group",
                 "--requestheader-extra-headers-prefix=X-Remote-Extra-"));
     if (endpoints.onLoopback()) {
-      // The "kubernetes" Service cannot point to loopback, and no pod exists to use it.
+      // Do not maintain endpoints for the "kubernetes" Service: they cannot be loopback addresses,
+      // and a cluster without nodes has no pods that need them.
       arguments.add("--endpoint-reconciler-type=none");
     }
     return arguments;
@@ -106,12 +107,13 @@ record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints e
                 "--root-ca-file=" + pki("ca.crt"),
                 "--cluster-signing-cert-file=" + pki("ca.crt"),
                 "--cluster-signing-key-file=" + pki("ca.key"),
-                // The controller manager creates this directory, and the default is a system path
-                // on the host.
+                // The controller manager creates this directory. Override the default, which is a
+                // system path on the host.
                 "--flex-volume-plugin-dir=" + layout.folder().resolve("volume-plugins"),
                 // There is only one instance, so leader election would only delay startup.
                 "--leader-elect=false",
-                // At the default rate the first start takes five seconds longer.
+                // Raise the API rate limit: with the default limit, the first start takes five
+                // seconds longer.
                 "--kube-api-qps=500",
                 "--kube-api-burst=1000",
                 // Detect a lost node after 8 s instead of the default 50 s.
@@ -119,8 +121,8 @@ record ControlPlane(ClusterLayout layout, Path binaries, ControlPlaneEndpoints e
                 "--node-monitor-period=1s",
                 "--horizontal-pod-autoscaler-sync-period=5s"));
     if (endpoints.onLoopback()) {
-      // Without nodes, the endpoints of test pods are rejected and retried, which accounts for a
-      // quarter of all requests.
+      // Disable the endpoint controllers. Without nodes, the API server rejects their updates for
+      // test pods, and their retries would make up a quarter of all requests.
       arguments.add("--controllers=*,-endpoints-controller,-endpointslice-controller");
     }
     return arguments;

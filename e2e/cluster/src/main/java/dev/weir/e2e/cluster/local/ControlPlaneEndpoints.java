@@ -36,7 +36,8 @@ record ControlPlaneEndpoints(
   private static final int ATTEMPTS_MAX = 100;
 
   /**
-   * Strong references to the reservation sockets, which garbage collection would otherwise close.
+   * The UDP sockets that reserve ports. They are referenced here so that garbage collection does
+   * not close them.
    */
   private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
@@ -66,9 +67,10 @@ record ControlPlaneEndpoints(
   }
 
   /**
-   * Reserves distinct free loopback ports. Building the executables that will bind them can take
-   * minutes, so the ports are chosen below Linux's ephemeral range, and a UDP socket on the same
-   * port reserves each against other clusters and tests until this JVM exits.
+   * Reserves distinct free loopback ports. Minutes may pass before they are bound, because the
+   * executables may have to be built first. The ports are therefore below Linux's ephemeral range,
+   * so that the kernel does not assign them. A UDP socket on each port marks it as taken for other
+   * clusters and tests until this JVM exits.
    */
   static List<Integer> freePorts(int count) {
     List<Integer> ports =

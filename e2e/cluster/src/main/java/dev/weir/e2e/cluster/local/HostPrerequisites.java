@@ -62,8 +62,8 @@ public final class HostPrerequisites {
   }
 
   /**
-   * Describes each missing prerequisite for kubectl and Helm, which are downloaded if prebuilt
-   * executables exist.
+   * Describes each missing prerequisite for obtaining kubectl and Helm. They are downloaded if
+   * prebuilt executables are available, and otherwise built with Go.
    */
   public static List<String> missingForClients() {
     if (!ClusterBinaries.hasPrebuiltClients()) {
@@ -75,8 +75,8 @@ public final class HostPrerequisites {
   }
 
   /**
-   * Returns the executables needed to run Weir on nodes that are not in the cache yet. Building all
-   * of them takes about 15 minutes.
+   * Returns the executables that are needed to run Weir on a test cluster but are not in the build
+   * cache yet. Building all of them takes about 15 minutes.
    */
   public static List<String> notBuiltForWeir() {
     return WEIR_DEPENDENCIES.stream().filter(program -> !isBuilt(program)).toList();

@@ -64,7 +64,7 @@ record LocalNode(ClusterLayout layout, String name) {
   void powerCut() {
     ProcessHandle first = initProcess().orElseThrow(this::notRunningError);
     first.destroyForcibly();
-    // The parent process that waits for init exits with it.
+    // The recorded process is the parent of the node's init process, and exits when init does.
     layout.processes().find(name).ifPresent(layout.processes()::stop);
   }
 

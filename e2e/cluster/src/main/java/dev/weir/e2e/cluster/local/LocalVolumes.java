@@ -48,8 +48,8 @@ record LocalVolumes(ClusterLayout layout, KubernetesClient client) {
   }
 
   /**
-   * Creates a world-writable volume directory: a volume is used by one pod at a time, and each pod
-   * has its own user.
+   * Creates a volume's directory. It is world-writable because pods run as different users, which
+   * is safe because only one pod uses a volume at a time.
    */
   private void createDirectory(String node, String disk) {
     // The host directory that the node mounts as /var/lib.

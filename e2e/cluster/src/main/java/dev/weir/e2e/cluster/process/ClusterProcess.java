@@ -47,7 +47,8 @@ public record ClusterProcess(String name, long pid, long startTicks) {
   private static OptionalLong startTicksOf(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-      // The second field is the command name in parentheses and may contain spaces.
+      // The second field of /proc/PID/stat is the command name in parentheses. It may contain
+      // spaces, so split only the text after it.
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
       return fields[STATE].equals("Z")
           ? OptionalLong.empty()

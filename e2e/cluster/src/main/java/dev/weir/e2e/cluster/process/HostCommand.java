@@ -94,7 +94,7 @@ public final class HostCommand {
   /**
    * Runs the command to completion.
    *
-   * @param purpose completes "could not …" in the error message
+   * @param purpose a verb phrase for the error message "could not PURPOSE"
    * @return the combined standard output and standard error
    */
   public String run(String purpose) {

@@ -12,7 +12,7 @@ public final class Poller {
 
   private Poller() {}
 
-  /** Waits for up to a minute. */
+  /** Waits up to one minute for the condition to hold. */
   public static void until(String description, BooleanSupplier condition) {
     until(description, DEFAULT_TIMEOUT, condition);
   }
@@ -20,7 +20,8 @@ public final class Poller {
   /**
    * Waits until the condition holds.
    *
-   * @param description completes "timed out … waiting for" in the error message
+   * @param description the awaited event, for the error message "timed out … waiting for
+   *     DESCRIPTION"
    * @throws WeirException {@code DEADLINE_EXCEEDED} on timeout
    */
   public static void until(String description, Duration timeout, BooleanSupplier condition) {
