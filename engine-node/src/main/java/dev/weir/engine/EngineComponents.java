@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * factory that prepare statements for it.
  */
 final class EngineComponents implements AutoCloseable {
-  /** Disk space that stored results must leave free. */
+  /** Free disk space that must remain when query results are written to disk. */
   private static final long DISK_RESERVE_BYTES = 512L << 20;
 
   private final EngineConfig config;
@@ -145,7 +145,8 @@ final class EngineComponents implements AutoCloseable {
   }
 
   /**
-   * Returns the store's directory, or null if the store is remote. Local files need no disk cache.
+   * Returns the object store's directory, or null if the store is remote. A local store needs no
+   * disk cache.
    */
   private static @Nullable Path localDirectoryOf(ObjectStore store) {
     String prefix = "file://";

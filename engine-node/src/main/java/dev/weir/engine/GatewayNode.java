@@ -32,11 +32,11 @@ public final class GatewayNode implements AutoCloseable {
   /**
    * Starts a node. Creates its directories and deletes files left there by an earlier process.
    *
-   * @param config its admission and cluster settings apply until the meta service has the
-   *     warehouse's settings
+   * @param config the engine configuration; its admission and cluster settings apply only until the
+   *     warehouse settings are stored in the meta service
    * @param access how to connect to compute nodes
-   * @param clusters tests whether a ComputeCluster exists; also used only until the meta service
-   *     has the settings
+   * @param clusters tests whether a ComputeCluster exists; used only until the warehouse settings
+   *     are stored
    * @throws WeirException DATA_FOLDER_UNUSABLE
    */
   public static GatewayNode start(

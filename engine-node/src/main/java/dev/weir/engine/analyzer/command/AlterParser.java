@@ -94,7 +94,7 @@ final class AlterParser {
                 + "SET and RENAME TO.");
   }
 
-  // An unqualified new name stays in the namespace of the old name.
+  // Parses the target of RENAME TO. An unqualified new name stays in the namespace of the old name.
   private static TableIdentifier newName(TokenReader reader, TableIdentifier old) {
     TableIdentifier name = reader.tableName("the new name");
     return name.namespace().isEmpty() ? TableIdentifier.of(old.namespace(), name.name()) : name;

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes commands from queries by their leading keywords, and parses the commands.
- * Stateless.
+ * Parses commands, which are all statements other than queries, such as DDL, DML and SHOW.
+ * Recognizes them by their leading keywords. Stateless.
  */
 public final class CommandParser {
 

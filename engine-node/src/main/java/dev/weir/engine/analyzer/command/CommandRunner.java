@@ -77,10 +77,16 @@ public interface CommandRunner {
      */
     default void reportLineage(Derivation target, List<Derivation> views) {}
 
-    /** Reports that the command only repeats a stored definition, so that it is not audited. */
+    /**
+     * Reports that the command changed nothing because the same definition is already stored. Such
+     * a command is left out of the audit log.
+     */
     default void unchanged() {}
 
-    /** Adds a warning to the status of the statement, which is shown if the statement succeeds. */
+    /**
+     * Adds a warning to the statement's status. The warning is shown only if the statement
+     * succeeds.
+     */
     default void warn(String warning) {}
   }
 }

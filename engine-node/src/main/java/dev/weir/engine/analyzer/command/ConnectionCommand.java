@@ -4,10 +4,10 @@ package dev.weir.engine.analyzer.command;
 public sealed interface ConnectionCommand extends Command {
 
   /**
-   * A parsed {@code CREATE CONNECTION} statement, which registers the database's tables in the
-   * catalog. If the database is unreachable, the catalog retains the tables already registered.
-   * With OR REPLACE, the connection is then saved even if it has no tables, so that users can find
-   * it and see the error.
+   * A parsed {@code CREATE CONNECTION} statement, which registers an external database's tables in
+   * the catalog. If the database is unreachable, previously registered tables stay in the catalog.
+   * CREATE OR REPLACE saves even an unreachable connection that has no tables, so that users can
+   * find it and see the error.
    *
    * @param settings connection settings as JSON
    */

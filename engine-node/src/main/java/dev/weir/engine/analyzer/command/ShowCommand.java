@@ -54,8 +54,8 @@ public sealed interface ShowCommand extends Command {
   }
 
   /**
-   * A parsed {@code SHOW FILES FROM} or {@code SHOW PARTITIONS FROM} statement. A keyed table is
-   * split into data files by key range.
+   * A parsed {@code SHOW FILES FROM} or {@code SHOW PARTITIONS FROM} statement. In a table with a
+   * primary key, each data file holds one key range.
    */
   record ShowFiles(TableIdentifier table, boolean partitions) implements ShowCommand {
     @Override
@@ -64,7 +64,10 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
-  /** A SHOW statement without arguments that lists objects of the tenant. */
+  /**
+   * A SHOW statement without arguments, such as {@code SHOW USERS}, that lists all objects of one
+   * kind.
+   */
   record ShowList(Subject subject) implements ShowCommand {
     @Override
     public String kind() {

@@ -17,7 +17,10 @@ import java.util.List;
 public record SqlSlice(
     StatementSource statement, int offset, String text, List<Parameter> parameters) {
 
-  /** Returns the sub-slice from {@code start} to {@code end} (exclusive), with its parameters. */
+  /**
+   * Returns the part of this SQL text from {@code start} to {@code end} (exclusive), with the
+   * parameter placeholders that it contains.
+   */
   public SqlSlice subSlice(int start, int end) {
     int found =
         Collections.binarySearch(
@@ -33,7 +36,7 @@ public record SqlSlice(
   /**
    * A parameter placeholder.
    *
-   * @param offset start of the placeholder in the slice
+   * @param offset start of the placeholder in the enclosing {@link SqlSlice}'s text
    * @param length length of the placeholder text
    * @param index zero-based index of the parameter value
    */

@@ -56,7 +56,8 @@ final class TokenReader {
       at++;
     }
     if (at > BUFFERED_TOKENS_MAX) {
-      // A long VALUES list has millions of tokens, and only the previous token is ever read again.
+      // Discard consumed tokens to bound memory: a long VALUES list has millions. Only the previous
+      // token is ever read again.
       buffer.subList(0, at - 1).clear();
       at = 1;
     }
@@ -208,7 +209,7 @@ final class TokenReader {
     throw unexpected("the end of the statement");
   }
 
-  /** Consumes the rest of the statement as a slice. */
+  /** Consumes the rest of the statement and returns it as unparsed SQL text. */
   SqlSlice sliceToEnd(String description) {
     SqlSlice slice = sliceUntil(description, token -> false);
     expectEnd();
@@ -216,10 +217,10 @@ final class TokenReader {
   }
 
   /**
-   * Consumes text up to the first token outside brackets that matches {@code stop}, or up to the
-   * end of the statement.
+   * Consumes and returns unparsed SQL text up to the first token outside brackets that matches
+   * {@code stop}, or up to the end of the statement.
    *
-   * @param description describes the expected text, for the error if the slice is empty
+   * @param description describes the expected text, for the error that is raised if there is none
    */
   SqlSlice sliceUntil(String description, Predicate<Token> stop) {
     Deque<Token> open = new ArrayDeque<>();

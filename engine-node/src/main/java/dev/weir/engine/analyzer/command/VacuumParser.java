@@ -9,7 +9,10 @@ final class VacuumParser {
   /** Matches the default of Iceberg's remove_orphan_files procedure. */
   private static final Duration RETENTION_DEFAULT = Duration.ofHours(72);
 
-  /** Twice the 24 hours for which a background write may run before it commits its files. */
+  /**
+   * The shortest retention allowed without FORCE. A background write may run for 24 hours before it
+   * commits its files; this is twice that time.
+   */
   private static final Duration RETENTION_SAFE_MIN = Duration.ofHours(48);
 
   private VacuumParser() {}

@@ -190,7 +190,7 @@ final class ColumnSources {
       }
     }
     if (columns.isEmpty()) {
-      // The star expands the fields of a struct, which are unknown here.
+      // Here * expands the fields of a struct, and lineage analysis does not know those fields.
       throw new UnknownLineageException();
     }
     return columns;
@@ -235,7 +235,7 @@ final class ColumnSources {
     if (reference == null) {
       List<ScopeColumn> ctes = outer.ctes().get(path.getLast().toLowerCase(Locale.ROOT));
       if (ctes == null) {
-        // A recursive common table expression.
+        // Lineage is not computed for a recursive common table expression.
         throw new UnknownLineageException();
       }
       return named(ctes, label, names);

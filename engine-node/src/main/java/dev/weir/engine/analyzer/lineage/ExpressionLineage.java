@@ -94,7 +94,8 @@ final class ExpressionLineage {
     if (SyntaxTree.text(lambda, "syntax_type").equals("SINGLE_ARROW")
         && scope.columns().stream()
             .anyMatch(column -> parameters.stream().anyMatch(column::hasName))) {
-      // Ambiguous: x -> … may also be the JSON operator applied to the column x.
+      // The lambda parameter has the name of a column, so x -> … could also be the JSON operator
+      // applied to column x.
       throw new UnknownLineageException();
     }
     parameters.addAll(outer);

@@ -89,7 +89,10 @@ record Scope(
     return found.isEmpty() ? null : found.getFirst().value();
   }
 
-  /** Resolves a bare table name, which denotes the whole row. */
+  /**
+   * Resolves a table name that is used as a value, as in {@code SELECT t FROM t}, where it denotes
+   * the whole row.
+   */
   private @Nullable ValueLineage row(String relation) {
     List<ScopeColumn> all = columns.stream().filter(column -> column.belongsTo(relation)).toList();
     Set<SourceColumn> sources = new LinkedHashSet<>();

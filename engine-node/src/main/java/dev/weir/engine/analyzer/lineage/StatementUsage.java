@@ -15,8 +15,8 @@ public final class StatementUsage {
   private @Nullable String auditObject;
 
   /**
-   * Sets the object that the audit log shows for the statement; null if the statement is not
-   * audited.
+   * Sets the name of the object, such as a table, that the statement's audit log entry refers to;
+   * null if the statement is not audited.
    */
   public synchronized void auditAs(@Nullable String object) {
     auditObject = object;
@@ -44,8 +44,8 @@ public final class StatementUsage {
   }
 
   /**
-   * Returns the query's resolution, or null for other statements. Clears the reference, because a
-   * resolution is large.
+   * Returns the resolved tables and views that the query read, or null if the statement is not a
+   * query. Clears the field, because the value is large.
    */
   synchronized @Nullable Resolution takeRead() {
     Resolution taken = read;

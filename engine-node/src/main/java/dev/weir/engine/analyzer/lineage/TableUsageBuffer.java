@@ -20,11 +20,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A bounded buffer of recent table usage by this process's statements, polled for aggregation. It
- * never blocks a statement: entries that are not polled in time are dropped. Thread-safe.
+ * A bounded buffer that records which tables this process's recent statements read and wrote. A
+ * consumer polls the records and aggregates them. Adding a record never blocks a statement: records
+ * that are not polled in time are dropped. Thread-safe.
  */
 public final class TableUsageBuffer {
-  /** Maximum number of buffered entries. */
+  /** Maximum number of buffered usage records. */
   static final int USES_MAX = 10_000;
 
   private static final long VIEWS_MAX = 10_000;
@@ -75,8 +76,8 @@ public final class TableUsageBuffer {
   }
 
   /**
-   * Returns the lineage of the query's views that this log has not reported yet. Such views may
-   * predate the log.
+   * Returns the lineage of the views that a query read, skipping views that this buffer has already
+   * reported. This captures the lineage of views that were created before the buffer existed.
    */
   private List<Derivation> newViews(Resolution read) {
     return read.views().stream()
@@ -88,9 +89,10 @@ public final class TableUsageBuffer {
   }
 
   /**
-   * Returns the entries recorded after those that the caller already has.
+   * Returns the usage records that the caller has not seen yet.
    *
-   * @param lastSeen the last entry number that the caller has seen, by log ID
+   * @param lastSeen the sequence number of the last record that the caller has seen, keyed by the
+   *     ID of the buffer that produced it
    */
   public synchronized TableUseLog after(Map<String, Long> lastSeen) {
     long number = lastSeen.getOrDefault(id, 0L);

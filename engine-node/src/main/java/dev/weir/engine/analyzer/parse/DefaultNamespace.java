@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Lets users write {@code default.flights} as SHOW TABLES prints it, although {@code default} is a
- * keyword in DuckDB. The word is quoted when a dot and a name follow it, which never happens for
- * the keyword.
+ * keyword in DuckDB. This class quotes the word wherever a dot and a name follow it, since it
+ * cannot be the keyword there.
  */
 final class DefaultNamespace {
   private static final String WORD = "DEFAULT";
@@ -31,8 +31,8 @@ final class DefaultNamespace {
   }
 
   /**
-   * Returns whether the token may be the alias after AS OF TIMESTAMP '…', which the time travel
-   * rewrite moves verbatim.
+   * Returns whether the token may be the table alias after AS OF TIMESTAMP '…'. Such a token must
+   * not be quoted, because the time travel rewrite already moves that text.
    */
   private static boolean mayBeAlias(List<Token> tokens, int at) {
     return at > 0 && (tokens.get(at - 1).kind() == Kind.STRING || tokens.get(at - 1).isWord("AS"));

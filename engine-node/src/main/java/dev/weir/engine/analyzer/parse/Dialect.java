@@ -65,8 +65,9 @@ public record Dialect(Mode mode, EditedText query) {
   /**
    * Like {@link #read(String)}, optionally with fallback rewrites.
    *
-   * @param rejected whether DuckDB's parser rejected the statement; if so, PIVOT gets its {@link
-   *     PivotLists} and AT is quoted where it may be a column name
+   * @param rejected whether DuckDB's parser has already rejected the statement. If so, missing
+   *     PIVOT value lists are added (see {@link PivotLists}), and the word AT is quoted where it
+   *     may be a column name.
    */
   static Dialect read(String sql, boolean rejected) {
     List<Token> head = SqlLexer.tokenize(sql, 0, 2);
@@ -107,8 +108,8 @@ public record Dialect(Mode mode, EditedText query) {
   }
 
   /**
-   * Returns whether the lowercase {@code word} occurs in the text, ignoring case. This check spares
-   * most statements from tokenizing.
+   * Returns whether the lowercase {@code word} occurs in the SQL, ignoring case. This cheap check
+   * avoids tokenizing most statements.
    */
   private static boolean mentions(String sql, String word) {
     char first = word.charAt(0);
@@ -140,7 +141,8 @@ public record Dialect(Mode mode, EditedText query) {
           && tokens.get(i + 1).isWord("OF")
           && tokens.get(i + 2).isWord("TIMESTAMP")
           && literal.kind() == Kind.STRING) {
-        // DuckDB expects the alias before AT, whereas users write it after AS OF.
+        // Move the table alias: DuckDB expects it before its AT clause, whereas users write it
+        // after the AS OF clause.
         int next = i + 4;
         if (next < tokens.size() && tokens.get(next).isWord("AS")) {
           next++;

@@ -47,7 +47,8 @@ public final class EditedText {
   }
 
   /**
-   * Returns a copy in which {@code from} is replaced by {@code to}, only within the replacements.
+   * Returns a copy in which {@code from} is replaced by {@code to}. Only text that the edits
+   * inserted is searched; the original text is unaffected.
    */
   public EditedText replacing(String original, String from, String to) {
     return of(

@@ -17,7 +17,10 @@ final class ReservedWords {
   /** Maximum number of reserved words to report for one statement. */
   private static final int NAMES_MAX = 5;
 
-  /** Longer statements get no hint, because computing it parses the statement repeatedly. */
+  /**
+   * Maximum statement length for a reserved-word hint. Computing the hint parses the statement
+   * repeatedly, which is too slow for longer statements.
+   */
   private static final int LENGTH_MAX = 100_000;
 
   private static final Set<String> WORDS =

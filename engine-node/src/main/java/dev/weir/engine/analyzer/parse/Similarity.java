@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** Finds the closest name for "did you mean" hints, by edit distance (Levenshtein 1966). */
 public final class Similarity {
   /**
-   * Shorter names must match exactly, because a one-character difference is more likely another
-   * name than a typo.
+   * Minimum name length for fuzzy matching. In a shorter name, a one-character difference is more
+   * likely a different name than a typo.
    */
   private static final int LENGTH_MIN = 3;
 

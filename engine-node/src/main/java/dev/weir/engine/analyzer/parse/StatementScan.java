@@ -96,8 +96,8 @@ final class StatementScan {
   }
 
   /**
-   * Scans a query node. A common table expression is visible to later ones and to the query body,
-   * and to itself only if it is recursive.
+   * Scans a query node. A common table expression (CTE) is visible to later CTEs and to the query
+   * body. It is visible to itself only if it is recursive.
    */
   private void scanQuery(JsonNode node, String type, Set<String> outer) {
     if (!QUERY_NODES.contains(type)) {
@@ -107,8 +107,8 @@ final class StatementScan {
     for (JsonNode entry : node.get("cte_map").path("map")) {
       String name = SyntaxTree.text(entry, "key").toLowerCase(Locale.ROOT);
       if (name.contains("/") || name.contains("\\")) {
-        // Wherever the name is out of scope, DuckDB would treat a path-like table name as a file to
-        // read.
+        // Reject a WITH name that looks like a path: a reference to it from outside its scope would
+        // make DuckDB read the file at that path.
         throw notAllowed(
             ErrorCode.STATEMENT_NOT_SUPPORTED, "a WITH name that contains a slash", node, null);
       }
