@@ -33,8 +33,8 @@ final class CaseInsensitiveLookup {
   }
 
   /**
-   * Returns the relation for each name, from one consistent state of the catalog. An ambiguous name
-   * is not found.
+   * Returns the table or view for each name, from one consistent state of the catalog. A name that
+   * matches several relations when case is ignored is treated as not found.
    */
   Map<RelationName, Relation> resolve(Collection<RelationName> names) {
     if (names.isEmpty()) {
@@ -56,8 +56,8 @@ final class CaseInsensitiveLookup {
   }
 
   /**
-   * Returns the best matches among the names that differ only in case, comparing level by level
-   * from the outermost.
+   * Returns the catalog names that best match {@code written} among those that differ from it only
+   * in case. Name parts are compared in order, starting with the outermost namespace.
    */
   private List<RelationName> closest(RelationName written) {
     RelationName folded = written.folded();
@@ -118,8 +118,8 @@ final class CaseInsensitiveLookup {
   }
 
   /**
-   * Returns the data behind {@code information_schema} and {@code pg_catalog}, not yet tied to a
-   * particular view.
+   * Returns the catalog listing that all {@code information_schema} and {@code pg_catalog} views
+   * are computed from.
    */
   ResolvedSchemaView schema(IcebergMetadataCache metadata) {
     if (schema == null) {

@@ -60,8 +60,8 @@ public final class DistinctColumns {
   }
 
   /**
-   * Verifies that a column that was renamed to resolve a case conflict does not escape a mask on
-   * its original name in the external database.
+   * Verifies that renaming has not bypassed a column mask. External columns whose names differ only
+   * in case are renamed in the catalog, so a mask on the original name would no longer cover them.
    *
    * @throws WeirException PERMISSION_DENIED
    */

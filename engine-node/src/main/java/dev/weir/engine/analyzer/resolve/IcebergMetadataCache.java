@@ -17,7 +17,7 @@ import org.apache.iceberg.view.ViewMetadataParser;
 public final class IcebergMetadataCache {
   private record Entry(Object metadata, int bytes) {}
 
-  /** Limit on the total number of columns in cached shapes; about 30 MB. */
+  /** Maximum total number of columns in all cached {@link RelationShape} objects; about 30 MB. */
   private static final long SHAPE_COLUMNS_MAX = 200_000;
 
   private final FileIO io;
@@ -25,8 +25,8 @@ public final class IcebergMetadataCache {
   private final SingleFlightLoader<String, Entry> loads;
 
   /**
-   * Shapes are small and cached separately, so that listing all columns reads each metadata file
-   * only once.
+   * The column lists of tables and views. They are much smaller than full metadata and are cached
+   * separately, so that listing all columns reads each metadata file only once.
    */
   private final SingleFlightLoader<String, RelationShape> shapes =
       new SingleFlightLoader<>(
@@ -57,7 +57,10 @@ public final class IcebergMetadataCache {
         loads.load(location, key -> load(key, ViewMetadataParser::read)).metadata();
   }
 
-  /** Returns the shape of the table or view whose metadata is at a location. */
+  /**
+   * Returns the columns and definition of the table or view whose metadata file is at {@code
+   * location}.
+   */
   RelationShape shape(String location, boolean view) {
     return shapes.load(
         location,

@@ -25,7 +25,10 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
   /** Selects the current snapshot. */
   public static final Pin NOW = new Pin(null, null);
 
-  /** Returns the pin of a table reference's AT clause, or {@code general} if it has none. */
+  /**
+   * Returns the snapshot selection of a table reference's AT clause, or {@code general} if the
+   * reference has no AT clause.
+   */
   public static Pin of(TableReference reference, Pin general) {
     JsonNode expression = reference.atExpression();
     if (reference.atUnit() == null || expression == null) {
@@ -42,7 +45,10 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
     return new Pin(null, millis(text));
   }
 
-  /** Returns the pin for a point in time, or {@link #NOW} if the time is null. */
+  /**
+   * Selects the snapshot that was current at {@code time}, or the current snapshot if {@code time}
+   * is null.
+   */
   public static Pin at(@Nullable Instant time) {
     return time == null ? NOW : new Pin(null, time.toEpochMilli());
   }

@@ -16,8 +16,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resolved relations of one query, for executing it later or on another node. The query reads
- * the pinned state regardless of later commits. Immutable.
+ * The tables and views of one query, fixed at the state in which they were resolved. The query can
+ * therefore run later or on another node without seeing newer commits. Immutable.
  */
 public final class PinnedRelations implements RelationSource {
   private final Map<RelationName, Relation> relations = new LinkedHashMap<>();
@@ -37,7 +37,10 @@ public final class PinnedRelations implements RelationSource {
     }
   }
 
-  /** Returns the relation messages from which {@code resolution} can be reproduced. */
+  /**
+   * Returns the protobuf descriptions of a query's tables and views, from which {@code resolution}
+   * can be rebuilt.
+   */
   public static List<Relation> of(Resolution resolution) {
     Map<RelationName, Relation> pinned = new LinkedHashMap<>();
     for (ResolvedRelation relation : resolution.relations().values()) {

@@ -27,9 +27,9 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.view.ViewMetadata;
 
 /**
- * Resolves the names in a statement, and recursively in its views, to pinned and authorized
- * relations. Views are read with the caller's privileges, so a view never exposes data that the
- * caller could not read from its tables. Thread-safe.
+ * Resolves the table and view names in a statement, and recursively in its views. Selects each
+ * table's snapshot and checks the caller's privileges. Views are read with the caller's privileges,
+ * so a view never exposes data that the caller could not read from its tables. Thread-safe.
  */
 public final class RelationResolver {
   private static final int CACHED_NAMES_MAX = 10_000;
@@ -42,8 +42,8 @@ public final class RelationResolver {
       Caffeine.newBuilder().maximumSize(CACHED_NAMES_MAX).build();
 
   /**
-   * The names that each statement needed last time, including those in views, so that the next
-   * resolution takes a single call.
+   * The table and view names that each statement needed when it was last resolved, including names
+   * inside views. With them, resolving the statement again takes a single catalog call.
    */
   private final Cache<String, Set<RelationName>> closures =
       Caffeine.newBuilder().maximumSize(CACHED_NAMES_MAX).build();
@@ -77,7 +77,7 @@ public final class RelationResolver {
    * Resolves the names of a statement.
    *
    * @param source looks up the relations
-   * @param defaultPin the pin of every table that has no AT clause
+   * @param defaultPin selects the snapshot of every table that has no AT clause
    * @throws WeirException TABLE_NOT_FOUND, PERMISSION_DENIED, CYCLIC_VIEW, or VALUE_ERROR for a
    *     time at which a table had no snapshot
    */
@@ -264,8 +264,8 @@ public final class RelationResolver {
   }
 
   /**
-   * Resolves an external table. It is always read in its current state, even if the request pins
-   * all tables to one time, as dashboards do.
+   * Resolves a table of an external database. Such a table has no snapshots, so its current rows
+   * are read even if the request asks for all tables as of one timestamp, as dashboard requests do.
    */
   private ResolvedExternalTable external(
       RelationName name, Relation relation, TableReference reference, Pin pin) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * catalog. Immutable.
  *
  * @param relations the relations referenced by the statement or its views
- * @param defaultPin the pin of tables that have no AT clause
+ * @param defaultPin selects the snapshot of tables that have no AT clause
  * @param spellings maps each name as written to its spelling in the catalog
  * @param sources the relations' catalog identities, for {@link #access}
  */
@@ -34,7 +34,10 @@ public record Resolution(
     this(relations, general, Map.of(), List.of());
   }
 
-  /** Returns the permissions that govern access to the statement's rows and errors. */
+  /**
+   * Returns the permissions that a user needs in order to see the statement's result rows and error
+   * messages.
+   */
   public OutputAccess access(Caller caller) {
     return new OutputAccess(
         sources, schemaRows() == null ? null : OutputAccess.personal(caller).producer());
@@ -49,7 +52,10 @@ public record Resolution(
         .anyMatch(relation -> relation.policy().getRowFiltersCount() > 0);
   }
 
-  /** Returns the key of a table reference, given its query's default namespace and pin. */
+  /**
+   * Returns the key of a table reference in {@link #relations}. {@code defaultNamespace} and {@code
+   * pin} apply if the reference has no namespace or no AT clause.
+   */
   public RelationKey key(TableReference reference, String defaultNamespace, Pin pin) {
     RelationName written = RelationName.of(reference.path(), defaultNamespace);
     return new RelationKey(spellings.getOrDefault(written, written), Pin.of(reference, pin));
@@ -77,7 +83,7 @@ public record Resolution(
     return relations.get(key(reference, defaultNamespace, pin));
   }
 
-  /** Returns the Iceberg tables, ordered by name and then by pin. */
+  /** Returns the Iceberg tables, ordered by name and then by the requested snapshot. */
   public List<ResolvedTable> tables() {
     return relations.values().stream()
         .flatMap(r -> r instanceof ResolvedTable table ? Stream.of(table) : Stream.empty())

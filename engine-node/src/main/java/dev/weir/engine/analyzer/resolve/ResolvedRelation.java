@@ -22,11 +22,15 @@ public sealed interface ResolvedRelation {
   Policy policy();
 
   /**
-   * Returns the pin that selects the snapshot of the relation, or of a view's underlying tables.
+   * Returns which snapshot of the table to read. For a view, the selection applies to its
+   * underlying tables.
    */
   Pin pin();
 
-  /** Returns a version that changes whenever a result that reads the relation may change. */
+  /**
+   * Returns a version string for this table or view. It changes whenever a query on the relation
+   * could return a different result.
+   */
   String version();
 
   /** Returns the column names, in order. */
@@ -47,7 +51,7 @@ public sealed interface ResolvedRelation {
   /**
    * An Iceberg table at one snapshot.
    *
-   * @param metadata the current metadata, regardless of the pin
+   * @param metadata the table's current metadata, even when an older snapshot is read
    * @param schema the snapshot's schema
    * @param snapshot null if the table has never had a snapshot
    */
@@ -70,10 +74,11 @@ public sealed interface ResolvedRelation {
   }
 
   /**
-   * A table of an external database. It has no snapshots and is read in its current state. The
-   * catalog stores it as a view with the property {@link #CONNECTION}, in a namespace below its
-   * connection's. Only the name identifies the remote table, so a user with write access to the
-   * catalog cannot redirect it to another table.
+   * A table of an external database. It has no snapshots and is read in its current state.
+   *
+   * <p>The catalog stores it as a view with the property {@link #CONNECTION}, in a child namespace
+   * of the connection's namespace. The remote table is identified by the view's name alone, so a
+   * user who can edit the view's properties cannot redirect it to another table.
    *
    * @param properties the catalog view's properties
    * @param metadataLocation the catalog view's metadata location
@@ -108,8 +113,9 @@ public sealed interface ResolvedRelation {
     /** Returns a column's name in the external database. */
     public String externalName(NestedField column) {
       String original = properties.get(COLUMN + column.name());
-      // Any user with write access to the catalog can set the property, so it must not be able to
-      // redirect to another column.
+      // Accept the stored original name only if the column's name was derived from it. Any user
+      // with write access to the catalog can set the property, and could otherwise redirect reads
+      // to another column.
       boolean renamed =
           original != null && column.name().matches(Pattern.quote(original) + "_+\\d+");
       return renamed ? original : column.name();

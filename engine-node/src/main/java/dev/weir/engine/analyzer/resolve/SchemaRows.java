@@ -51,7 +51,10 @@ final class SchemaRows {
     return write(namespaces, relations);
   }
 
-  /** Returns a relation's shape. A table with corrupt metadata is still listed, without columns. */
+  /**
+   * Returns the columns and definition of a table or view. A table with corrupt metadata is
+   * returned without columns, so that it is still listed.
+   */
   private static RelationShape shape(Relation relation, IcebergMetadataCache metadata) {
     boolean view = relation.getKind() == RelationKind.VIEW;
     try {

@@ -10,9 +10,11 @@ import java.util.function.Function;
 
 /**
  * Fills a cache from the object store, sharing one load among concurrent requests for a key.
+ * Thread-safe.
  *
- * <p>Caffeine's own loading holds a lock: during an outage of the store, waiting queries could not
- * be cancelled, and would each run into the timeout one after another. Thread-safe.
+ * <p>Caffeine's built-in loading is not used because it holds a lock. During an object store
+ * outage, queries waiting for that lock could not be cancelled, and would time out one after
+ * another.
  */
 public final class SingleFlightLoader<K, V> {
   private final Cache<K, V> cache;

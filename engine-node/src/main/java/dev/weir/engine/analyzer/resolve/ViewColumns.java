@@ -97,8 +97,9 @@ public final class ViewColumns {
   }
 
   /**
-   * Returns the current name of the column that was called {@code name} when the table had the
-   * columns {@code then}, or null if the column was dropped.
+   * Returns the current name of a column that may have been renamed, or null if it was dropped.
+   * {@code name} is the column's former name, and {@code then} lists the table's columns at that
+   * time.
    */
   private static @Nullable String renamed(
       ResolvedRelation relation, List<String> then, String name) {

@@ -78,8 +78,8 @@ public record ViewDefinition(
       if (recorded != null) {
         ordered = JSON.readValue(recorded, new TypeReference<>() {});
       } else if (loneStar != null) {
-        // Views created by the first release lack the property. For a plain SELECT *, the view's
-        // own columns are equivalent.
+        // Views created by the first release lack the weir.ordered-columns property. For a plain
+        // SELECT *, the view's own column list provides the same information.
         RelationName read = RelationName.of(loneStar.path(), defaultNamespace);
         ordered = Map.of(keyOf(read), columns);
       }
@@ -100,8 +100,8 @@ public record ViewDefinition(
   }
 
   /**
-   * Returns the columns that the query uses by position from a relation, or null if it uses none
-   * that way.
+   * Returns the columns that a relation had when the view was created, if the view's query depends
+   * on their order (as with {@code *}); otherwise null.
    */
   @Nullable List<String> orderedOf(RelationName relation) {
     return ordered.getOrDefault(relation.toString(), ordered.get(keyOf(relation)));

@@ -105,7 +105,10 @@ public final class ArrowExecution {
     return RunProfile.parse(session.connection().getProfilingInformation(ProfilerPrintFormat.JSON));
   }
 
-  /** Records whether an exception came from the sink, to distinguish it from the reader's. */
+  /**
+   * Records whether the sink threw an exception, so that sink failures can be distinguished from
+   * failures of the Arrow reader.
+   */
   private static final class FailureTrackingSink implements BatchSink {
     private final BatchSink sink;
     private boolean failed;

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** Makes data files available at local paths that DuckDB can read. Thread-safe. */
 public interface DataFileLocator {
 
-  /** Pins local files in place until closed. Must be closed exactly once. */
+  /**
+   * Prevents local copies of data files from being evicted until it is closed. Must be closed
+   * exactly once.
+   */
   interface Lease extends AutoCloseable {
     /**
      * Returns the local files that hold the requested rows of a data file, in row order. They may
@@ -26,8 +29,8 @@ public interface DataFileLocator {
     long bytesFetched();
 
     /**
-     * Marks the cached copies for verification before their next use, after DuckDB failed to read
-     * them.
+     * Marks the leased cache files for verification before their next use. Called after DuckDB
+     * failed to read them.
      *
      * @return whether the lease holds any cached copies, in which case a retry may succeed
      */
@@ -62,8 +65,9 @@ public interface DataFileLocator {
   boolean load(Collection<FileRead> reads, Instant deadline);
 
   /**
-   * Returns the local file that holds a data file's footer; valid while a lease holds the data
-   * file. It also holds the column data, unless {@link Lease#pathsOf} returns other paths.
+   * Returns the path of the local file that contains a data file's Parquet footer. The path is
+   * valid only while the data file is leased. The same file contains the column data, unless {@link
+   * Lease#pathsOf} returns other paths.
    */
   String pathOf(String location);
 

@@ -50,7 +50,10 @@ public final class DeletedRows {
   /** Name of the column that holds the zero-based number of a deleted row. */
   public static final String ROW = "weir_deleted_row";
 
-  /** Longer than any statement can run, so that a file does not expire while in use. */
+  /**
+   * The idle time after which a file of deleted row numbers expires. It is longer than any
+   * statement can run, so that a file does not expire while in use.
+   */
   private static final Duration IDLE_EXPIRY = Duration.ofHours(2);
 
   private static final long BYTES_MAX = 1L << 30;
@@ -219,7 +222,10 @@ public final class DeletedRows {
     return "k" + field.fieldId();
   }
 
-  /** Returns the SQL expression for a key column of a data file, which may not store the column. */
+  /**
+   * Returns the SQL expression that reads an equality delete column from a data file. Handles data
+   * files that do not contain the column.
+   */
   private static String keyValue(
       ResolvedTable table, DataFile file, @Nullable List<String> names, NestedField field) {
     String value = ManifestFacts.partitionValue(table, file, field);

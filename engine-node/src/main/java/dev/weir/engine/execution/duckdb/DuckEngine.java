@@ -140,7 +140,10 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     return connection;
   }
 
-  /** Marks a borrowed connection as parked: its holder retains it but is not using it. */
+  /**
+   * Marks a borrowed connection as parked: the borrower retains it but is not using it, so it is
+   * excluded from {@link #borrowedCount}.
+   */
   void park(DuckDBConnection connection) {
     synchronized (idle) {
       borrowed--;

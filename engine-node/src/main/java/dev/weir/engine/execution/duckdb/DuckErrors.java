@@ -125,8 +125,8 @@ public final class DuckErrors {
   }
 
   /**
-   * Builds a hint from the names that DuckDB suggests for the last quoted name on the first line of
-   * its message.
+   * Builds a "Did you mean" hint from the alternatives that DuckDB's message suggests for an
+   * unknown name. The unknown name is the last quoted name on the message's first line.
    */
   private static @Nullable String candidates(String message) {
     List<String> unresolved = names(message.lines().findFirst().orElse(""));

@@ -122,10 +122,11 @@ public final class DuckSession implements SqlSession {
   }
 
   /**
-   * Claims memory and spill space for the statement until the session is closed. Must be called at
-   * most once.
+   * Reserves memory and spill space for the statement until the session is closed. Must be called
+   * at most once.
    *
-   * @param cluster the cluster whose limits apply; null to apply only the node's limits
+   * @param cluster the ComputeCluster whose per-query limits apply; null to apply only the node's
+   *     limits
    */
   public void claim(@Nullable ClusterDefinition cluster) {
     claim = engine.budget().claim(cluster);
@@ -138,7 +139,10 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  /** Releases the claim and resets the memory limit, because the connection is reused. */
+  /**
+   * Releases the statement's reserved memory and spill space. Also resets the connection's memory
+   * limit, because the connection is reused.
+   */
   private void releaseClaim() {
     if (claim == null) {
       return;
@@ -231,8 +235,9 @@ public final class DuckSession implements SqlSession {
   }
 
   /**
-   * After an internal DuckDB error or a file read error, invalidates the local copies that the
-   * statement read: hot tier tables are discarded and cached files are verified again.
+   * Invalidates the local copies of data that the statement read, if the failure is an internal
+   * DuckDB error or a file read error. Tables in the hot tier (the local cache in DuckDB's native
+   * format) are discarded, and cached Parquet files are verified again.
    *
    * @return whether the statement used any local copy, in which case a retry may succeed
    */
@@ -314,7 +319,7 @@ public final class DuckSession implements SqlSession {
     } catch (SQLException e) {
       throw DuckErrors.plain(e);
     } finally {
-      // Release the files last, because DuckDB may have them open until here.
+      // Release the data files last, because DuckDB may have kept them open until this point.
       hot.forEach(HotTables.Lease::close);
       files.close();
     }

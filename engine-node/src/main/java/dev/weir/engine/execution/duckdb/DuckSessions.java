@@ -95,9 +95,9 @@ public final class DuckSessions implements SessionOpener {
   }
 
   /**
-   * Sets the function that updates the catalog's columns of external tables and returns whether any
-   * were stale. Not a constructor parameter, because the function's owner is itself built from this
-   * object.
+   * Sets the function that refreshes the columns of external tables in the catalog. The function
+   * returns whether any columns had changed. This is a setter because of a circular dependency: the
+   * object that provides the function is constructed from this object.
    */
   public void refreshColumnsWith(BiPredicate<Resolution, QueryContext> refresher) {
     this.refresher = refresher;
@@ -174,7 +174,8 @@ public final class DuckSessions implements SessionOpener {
   }
 
   /**
-   * Opens a session that reads whole data files, bypassing the hot tier and partially cached files.
+   * Opens a session that reads only complete data files. It uses neither the hot tier nor files of
+   * which only some columns or row groups are cached.
    */
   public DuckSession openWithFullFiles(
       QueryContext context, ParsedStatement statement, Resolution resolution) {
@@ -268,8 +269,8 @@ public final class DuckSessions implements SessionOpener {
   }
 
   /**
-   * Opens a session over hot tier tables. Returns null if the statement cannot be prepared against
-   * them.
+   * Opens a session that reads tables from the hot tier, the local cache in DuckDB's native format.
+   * Returns null if the statement cannot be prepared against the cached tables.
    */
   private @Nullable DuckSession tryOpenHot(
       QueryContext context,
@@ -290,8 +291,8 @@ public final class DuckSessions implements SessionOpener {
       done = true;
       return session;
     } catch (SQLException e) {
-      // The caller retries against all columns, which either succeeds or gives a more accurate
-      // error.
+      // The hot tier may hold only some of the columns. The caller retries with all columns, which
+      // either succeeds or gives a more accurate error.
       return null;
     } finally {
       if (!done) {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed DuckDB error, which DuckDB writes as a JSON object of strings. The JDBC driver truncates
- * messages that contain characters outside the Basic Multilingual Plane, so the fields before the
- * truncation are used. Immutable.
+ * that JSON if it contains characters outside the Basic Multilingual Plane; in that case only the
+ * fields before the cut are available. Immutable.
  */
 public final class EngineError {
   private static final JsonFactory JSON = new JsonFactory();

@@ -163,9 +163,9 @@ public final class ExternalTableFetcher {
   }
 
   /**
-   * Verifies that the table's columns still match the catalog, because converting rows to stale
-   * types may have rounded values. Runs after the read so that a concurrent change cannot go
-   * unnoticed.
+   * Verifies that the external table's columns still match those in the catalog. If a type has
+   * changed, converting the rows to the old type may have rounded values. The check runs after the
+   * rows are read, so that it also detects a change during the read.
    */
   private static void requireUnchanged(
       ResolvedExternalTable table, ConnectionSettings settings, ExternalSession session)

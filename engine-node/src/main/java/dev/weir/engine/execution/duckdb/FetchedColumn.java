@@ -59,8 +59,9 @@ final class FetchedColumn {
   }
 
   /**
-   * Returns the column's select item over the fetched table; call after all rows are read. Arrays
-   * with different numbers of dimensions have no common list type and remain JSON text.
+   * Returns the SELECT expression that reads this column from the fetched rows. Call it only after
+   * all rows are fetched. If the column's arrays differ in their number of dimensions, they have no
+   * common list type and remain JSON text.
    */
   String selectItem() {
     String column = SqlText.name(name);
@@ -130,7 +131,10 @@ final class FetchedColumn {
     return json;
   }
 
-  /** Describes how the values read so far differ from those in the database, if they do. */
+  /**
+   * Returns a warning if any value read so far could not be converted exactly, for example because
+   * it was rounded.
+   */
   Optional<String> warning() {
     String column = "The column " + name + " of " + table;
     if (dimensions.cardinality() > 1) {
@@ -210,7 +214,8 @@ final class FetchedColumn {
   }
 
   /**
-   * Creates the error without the offending value, because the column may be masked for the caller.
+   * Creates the error for a value that does not fit the column's type. The message omits the value,
+   * because the column may be masked for the caller.
    */
   private WeirException outOfRange() {
     return new WeirException(

@@ -31,8 +31,9 @@ public final class FieldMapping {
   }
 
   /**
-   * Returns the type as stored in files. Nanosecond timestamps stay unconverted so that {@link
-   * FileRows} can truncate them; DuckDB would round.
+   * Returns the column's SQL type as stored in data files. Nanosecond timestamps keep their
+   * precision here, because DuckDB would round them to microseconds; {@link FileRows} truncates
+   * them instead.
    */
   private static String storedType(NestedField column) {
     return column.type() instanceof Types.TimestampNanoType nanos

@@ -65,7 +65,8 @@ public record FileFooter(List<RowGroup> rowGroups) {
         try {
           bounds.put(id, Conversions.toByteBuffer(type, PrintedValue.of(type, text)));
         } catch (RuntimeException unreadable) {
-          // Without a bound, the row group is assumed to match.
+          // Drop the unusable min or max value. Without it, the row group is assumed to match the
+          // filter.
           bounds.remove(id);
         }
       }

@@ -56,7 +56,7 @@ public record FileRows(
       DataFile file, List<String> paths, List<String> names, @Nullable String deleted) {}
 
   /**
-   * Groups files that can share one scan.
+   * The properties that data files must have in common to be read in one scan.
    *
    * @param fromPartition columns whose values come from the partition
    */

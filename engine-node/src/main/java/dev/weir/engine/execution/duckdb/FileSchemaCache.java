@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines whether data files match their table's current schema. Matching files can be scanned
- * without a column mapping, and only then does DuckDB plan with their statistics: on the flights
- * table this makes a GROUP BY a quarter faster and a MAX nearly free. File schemas are immutable,
- * so each is read once and cached. Thread-safe.
+ * without a column mapping. This matters because DuckDB uses file statistics for planning only in
+ * scans without a mapping: on the flights example table, GROUP BY is then a quarter faster and MAX
+ * nearly free. File schemas are immutable, so each is read once and cached. Thread-safe.
  */
 final class FileSchemaCache {
   /**
-   * Scans of more files always use a mapping, because inspecting every file would cost more than it
-   * saves.
+   * Maximum number of files to inspect for one scan. Larger scans always use a column mapping,
+   * because inspecting every file would cost more than it saves.
    */
   private static final int FILES_MAX = 64;
 

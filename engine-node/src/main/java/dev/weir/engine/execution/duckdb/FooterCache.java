@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A cache of the footers of Parquet data files, which are immutable. Thread-safe. */
 public final class FooterCache {
-  /** The most uncached footers to read for one query; more would take too long. */
+  /** Maximum number of uncached footers to read for one query; reading more would take too long. */
   private static final int NEW_FILES_MAX = 256;
 
   private final DuckEngine engine;
@@ -40,8 +40,9 @@ public final class FooterCache {
   }
 
   /**
-   * Returns the footers of the files, or null if too many are uncached or one cannot be read.
-   * Footers only serve byte accounting, which must never fail a query.
+   * Returns the Parquet footers of the files, or null if too many are uncached or one cannot be
+   * read. Does not throw, because footers are only used to report the bytes scanned, which must
+   * never fail a query.
    */
   public @Nullable List<FileFooter> find(List<DataFile> files) {
     List<FileFooter> footers = new ArrayList<>(files.size());
