@@ -83,7 +83,8 @@ export default defineConfig({
     setupFiles: ['src/test-setup.ts'],
     include: ['src/**/*.test.{ts,tsx}', 'scripts/*.test.mjs'],
     css: false,
-    // Loading jsdom and Ant Design again for each file takes longer than all the tests.
+    // Share modules between test files, because loading jsdom and Ant Design for each file would take longer
+    // than the tests themselves.
     isolate: false,
     testTimeout: 60_000,
   },

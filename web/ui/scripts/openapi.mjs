@@ -1,5 +1,6 @@
-// Generates src/api/schema.ts from the OpenAPI document of the REST API; `--check` only compares.
-// The usual generators need the compiler API, which TypeScript 7 no longer has.
+// Generates src/api/schema.ts from the OpenAPI document of the REST API. With `--check`, only verifies that
+// the file is up to date. The usual generators cannot be used, because they need the compiler API that
+// TypeScript 7 removed.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 
 const source = new URL('../../../docs/reference/openapi.json', import.meta.url);

@@ -1,4 +1,5 @@
-// Writes src/ui/tokens.css from src/ui/tokens.json; `--check` only compares.
+// Generates src/ui/tokens.css from src/ui/tokens.json. With `--check`, only verifies that the file is up to
+// date.
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const lists = new Set(['cat', 'seq', 'div']);

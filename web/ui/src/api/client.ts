@@ -84,7 +84,8 @@ type Arguments<K extends keyof Operations> = Defined<Pick<Operations[K], 'path' 
   query?: Operations[K]['query'];
   signal?: AbortSignal | undefined;
   /**
-   * The version that the caller read, or 0 to create. The write fails with COMMIT_CONFLICT if it is stale.
+   * The resource version that the caller last read, or 0 to create the resource. If the stored version
+   * differs, the write fails with COMMIT_CONFLICT.
    */
   version?: number | undefined;
 };
@@ -165,7 +166,8 @@ export function sendFile(url: string, file: Blob, { signal, onSent }: UploadOpti
     request.upload.onprogress = ({ loaded }) => onSent?.(loaded);
     request.onload = () => resolve(read(new Response(request.responseText, { status: request.status })));
     request.onabort = () => reject(signal?.reason);
-    // The browser reports network errors and unreadable files alike, so probe the file.
+    // The browser reports a network error and an unreadable file in the same way. Read one byte of the file
+    // to tell them apart.
     request.onerror = () => firstBytes(file, 1).then(() => reject(unreachable()), reject);
     signal?.addEventListener('abort', () => request.abort(), { once: true });
     request.send(file);

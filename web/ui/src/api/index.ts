@@ -186,7 +186,10 @@ export const failureOf = ({ error, id, state }: QueryStatus) =>
 /** Polling interval for exports, and for queries whose event stream is unavailable. */
 const POLL_MILLIS = 500;
 
-/** Returns the URL of a dashboard's thumbnail. `version` only defeats the browser's cache. */
+/**
+ * Returns the URL of a dashboard's thumbnail. `version` is in the URL only so that the browser does not reuse
+ * an outdated cached image.
+ */
 export const thumbnailUrl = (slug: string, version: string) =>
   apiUrl('/dashboards/{slug}/thumbnail', { slug }, { of: version });
 

@@ -34,7 +34,10 @@ export async function runStatement(request: SubmitRequest, signal?: AbortSignal)
   return { status, columns, rows };
 }
 
-/** The chart is correct without the count, so a slow one is abandoned. */
+/**
+ * The timeout for counting the total rows of a chart's query. The chart is correct without the total, so a
+ * slow count is abandoned.
+ */
 const COUNT_TIMEOUT_MILLIS = 5000;
 
 /** The number of rows of a query without its row limit; null if counting fails or times out. */

@@ -4,14 +4,14 @@ import type { QueryStatus } from './types.ts';
 export interface FileColumn {
   name: string;
   type: string;
-  /** The table column that it maps to; null if there is none or the table is new. */
+  /** The table column that this file column is loaded into; null if there is none or the table is new. */
   tableColumn?: string | null;
 }
 
 /** A warning or error to review before loading. */
 export interface FileNote {
   message: string;
-  /** The option that resolves it. */
+  /** The name of the load option that resolves this warning or error. */
   option?: string | null;
   /** Whether the file cannot be loaded with the current options. */
   refuses: boolean;
@@ -29,10 +29,10 @@ export interface FilePreview {
 
 export type Options = Record<string, string>;
 
-/** The prefix of a text file that is uploaded for the preview. */
+/** How many leading bytes of a text file are uploaded for the preview. */
 const PREVIEW_BYTES = 1_000_000;
 
-/** Parquet files and workbooks must be uploaded whole, so larger ones are not previewed. */
+/** The size limit for previewing Parquet files and workbooks, which must be uploaded whole for a preview. */
 const WHOLE_BYTES_MAX = 100_000_000;
 
 /** The magic bytes of formats that cannot be read from a prefix: Parquet, XLSX and XLS. */

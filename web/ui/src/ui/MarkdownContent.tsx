@@ -20,14 +20,15 @@ const OPTIONS: Options = {
   remarkRehypeOptions: { footnoteLabelTagName: 'p' },
   urlTransform: (url) => (SAFE_URL.test(url) ? url : undefined),
   components: {
-    // The page header has the only h1.
+    // Demote Markdown headings, because the page title must be the only h1.
     h1: 'h2',
     h2: 'h3',
     h4: 'h3',
     h5: 'h3',
     h6: 'h3',
     a: SafeLink as Components['a'],
-    // An image becomes a link, so that viewing a text sends no request that its author chose.
+    // Render an image as a link, so that the author of the Markdown cannot make a reader's browser request an
+    // arbitrary URL.
     img: ({ src, alt }) => <SafeLink href={src as string | undefined}>{alt || (src as string)}</SafeLink>,
     code: ({ children }) => <code className="mono">{children}</code>,
     pre: ({ children }) => <pre className="code">{children}</pre>,

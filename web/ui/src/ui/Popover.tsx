@@ -46,7 +46,8 @@ export function Popover({
     if (!open) return;
     const outside = (event: PointerEvent) => {
       const target = event.target as Element;
-      // The calendars of date pickers are attached to the body, outside the panel.
+      // A click in a date picker's calendar does not close the panel, although the calendar is rendered
+      // outside it.
       if (!root.current?.contains(target) && !target.closest('.ant-picker-dropdown')) setOpen(false);
     };
     document.addEventListener('pointerdown', outside);

@@ -54,8 +54,8 @@ export function compact(value: number, decimals?: number | null): string {
 }
 
 /**
- * Formats an amount of money. A unit that is not a currency code follows the number; there is no default
- * currency.
+ * Formats an amount of money. If `currency` is not a currency code, it is appended as a plain unit. No
+ * currency is assumed if it is missing.
  */
 function money(value: number, currency: string | null | undefined, decimals: number, short: boolean): string {
   const part = short ? scaled(value, null) : { value, suffix: '' };
@@ -114,7 +114,10 @@ export const timeOfDay = (epochMillis: number) => timeFormat.format(epochMillis)
 /** Returns the name of the browser's time zone. */
 export const zone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-/** Formats a relative time such as `5 min ago`. Always show the exact time as well. */
+/**
+ * Formats a relative time such as `5 min ago`. Callers should also show the exact time, for example in a
+ * tooltip.
+ */
 export function ago(epochMillis: number, now = Date.now()): string {
   const seconds = Math.max(0, Math.round((now - epochMillis) / 1000));
   if (seconds < 60) return 'just now';

@@ -1,2 +1,5 @@
-/** The remark-gfm options of both pages and report images. A single `~` usually means "about". */
+/**
+ * The remark-gfm options for web pages and report images. A single `~` does not start a strikethrough,
+ * because it usually means "about".
+ */
 export const GFM_OPTIONS = { singleTilde: false };

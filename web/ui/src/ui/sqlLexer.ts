@@ -17,7 +17,10 @@ export interface SqlToken {
 }
 
 const SPACE = String.raw`[ \t-\r\xa0\u2000-\u200d\u202f\u205f\u2060\u3000\ufeff]`;
-/** DuckDB allows every non-ASCII character except its spaces in an unquoted identifier. */
+/**
+ * Matches a letter of an unquoted identifier. As in DuckDB, this includes every non-ASCII character that is
+ * not whitespace.
+ */
 const LETTER = String.raw`(?:[A-Za-z_]|(?!${SPACE})[^\0-\x7f])`;
 const DOLLAR_TAG = String.raw`\$(?:${LETTER}(?:${LETTER}|\d)*)?`;
 const DIGITS = String.raw`\d+(?:_\d+)*`;

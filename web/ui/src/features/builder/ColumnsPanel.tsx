@@ -1,6 +1,9 @@
 import type { ChartSpec, Encoding, ResultColumn } from '../../api/types.ts';
 
-/** Labels of the encoding channels of each chart type. The type ignores channels that are not listed. */
+/**
+ * The labels of the encoding channels (x, y, color and so on) of each chart type. A chart type does not use
+ * the channels that its entry omits.
+ */
 const CHANNEL_LABELS: Partial<Record<ChartSpec['type'], Partial<Record<keyof Encoding, string>>>> = {
   BigNumber: { value: 'Value', x: 'Trend axis', y: 'Trend value', compare: 'Compare with' },
   HeatMap: { x: 'X axis', y: 'Y axis', value: 'Color' },
@@ -43,7 +46,8 @@ export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
   if (columns.length === 0) return null;
   const set = (channel: keyof Encoding, names: string[]) => {
     const { [channel]: _, ...rest } = encoding;
-    // Other types only report `values` as not shown, and have no field to change them.
+    // Only pivot tables have a field for editing `values`. Other chart types use it only to report columns as
+    // not shown, so drop it when the user edits the encoding.
     if (chart.type !== 'PivotTable') delete (rest as Encoding).values;
     onChange({
       encoding:

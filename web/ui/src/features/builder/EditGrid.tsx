@@ -5,7 +5,10 @@ import { withLayout } from '../dashboard-model/spec.ts';
 import { EditCard } from './EditCard.tsx';
 import { COLUMNS, fromGrid, layoutAfterKey, toGrid } from './gridLayout.ts';
 
-/** Must match `.dashboard-grid`, so that a dashboard looks the same in the editor. */
+/**
+ * The height of a grid row. It must match the CSS of `.dashboard-grid`, so that a dashboard looks the same in
+ * the editor and on its page.
+ */
 const ROW_PX = 8;
 const GAP_PX = 12;
 /** Below this width, charts are stacked and cannot be moved. */

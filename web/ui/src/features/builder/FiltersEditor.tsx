@@ -44,7 +44,7 @@ export function FiltersEditor({ children, spec, onChange }: FiltersEditorProps) 
       column: field.name,
     };
     const filter: FilterSpec = { name, title, type: typeFor(field), targets: [target] };
-    // Charts with this column on the x axis cross-filter on the new filter by default.
+    // By default, a click on a chart sets the new filter if the chart has the filter's column on its x axis.
     const charts = spec.charts.map((chart) =>
       !chart.crossFilter && filter.type === 'Values' && chart.encoding?.x === field.name
         ? { ...chart, crossFilter: { filter: name, field: field.name } }

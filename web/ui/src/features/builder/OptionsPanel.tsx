@@ -156,7 +156,10 @@ function Currencies({ id }: { id: string }) {
 const isSet = (cross: ChartSpec['crossFilter'], filter: FilterSpec, column: ResultColumn) =>
   cross?.filter === filter.name && cross.field === column.name;
 
-/** Whether a column can set a filter: it has a target's name, or is a date or timestamp for a date range. */
+/**
+ * Whether a result column can set a filter: it has the name of a column that the filter restricts, or it is a
+ * date or timestamp and the filter is a date range.
+ */
 function fitsFilter(filter: FilterSpec, column: ResultColumn): boolean {
   if (filter.type === 'DateRange') return /^(DATE|TIMESTAMP)/i.test(column.type);
   return filter.targets.some((target) => target.column.toLowerCase() === column.name.toLowerCase());

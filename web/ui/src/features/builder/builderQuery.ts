@@ -1,7 +1,10 @@
 import { typeKind } from '../../ui/format.ts';
 import { quoteIdentifier } from '../../ui/sql.ts';
 
-/** Time grains are calendar periods; cycles repeat every day, week or year. */
+/**
+ * Ways to group by time. A grain is a calendar period, such as a month. A cycle is a position that repeats,
+ * such as the weekday.
+ */
 export const GRAINS = ['year', 'quarter', 'month', 'week', 'day', 'hour'] as const;
 export const CYCLES = ['hour of day', 'weekday', 'month of year'] as const;
 export type Grain = (typeof GRAINS)[number] | (typeof CYCLES)[number];
@@ -101,7 +104,10 @@ export function columnNames({ groups, measures }: BuilderQuery): string[] {
 const CATEGORY = '"ranked category"';
 const TOTAL = '"category total"';
 
-/** Joins the measure of each whole category. It is computed from the table, so averages rank correctly too. */
+/**
+ * Returns a JOIN that adds each category's overall measure, for ranking the categories. The measure is
+ * computed from the table rather than summed over groups, so it is also correct for averages.
+ */
 const totalsJoin = (table: string, category: string, measure: string) =>
   `JOIN (SELECT ${category} AS ${CATEGORY}, ${measure} AS ${TOTAL} FROM ${table} GROUP BY 1)\n` +
   `  ON ${category} IS NOT DISTINCT FROM ${CATEGORY}`;

@@ -12,7 +12,10 @@ import {
 import { isCoordinate } from './kinds.ts';
 
 const DAY = 86_400_000;
-/** The default grain by time span in days, chosen to give a chart about a hundred points. */
+/**
+ * The default time grain for data that spans up to the given number of days. The limits give a chart about a
+ * hundred points.
+ */
 const GRAIN_BY_DAYS: [number, Grain][] = [
   [3, 'hour'],
   [120, 'day'],

@@ -7,7 +7,10 @@ export interface ResultShape {
   /** Dimensions: strings, timestamps, booleans, and numbers that the query groups by. */
   groups: ResultColumn[];
   numbers: ResultColumn[];
-  /** The user chose each number as a measure, so a chart reports those that it does not show. */
+  /**
+   * Whether the user chose the numeric columns as measures. If so, the chart shows a notice for each measure
+   * that it omits.
+   */
   measured?: boolean;
 }
 
@@ -32,7 +35,7 @@ export type ChartAppearance = Pick<ChartSpec, 'type' | 'encoding' | 'horizontal'
 export interface ChartKind {
   name: string;
   type: ChartType;
-  /** Distinguishes kinds that share a chart type. */
+  /** The properties that distinguish kinds with the same chart type, such as Bar and Stacked bar. */
   is?: Pick<ChartSpec, 'horizontal' | 'stacked'>;
   /** The required columns, as shown to the user when the kind is unavailable. */
   requires: string;
@@ -60,7 +63,10 @@ const grid = ({ groups: [x, y], numbers: [value] }: ResultShape): Encoding => ({
   value: named(value),
 });
 
-/** Encodes categories sized by a number, with an optional second group as the series. */
+/**
+ * Encodes the first group as the categories, the first number as their size, and an optional second group as
+ * the series.
+ */
 const sized = ({ groups: [x, series], numbers: [value] }: ResultShape): Encoding => ({
   x: named(x),
   value: named(value),

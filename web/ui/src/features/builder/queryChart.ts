@@ -14,21 +14,30 @@ import {
 
 /** The default row limit of a treemap with two groups. */
 const TREEMAP_LIMIT = 100;
-/** A box plot has five measures. Switching to another kind retains only the median. */
+/**
+ * The number of measures of a box plot. When the user switches to another chart kind, only the median is
+ * retained.
+ */
 const BOX_MEASURES = 5;
-/** Types that render each row separately, whatever its groups. */
+/** Chart types that render every row separately, so they accept any number of group columns. */
 const ROW_TYPES: ChartSpec['type'][] = ['Table', 'Scatter', 'PointMap'];
 
 export const queryShape = (query: BuilderQuery, fields: KnownField[]) =>
   shapeOf(columnsOf(query, fields), columnNames(query).slice(0, query.groups.length));
 
-/** Returns the builder query of a chart, with the SQL's limit or else the chart's; null for custom SQL. */
+/**
+ * Parses a chart's SQL into a builder query; null for custom SQL. The query's limit is the LIMIT of the SQL,
+ * or else the chart's `limit`.
+ */
 export function builderQueryOf(chart: ChartSpec): BuilderQuery | null {
   const query = parseBuilderQuery(chart.sql ?? '');
   return query && { ...query, limit: query.limit ?? chart.limit ?? null };
 }
 
-/** Returns the groups that a kind cannot encode. Each would put several rows on one mark. */
+/**
+ * Returns the group columns that a chart kind cannot display. Keeping such a column would map several rows to
+ * the same bar or point.
+ */
 const surplusGroups = (kind: ChartKind, shape: ResultShape) =>
   ROW_TYPES.includes(kind.type) ? [] : unencoded(shape.groups, appearanceOf(kind, shape).encoding ?? {});
 
@@ -42,8 +51,9 @@ function kindFor(query: BuilderQuery, shape: ResultShape, chosen: ChartKind | nu
 }
 
 /**
- * Applies a builder query to a chart, rendered as `chosen` if that kind fits the columns. The limit belongs
- * to the chart, not to the SQL: the chart needs the remaining rows for shares, Other and "first 10 of 29".
+ * Applies a builder query to a chart, using the chart kind `chosen` if it fits the columns. The query's limit
+ * becomes the chart's `limit` rather than a SQL LIMIT, because the chart needs all rows to compute
+ * percentages, the Other category and notices such as "first 10 of 29".
  */
 export function withQuery(
   chart: ChartSpec,

@@ -53,7 +53,10 @@ export function useFields(table: string | undefined) {
   return { tables, fields, error: catalog.error };
 }
 
-/** The state of the chart builder. It edits a builder query if the SQL can be parsed as one, else the SQL. */
+/**
+ * Returns the state of the chart builder. The user edits a structured builder query if the chart's SQL can be
+ * parsed as one, and raw SQL otherwise.
+ */
 export function useBuilder(initial: ChartSpec, namespace: string | undefined, isNew: boolean) {
   const [chart, setChart] = useState(initial);
   const [chosen, setChosen] = useState<ChartKind | null>(() => (isNew ? null : (kindOf(initial) ?? null)));

@@ -13,7 +13,10 @@ interface StoredDraft {
   at: number;
 }
 
-/** Drafts are stored per user and dashboard, so that users who share a browser do not see each other's. */
+/**
+ * Returns the localStorage key of a draft. It includes the user, so that users who share a browser do not see
+ * each other's drafts.
+ */
 const keyOf = (user: string, slug: string) => `${KEY}.${user}.${slug}`;
 
 function read(key: string): StoredDraft | null {
@@ -27,7 +30,7 @@ function read(key: string): StoredDraft | null {
 
 interface DraftOptions {
   user: string;
-  /** Empty for a new dashboard. */
+  /** The dashboard's slug; empty for a new dashboard. */
   slug: string;
   spec: DashboardSpec;
   version: number;
@@ -47,7 +50,8 @@ export function useDashboardDraft({ user, slug, spec: stored, version }: DraftOp
   });
   const [base, setBase] = useState({ spec: stored, version: found?.version ?? version });
   const dirty = !isSame(steps.now, base.spec);
-  // The grid closes gaps when it renders; the saved layout must be the one that the user sees.
+  // The grid moves charts up to close gaps when it renders. Do the same here, so that the saved layout is the
+  // one that the user sees.
   const spec = useMemo(() => compacted(steps.now), [steps.now]);
 
   useEffect(() => {
@@ -87,7 +91,10 @@ export function useDashboardDraft({ user, slug, spec: stored, version }: DraftOp
               next: next.slice(1),
             }))
         : null,
-    /** Rebases on another saved version. `keep` retains the draft; otherwise that version replaces it. */
+    /**
+     * Bases the draft on another saved version of the dashboard. With `keep`, the draft's content is
+     * retained; otherwise it is replaced by that version.
+     */
     rebase: (other: { spec: DashboardSpec; version: number }, keep: boolean) => {
       setBase(other);
       if (!keep) setSteps({ past: [], now: other.spec, next: [] });

@@ -70,7 +70,10 @@ function Bars({ list }: { list: Snapshot[] }) {
   );
 }
 
-/** Without a total the counts are not known: the writer omitted them, or a row filter hides them. */
+/**
+ * Formats a snapshot's count of added or deleted rows. Without a row total the count is unknown, because the
+ * writer omitted the counts or a row filter hides them.
+ */
 const signed = (value: number | null | undefined, sign: string, total: number | null | undefined) =>
   value ? `${sign}${exact(value)}` : <span className="mut">{total == null ? 'unknown' : 'none'}</span>;
 

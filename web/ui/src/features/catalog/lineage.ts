@@ -53,8 +53,8 @@ export function lineageGraph(lineage: Lineage): LineageGraph {
 }
 
 /**
- * Assigns each table a level to the left of its downstream tables. Cycles end after a bounded number of
- * rounds.
+ * Assigns each table a column of the graph, to the left of its downstream tables. The number of passes is
+ * bounded, so cyclic lineage terminates too.
  */
 function levelsOf(lineage: Lineage): Map<string, number> {
   const levels = new Map<string, number>([[lineage.table, 0]]);

@@ -73,9 +73,10 @@ export function ChartCanvas({ spec, data, selected, unfiltered, onMark, onRender
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const chart = useChart(box, size, spec.type);
-  // The size with the notices: if the plan depended on the space that they leave, it could oscillate.
+  // Plan for the size of the whole frame, including the notices. Using only the space that the notices leave
+  // could loop, because the plan determines the notices.
   const viewport = useSize(frame);
-  // The planner of a map is loaded with the engine.
+  // Plan only once `chart` exists, because the planning code for maps is loaded lazily with the chart engine.
   const plan = useMemo(
     () => (chart && viewport ? planChart(spec, data, viewport) : null),
     [chart, spec, data, viewport],

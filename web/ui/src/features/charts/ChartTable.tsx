@@ -13,7 +13,7 @@ interface ChartTableProps {
   spec: ChartSpec;
   data: ResultData;
   selected?: FilterChoice | undefined;
-  /** Every column of the result instead of those that the chart lists. */
+  /** Whether to show every column of the result instead of only the columns that the chart lists. */
   all?: boolean;
   onMark?: ((row: number) => void) | undefined;
 }

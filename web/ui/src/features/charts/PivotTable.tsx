@@ -4,7 +4,7 @@ import type { ResultData } from './data.ts';
 import { pivot } from './pivot.ts';
 import { planChart } from './plan.ts';
 
-/** A row for each value of `y`, a column for each of `x`. */
+/** Renders a pivot table with a row for each value of the `y` columns and a column for each value of `x`. */
 export function PivotTable({ spec, data }: { spec: ChartSpec; data: ResultData }) {
   const plan = planChart(spec, data);
   const { corners, columns, rows } = pivot(plan.spec, plan.data);

@@ -60,7 +60,10 @@ export const isIdentifierColumn = (data: ResultData, at: number) =>
 
 export type Scale = 'time' | 'value' | 'category';
 
-/** Returns the axis type for a column. Only values without a distance are spaced evenly, as categories. */
+/**
+ * Returns the axis type for a column: a time axis for dates, a value axis for numbers, and evenly spaced
+ * categories for all other values.
+ */
 export function scaleOf(spec: ChartSpec, data: ResultData, at: number): Scale {
   const kind = typeKind(typeAt(data, at));
   if (kind === 'time') return 'time';

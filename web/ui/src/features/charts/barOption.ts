@@ -32,7 +32,7 @@ import {
 import type { Viewport } from './planRows.ts';
 import { isChosen } from './values.ts';
 
-/** With more categories than this, bars become unreadable. */
+/** The most categories that a bar chart shows. More bars would be unreadable. */
 const BARS_MAX = 60;
 const ROW_PX_MIN = 15;
 
@@ -45,7 +45,10 @@ export function isFaded({ spec, data, selected }: ChartInput, row: unknown[]): b
   return selected !== undefined && field >= 0 && !isChosen(row[field], typeAt(data, field), selected);
 }
 
-/** In a ranking, strings and identifiers keep the order of the rows. */
+/**
+ * Whether a bar chart is a ranking, whose bars keep the order of the result rows instead of being sorted by
+ * label.
+ */
 function isRanking(spec: ChartSpec, data: ResultData, e: Encoded): boolean {
   const names = !isNumber(data, e.x) || (isIdentifierColumn(data, e.x) && !areYears(columnCells(data, e.x)));
   return e.series < 0 && (spec.horizontal === true || names);
@@ -155,7 +158,7 @@ export function barOption(input: ChartInput): Option {
   };
 }
 
-/** Renders the values in a column at the right edge, where no bar or line overlaps them. */
+/** Builds a second axis that lists the bars' values at the right edge, where no bar or line overlaps them. */
 function valueColumn({ spec, data, tokens: t }: ChartInput, axisValues: AxisValue[], y: number) {
   const e = encoded(spec, data);
   const values = new Map(data.rows.map((row) => [keyOf(data, row, e.x), measureText(spec, row, y)]));

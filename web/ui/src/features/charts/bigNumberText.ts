@@ -22,7 +22,7 @@ export function difference(spec: ChartSpec, value: number, base: number): string
   if (spec.format?.kind === 'Percent') return `${sign}${Math.abs((value - base) * 100).toFixed(1)} pp`;
   if (base === 0) return '';
   const share = Math.abs((value - base) / base);
-  // Avoid rounding to 100%: 830 is 99.97% less than 2,949,089.
+  // Use two decimals just below 100%, so that a drop of 99.97% is not rounded to 100%.
   return `${sign}${percent(share, share < 1 && share >= 0.9995 ? 2 : 1)}`;
 }
 
@@ -51,7 +51,7 @@ export function trendOf(spec: ChartSpec, data: ResultData): number[] {
     .map((point) => point.value as number);
 }
 
-/** The column that names the first row; -1 if there is none. */
+/** Returns the index of the column that labels the displayed row, such as a year; -1 if there is none. */
 function periodColumn(spec: ChartSpec, data: ResultData): number {
   const { x } = encoded(spec, data);
   return spec.encoding?.x || !isNumber(data, x) ? x : -1;
@@ -62,7 +62,7 @@ export function periodOf(spec: ChartSpec, data: ResultData): string {
   const e = encoded(spec, data);
   const [first = []] = data.rows;
   const constant = data.rows.every((row) => row[e.value] === first[e.value]);
-  // A total that is repeated beside the values of a sparkline.
+  // Name no period if the value is an overall total, which the query repeats on every row of the sparkline.
   if (constant && (e.y[0] !== e.value || (data.rows.length === 1 && !spec.encoding?.x))) return '';
   const at = periodColumn(spec, data);
   if (at >= 0) return `${measureName(data, at)} ${labelOf(data, first, at)}`;

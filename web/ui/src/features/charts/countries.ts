@@ -49,8 +49,8 @@ const TURN = 360;
 const SOUTH_POLE = -90;
 
 /**
- * Flattens a ring: it continues past the antimeridian instead of wrapping, and a ring around the South Pole
- * is closed there.
+ * Prepares a polygon ring for a flat map. Longitudes continue past the antimeridian instead of wrapping, and
+ * a ring around the South Pole is closed at the pole.
  */
 function unrolled(ring: Position[]): Position[] {
   let turns = 0;

@@ -13,17 +13,20 @@ import {
 export interface ResultData {
   columns: ResultColumn[];
   rows: unknown[][];
-  /** The query has more rows than these. */
+  /** Whether the query returned more rows than `rows` holds. */
   truncated?: boolean;
-  /** Rows of the whole result when it is truncated; absent if they were not counted. */
+  /** The row count of the whole result if it is truncated; absent if the rows were not counted. */
   totalRows?: number | null;
-  /** Set by `planChart`: the value that stands for the series or slices that it has combined. */
+  /** The label, usually "Other", of the small series or pie slices that `planChart` has combined into one. */
   other?: string;
 }
 
 const ROWS_DEFAULT = 10_000;
 
-/** Rows to fetch for a chart, as `ChartQuery.rowsToRender` on the server. `planChart` applies the `limit`. */
+/**
+ * Returns how many rows to fetch for a chart; matches `ChartQuery.rowsToRender` on the server. This can
+ * exceed the chart's `limit`, which `planChart` applies later.
+ */
 export const rowsToRender = (spec: ChartSpec) => Math.max(ROWS_DEFAULT, spec.limit ?? 0);
 
 /** Returns the index of a column, falling back to a case-insensitive match; -1 if not found. */
@@ -129,7 +132,9 @@ export const measureName = (data: ResultData, at: number) =>
 export const formatted = (spec: ChartSpec, value: number | null, short = false) =>
   value === null ? 'null' : formatNumber(value, spec.format, short);
 
-/** A measure in a cell; a value that is not a number, such as NaN, keeps its own text. */
+/**
+ * Formats a measure for a table cell. A value that is not a finite number, such as NaN, is shown as it is.
+ */
 export function measureText(spec: ChartSpec, row: unknown[], at: number): string {
   const value = numberAt(row, at);
   return value === null && typeof row[at] === 'string' ? row[at] : formatted(spec, value);

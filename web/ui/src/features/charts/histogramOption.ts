@@ -27,7 +27,10 @@ export function shareBeyond(bins: [number, number][], threshold: number): number
 /** The approximate number of axis labels. */
 const LABELS = 8;
 
-/** Below this width, only one of the two threshold shares fits. */
+/**
+ * Below this chart width, there is room for only one of the two labels that give the share below and above
+ * the threshold.
+ */
 const BOTH_NOTES_WIDTH = 240;
 
 /** Whether a bin gets a label: it starts at a multiple of `tick`, or is not numeric. */

@@ -36,16 +36,19 @@ const TIME_LABELS = {
   minute: '{HH}:{mm}',
   second: '{HH}:{mm}:{ss}',
 };
-/** On a range of a few weeks, the first of a month is labeled like any other day. */
+/**
+ * Tick formats for an axis that spans a few weeks, on which the first day of a month is labeled like any
+ * other day.
+ */
 const DAY_LABELS = { ...TIME_LABELS, year: '{d} {MMM} {yyyy}', month: '{d} {MMM}' };
 const WEEKS = 60;
 const NARROW = 420;
 
 interface Point {
   value: [number, number | null];
-  /** Undefined for a point that only fills a gap in a stack. */
+  /** The index of the point's row; undefined for a point that only fills a gap in a stacked chart. */
   row?: number;
-  /** The value in the row. A stack renders null as zero. */
+  /** The original value in the row. It is stored separately because a stacked chart plots null as zero. */
   amount?: number | null;
 }
 
@@ -257,7 +260,7 @@ const dashed = (name: string, points: Point[], t: ChartInput['tokens']) => ({
 
 /** Builds the dashed gray line of the unfiltered series. Only for charts with a single line. */
 function unfilteredLine({ spec, unfiltered, tokens: t }: ChartInput, axis: LineAxis, bars: boolean) {
-  // A partial line would be a false comparison.
+  // Omit the line if its data may be incomplete, because the comparison would mislead.
   if (!unfiltered || unfiltered.truncated || spec.limit != null) return [];
   const e = encoded(spec, unfiltered);
   const series = seriesOf(unfiltered, e);

@@ -1,10 +1,16 @@
 import type { Position } from 'geojson';
 import { type Box, type Country, countriesOfTheWorld, type Land } from './countries.ts';
 
-/** The margin around the data, as a fraction of its extent, and its minimum in degrees. */
+/**
+ * The margin around the data, as a fraction of the data's extent. `MARGIN_MIN` is the smallest margin, in
+ * degrees.
+ */
 const MARGIN = 0.08;
 const MARGIN_MIN = 1;
-/** Bounds on the length of a degree of longitude relative to a degree of latitude. */
+/**
+ * The lower and upper limit for the map's aspect ratio: the rendered length of a degree of longitude divided
+ * by that of a degree of latitude.
+ */
 const SHORTEST = 0.3;
 const LONGEST = 0.85;
 

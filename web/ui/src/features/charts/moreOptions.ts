@@ -128,7 +128,7 @@ export function boxOption(input: ChartInput): Option {
   };
 }
 
-/** Below this fraction of the first step, a label does not fit inside its step. */
+/** A funnel step that is narrower than this fraction of the first step has no room for its label inside. */
 const NARROW_STEP = 0.35;
 
 /** Builds the option of a Funnel: steps sorted by value, each with its share of the first. */

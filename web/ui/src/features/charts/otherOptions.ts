@@ -27,7 +27,9 @@ import {
 } from './option.ts';
 
 const PIECES = 6;
-/** A blank label. ECharts generates its own label for a piece with an empty one. */
+/**
+ * A blank legend label. It is a no-break space, because ECharts replaces an empty label with a generated one.
+ */
 const UNNAMED = '\u00a0';
 /** The width of one legend entry. */
 const PIECE_PX = 56;
@@ -212,7 +214,7 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
   };
 }
 
-/** The slices, the largest first and Other last. */
+/** Returns the slices of a pie, largest first, with the combined Other slice last. */
 function slices(data: ResultData, x: number, y: number) {
   const isOther = (row: unknown[]) => data.other !== undefined && row[x] === data.other;
   return data.rows

@@ -45,7 +45,10 @@ export function pivotRows(spec: ChartSpec, data: ResultData) {
   );
 }
 
-/** Builds a row per combination of `y`, and a column per value of `x` and measure. Expects planned rows. */
+/**
+ * Builds a pivot table with a row per combination of the `y` columns, and a column per value of `x` and
+ * measure. `data` must come from `planChart`.
+ */
 export function pivot(spec: ChartSpec, data: ResultData): Pivot {
   const { x } = encoded(spec, data);
   const measures = pivotMeasures(spec, data);

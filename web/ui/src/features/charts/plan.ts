@@ -14,17 +14,23 @@ import {
 } from './planRows.ts';
 import { PLANNERS } from './planSteps.ts';
 
-/** A chart as it is rendered. Renderers show every row of `data` and omit nothing themselves. */
+/**
+ * The rows and notices that a chart displays. All omissions are decided here: renderers show every row of
+ * `data`.
+ */
 export interface ChartPlan {
   spec: ChartSpec;
   data: ResultData;
-  /** For each row of `data`, its index in the query result; -1 for Other. */
+  /** For each row of `data`, its index in the query result; -1 for the combined Other row. */
   sourceRows: number[];
   /** Sentences that report everything that was omitted or combined. */
   notices: string[];
 }
 
-/** Types whose `limit` counts values of `x`, with the noun for these values. */
+/**
+ * The chart types whose `limit` counts distinct `x` values rather than rows. Each maps to the noun that
+ * notices use for those values.
+ */
 const CATEGORIES: Partial<Record<ChartSpec['type'], string>> = {
   Bar: 'categories',
   Line: 'points',
@@ -34,7 +40,10 @@ const CATEGORIES: Partial<Record<ChartSpec['type'], string>> = {
   PivotTable: 'columns',
 };
 
-/** Whether the `limit` of this type retains whole values of `x`, with all their rows. */
+/**
+ * Whether this chart type's `limit` counts distinct `x` values, keeping all rows of each, rather than single
+ * rows.
+ */
 export const limitsCategories = (type: ChartSpec['type']) => type in CATEGORIES;
 
 /**
@@ -69,10 +78,13 @@ function firstRows(shown: number, { rows, truncated, totalRows }: ResultData): s
   return `Showing the first ${exact(shown)} of ${of} rows.`;
 }
 
-/** Applies the chart's `limit` and the space that it has, and reports the limit of the request. */
+/**
+ * Drops the rows that exceed the chart's `limit` or do not fit the viewport. Adds a notice for them, and for
+ * a result that the server truncated.
+ */
 function applyLimits(state: PlanState, viewport: Viewport) {
   const { spec, data, e } = state;
-  // A pie sums the slices beyond its limit.
+  // The limit does not cut a pie, which sums the remaining slices into Other instead.
   const limit = spec.type === 'Pie' ? Infinity : (spec.limit ?? Infinity);
   const noun = CATEGORIES[spec.type];
   if (!noun) {
@@ -86,7 +98,8 @@ function applyLimits(state: PlanState, viewport: Viewport) {
   const categories = max < data.rows.length ? groupsOf(state.rows, byColumns(e.x)) : [];
   const isCut = categories.length > max;
   if (isCut) retain(state, categories.slice(0, max));
-  // The number of categories in a truncated result is unknown, but that of its rows is exact.
+  // For a truncated result, report rows rather than categories, because the total number of categories is
+  // unknown.
   if (data.truncated && state.rows.every((row, i) => row.source === i)) {
     state.notices.push(firstRows(state.rows.length, data));
     return;
@@ -95,7 +108,10 @@ function applyLimits(state: PlanState, viewport: Viewport) {
   if (isCut) state.notices.push(`Showing the first ${exact(max)} of ${exact(categories.length)} ${noun}.`);
 }
 
-/** A LIMIT in the query distorts shares and cuts through stacks and grids. */
+/**
+ * Adds a notice if the query's own LIMIT may have dropped rows, which would distort percentages and leave
+ * stacks and grids incomplete.
+ */
 function reportSqlLimit({ spec, data, e, notices }: PlanState) {
   const distorted =
     ['Pie', 'HeatMap', 'PivotTable'].includes(spec.type) || (limitsCategories(spec.type) && e.series >= 0);

@@ -9,13 +9,13 @@ export interface PlanRow {
   source: number;
 }
 
-/** The space that a chart has. A dimension that is absent sets no limit. */
+/** The space that is available to a chart. An undefined property sets no limit. */
 export interface Viewport {
   width?: number;
   height?: number;
-  /** Rows of a table or pivot table. */
+  /** The most rows that a table or pivot table can show. */
   rowsMax?: number;
-  /** Value columns of a pivot table. */
+  /** The most value columns that a pivot table can show. */
   columnsMax?: number;
 }
 
@@ -78,7 +78,7 @@ export function retain(state: PlanState, groups: Group[]) {
   state.rows = state.rows.filter((row) => retained.has(row));
 }
 
-/** The sum as in SQL: null when there is no number. */
+/** Sums the values as SQL does: nulls are ignored, and the result is null if all values are null. */
 export function sumOf(values: (number | null)[]): number | null {
   const numbers = values.filter((value) => value !== null);
   return numbers.length === 0 ? null : numbers.reduce((sum, value) => sum + value, 0);
@@ -120,10 +120,13 @@ export function reportNonNumbers(state: PlanState, measures: number[]) {
   }
 }
 
-/** Adds up the rows of one mark. Only for charts that present their values as parts of a sum. */
+/**
+ * Sums the rows that map to the same mark, such as one pie slice. Use it only for charts that show their
+ * values as parts of a total.
+ */
 export function sumDuplicates(state: PlanState, keyOf: KeyOf, dimensions: number[], measures: number[]) {
   if (measures.some((at) => dimensions.includes(at))) {
-    // The sum would overwrite the key.
+    // A column is both a dimension and a measure, so summing would overwrite the dimension's value.
     refuseDuplicates(state, keyOf, dimensions, measures);
     return;
   }
@@ -134,8 +137,9 @@ export function sumDuplicates(state: PlanState, keyOf: KeyOf, dimensions: number
 }
 
 /**
- * Blanks each mark whose rows disagree. Only the query can combine them: a sum is wrong for averages, distinct
- * counts and the totals of CUBE. The measures of such a mark become the string "2 rows".
+ * Shows no value for a mark (a bar or cell) that has several rows with different values. The rows are not
+ * summed, because that is wrong for averages, distinct counts and CUBE totals. The mark's measures are
+ * replaced by a string such as "2 rows".
  */
 export function refuseDuplicates(state: PlanState, keyOf: KeyOf, dimensions: number[], measures: number[]) {
   const groups = groupsOf(state.rows, keyOf);
@@ -181,7 +185,10 @@ export function retainLargest(state: PlanState, keyOf: KeyOf, measure: number, m
   state.notices.push(`Showing the largest ${exact(max)} of ${exact(groups.length)} ${plural}.`);
 }
 
-/** Renames all but the `max` - 1 largest values of a column to Other. Returns how many, of how many. */
+/**
+ * Keeps the `max` - 1 largest values of a column and renames the rest to Other. Returns the number of renamed
+ * values as text, such as "3 of 10", or null if none was renamed.
+ */
 export function renameToOther(state: PlanState, column: number, measure: number, max: number): string | null {
   const groups = groupsOf(state.rows, byColumns(column));
   if (groups.length <= max || column === measure) return null;

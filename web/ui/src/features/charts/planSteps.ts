@@ -68,7 +68,10 @@ function setMeasures(state: PlanState, measures: number[]) {
   state.spec = { ...state.spec, encoding: { ...state.spec.encoding, y } };
 }
 
-/** Sums the series beyond the palette into Other, which preserves the height of the stack. */
+/**
+ * If there are more series than palette colors, sums the smallest into one Other series, so that the stack
+ * keeps its total height.
+ */
 function sumSmallSeries(state: PlanState, mark: KeyOf) {
   const y = firstY(state);
   const renamed = renameToOther(state, state.e.series, y, GROUPS_MAX);
@@ -100,7 +103,9 @@ function planLines(state: PlanState): number[] {
   return planSeries(state, (cells) => measured(cells[x]));
 }
 
-/** Charts whose marks are parts of a whole. A part cannot be negative. */
+/**
+ * Plans a chart whose marks are parts of a whole, such as a pie. Negative values are omitted with a notice.
+ */
 function planParts(state: PlanState, dimensions: number[], measure: number) {
   requireNumbers(state, [measure]);
   sumDuplicates(state, byColumns(...dimensions), dimensions, [measure]);
@@ -204,7 +209,10 @@ function planBoxes(state: PlanState): number[] {
   return measures;
 }
 
-/** Plans points. Series beyond the palette share the color of Other; points are never summed. */
+/**
+ * Plans a chart of points. If there are more series than palette colors, the smallest share the color of
+ * Other. Points are never summed.
+ */
 export function planPoints(state: PlanState, coloredBySeries: boolean) {
   const { series, size } = state.e;
   const renamed = coloredBySeries && renameToOther(state, series, firstY(state), GROUPS_MAX);

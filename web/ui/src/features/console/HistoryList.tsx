@@ -6,7 +6,10 @@ import { dateTime, duration } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { StateTag } from '../queries/StateTag.tsx';
 
-/** The number of queries to fetch. It exceeds `max` because duplicates and dashboard queries are removed. */
+/**
+ * The number of queries to fetch. It is larger than the number shown, because duplicates and dashboard
+ * queries are filtered out.
+ */
 const FETCH_LIMIT = 200;
 
 /** Returns the latest run of each distinct statement that a user wrote. */

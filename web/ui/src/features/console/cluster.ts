@@ -11,7 +11,8 @@ function load(): string {
   }
 }
 
-// Outside the components, so that USE CLUSTER in a running script changes it too.
+// The selected cluster is module state rather than React state, so that a USE CLUSTER statement in a running
+// script can change it.
 let selected = load();
 
 /** The ComputeCluster that runs the console's statements; empty for the default cluster. */

@@ -7,7 +7,10 @@ const PAGE_ROWS = 10_000;
 const text = (cell: unknown) =>
   cell === null || cell === undefined ? '' : typeof cell === 'object' ? JSON.stringify(cell) : String(cell);
 
-/** Starts like a formula. Decimals and large integers arrive as strings, so negative numbers are exempt. */
+/**
+ * Matches strings that a spreadsheet would run as a formula. Negative numbers are excluded, because the
+ * server sends decimals and large integers as strings.
+ */
 const FORMULA = /^(?:[=+@\t\r]|-(?!(?:(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?|Infinity)?$))/;
 
 /** Formats one field, quoting it if necessary. Escapes strings that a spreadsheet would run as a formula. */

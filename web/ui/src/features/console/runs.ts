@@ -85,7 +85,8 @@ export async function startRun(tab: string, sql: string, rowsMax: number, job = 
   const statements = statementsOf(sql);
   const runId = Symbol('run');
   latest.set(tab, runId);
-  // A change of the selection in another tab must not move the rest of this script.
+  // Read the selected cluster once, so that selecting another one in a different tab does not affect the rest
+  // of this script.
   let cluster = selectedCluster();
   for (const [i, statement] of statements.entries()) {
     const part = statements.length > 1 ? { at: i + 1, of: statements.length } : undefined;
@@ -104,7 +105,7 @@ export async function startRun(tab: string, sql: string, rowsMax: number, job = 
 
 const latest = new Map<string, symbol>();
 
-/** Shows a query that was started elsewhere in a tab. */
+/** Shows a query that was started elsewhere, such as a background job, in the given console tab. */
 export function openRun(tab: string, sql: string, id: string) {
   latest.set(tab, Symbol('run'));
   return runOne(tab, { sql, startedAt: Date.now() }, sql, () => loadQuery(id));

@@ -18,7 +18,10 @@ export interface TabsState {
 }
 
 const KEY = 'weir.console';
-/** Tabs are stored per user, so that users who share a browser do not see each other's. */
+/**
+ * Returns the localStorage key of the tabs. It includes the user, so that users who share a browser do not
+ * see each other's tabs.
+ */
 const keyOf = (user: string) => `${KEY}.${user}`;
 const TABS_MAX = 40;
 const NAME_MAX = 32;
@@ -51,7 +54,8 @@ export function addTab(state: TabsState, sql: string, saved?: { id: string; titl
 
 /** Merges the server's tabs with the local ones. Unsent local changes take precedence. */
 export function mergeTabs(local: TabsState, stored: ConsoleTab[]): TabsState {
-  // State without `unsent` predates server-side tabs, so none of its tabs have been sent.
+  // A stored state without `unsent` comes from a release that kept tabs only in the browser, so all its tabs
+  // must be sent to the server.
   const unsent = local.unsent ?? local.tabs.filter((tab) => tab.sql !== '').map((tab) => tab.id);
   const own = new Map(local.tabs.map((tab) => [tab.id, tab]));
   const known = new Set(stored.map((tab) => tab.id));

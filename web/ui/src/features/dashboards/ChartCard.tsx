@@ -179,7 +179,10 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
   );
 });
 
-/** Props of the badge, which shows only a differing snapshot time or the duration of an uncached query. */
+/**
+ * Props of the badge in a card's header. The badge shows the chart's snapshot time if it differs from the
+ * dashboard's, and the query duration if the result was not cached.
+ */
 interface BadgeProps extends ChartCardProps {
   result: ChartResult;
   onDetails: (chart: string) => void;
@@ -281,7 +284,7 @@ function Body({
   );
 }
 
-/** The error state of a big number, which has no room for the message and shows it in a popover. */
+/** The error state of a big number card. The card is too small for the message, so a popover shows it. */
 function CompactError({ query }: { query: ReturnType<typeof useChartData> }) {
   return (
     <div className="note row">

@@ -27,7 +27,7 @@ const NO_FILTERS: FilterSpec[] = [];
 
 interface DashboardPageProps {
   slug: string;
-  /** Whether the page is embedded in another site, which shows only charts and filters. */
+  /** Whether the page is embedded in another site. An embedded page shows only the charts and filters. */
   embedded?: boolean;
 }
 
@@ -94,7 +94,8 @@ function DashboardView({ dashboard, embedded }: { dashboard: DashboardResponse; 
       setSearch((old) => {
         const now = readUrlState(filters, old).choices[filter.name];
         const next = choiceOfMark(filter, chart, data, row);
-        // A second click clears the cross-filter, even if the filter left only this mark.
+        // A second click on the selected bar or point clears the cross-filter. So does a click on the only
+        // one that the filter has left.
         const isSecondClick = isSet(now) && (isSameChoice(now, next) || data.rows.length === 1);
         return writeChoice(old, filter, isSecondClick ? undefined : next);
       });

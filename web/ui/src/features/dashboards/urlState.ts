@@ -6,7 +6,10 @@ export type Choices = Record<string, FilterChoice>;
 const PREFIX = 'f.';
 /** Separates the bounds of a range in the URL. */
 const BETWEEN = '..';
-/** URL encodings of null and of the empty string, and the escape for a value that looks like either. */
+/**
+ * How a null filter value is written in the URL. The following constants encode the empty string and escape
+ * values that look like these encodings.
+ */
 const NULL = '\\N';
 const EMPTY = '\\0';
 const LITERAL = '\\=';
@@ -110,7 +113,8 @@ export const isSameChoice = (a: FilterChoice | undefined, b: FilterChoice | unde
   JSON.stringify([b?.values ?? [], b?.min ?? null, b?.max ?? null]);
 
 /**
- * Returns the filter values that apply to a chart, without those it ignores and with relative dates resolved.
+ * Returns the filter values that apply to a chart. Omits the filters named in `ignored` and resolves relative
+ * dates.
  */
 export function choicesFor(choices: Choices, ignored: string[] | undefined): Choices {
   const day = (text: string | null | undefined) => (text == null ? text : dayOf(text));

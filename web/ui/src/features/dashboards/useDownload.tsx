@@ -2,7 +2,7 @@ import { useMutation } from '@tanstack/react-query';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 
-/** Runs a download. Render `failure`: it is the dialog that reports an error. */
+/** Returns `start`, which runs a download, and `failure`, an error dialog that the caller must render. */
 export function useDownload() {
   const { mutate, error, reset, isPending } = useMutation({
     mutationFn: (save: () => Promise<void>) => save(),

@@ -19,7 +19,7 @@ interface EditorProps extends EditorCallbacks {
   handle: React.RefObject<EditorHandle | null>;
 }
 
-/** The SQL editor. Change its key to show another tab. */
+/** The SQL editor. To show the text of another console tab, remount it with a different React `key`. */
 export function Editor({ initial, catalog, error, handle, ...calls }: EditorProps) {
   const box = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);

@@ -62,7 +62,10 @@ export interface CellActions {
   remove: (name: string) => void;
 }
 
-/** The notebook with the user's parameter values. A context, so that typing re-renders only one cell. */
+/**
+ * Provides the notebook with the user's parameter values. It is a React context rather than a prop, so that
+ * typing in one cell does not re-render all cells.
+ */
 export const BoundNotebook = createContext<NotebookSpec | null>(null);
 
 interface CellProps {

@@ -47,7 +47,7 @@ export function ChartDialog({
 
   const missing = !result.data && !result.isFetching && !result.error;
   useEffect(() => {
-    // Errors are displayed from `result.error`.
+    // The rejection is ignored here, because the dialog displays `result.error`.
     if (missing) void runCell(client, slug, spec, chart.query).catch(() => {});
   }, [missing, client, slug, spec, chart.query]);
   // Until the user chooses a chart type, suggest one from the columns.

@@ -92,8 +92,8 @@ export function CodeEditor(props: CodeEditorProps) {
       keymap.of(yUndoManagerKeymap),
       yCollab(text, draft.awareness, { undoManager: draft.undoManager }),
       EditorState.changeFilter.of((change) => {
-        // Always allow cursor moves, which leave the last error visible, and remote changes, which are
-        // already applied.
+        // Skip the length check for cursor moves, so that the last error stays visible, and for other users'
+        // edits, which are already in the shared document.
         if (!change.docChanged || change.annotation(ySyncAnnotation)) return true;
         const reason = lengthError(change.newDoc.length, change.startState.doc.length, draft.read().spec);
         setRejection(reason);

@@ -129,7 +129,7 @@ function collaboratorsAt(collaborators: Collaborator[], cell: string): Collabora
   return here.length > 0 ? here : NO_COLLABORATORS;
 }
 
-/** State that refers to a cell and follows it when it is renamed: its current name, and the setter. */
+/** Like `useState` for a cell name, but the name is updated when that cell is renamed. */
 function useCell(slug: string, { cells }: NotebookSpec) {
   const client = useQueryClient();
   const [key, setKey] = useState<string | null>(null);
@@ -175,7 +175,7 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
   const [chart, setChart] = useState<EditedChart | null>(null);
   const [removed, setRemoved] = useState<string | null>(null);
   const change = (next: NotebookSpec, typed = false) => {
-    // The undo toast applies only to the latest step.
+    // Hide the undo toast of a removed cell, because its button would now undo this newer change instead.
     if (!typed) setRemoved(null);
     editor?.draft.change(next, typed);
   };
@@ -255,7 +255,7 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
   };
   const stableActions = useStableActions(actions);
 
-  // Focus the cell in the URL fragment, which links from search and from mentions use.
+  // Focus the cell that the URL fragment names. Links from search results and mentions have such a fragment.
   useEffect(() => {
     focusCell(linkedCell());
   }, []);

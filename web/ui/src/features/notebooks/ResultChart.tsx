@@ -21,10 +21,11 @@ const parametersOf = ({ values }: CellResult, notebook: NotebookSpec) =>
     return type === 'Number' && String(Number(text)) === text ? Number(text) : text;
   });
 
-/** A chart or table of a cell's result, which has only the first rows of a large query. */
+/** Renders a cell's result as a chart or table. For a large query, the result holds only the first rows. */
 export function ResultChart({ spec, result, notebook }: ResultChartProps) {
   const { status } = result;
-  // Another user's query may see other rows, and must not run with this user's privileges without consent.
+  // Check whether the current user ran this query. Another user's SQL may return different rows for this
+  // user, and must not be rerun automatically with this user's privileges.
   const own = useSession().data?.principal === status.principal;
   const counted = useQuery({
     queryKey: ['notebook-row-count', status.id],

@@ -2,15 +2,16 @@ import type { QueryClient } from '@tanstack/react-query';
 
 interface Keys {
   byName: Map<string, string>;
-  /** Includes removed cells, which undo can restore. */
+  /** The key of each cell by its ID. Includes removed cells, because undo can restore them. */
   byId: Map<string, string>;
 }
 
 const notebooks = new WeakMap<QueryClient, Map<string, Keys>>();
 
 /**
- * The key of a cell's result and components. It survives a rename, and a new cell does not inherit it with the name.
- * It is the name at first, because cells and results are shown before the document with the ids arrives.
+ * Returns the stable key of a cell, used for its cached result and its React components. A renamed cell keeps
+ * its key, and a new cell with the old name gets a different one. The initial key is the cell's name, because
+ * cells are shown before the shared document provides their IDs.
  */
 export const cellKey = (client: QueryClient, slug: string, name: string) =>
   notebooks.get(client)?.get(slug)?.byName.get(name) ?? name;

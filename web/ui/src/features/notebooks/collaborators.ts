@@ -8,7 +8,10 @@ export interface Collaborator {
   cell: string | null;
 }
 
-/** Text in the page's background color is readable on each of these, in both themes. */
+/**
+ * The colors that identify collaborators. Each has enough contrast for text in the page's background color,
+ * in both themes.
+ */
 const COLORS = ['--cat-1', '--code-fn', '--ok', '--warn', '--cat-8'];
 
 /** Returns a user's presence colors, which are derived from the name and so equal on every page. */

@@ -11,7 +11,8 @@ type SharedMap = Y.Map<unknown>;
 type Named = { name: string };
 
 /**
- * Diffing is quadratic, so longer text is compared only by line, and text with more lines is replaced whole.
+ * The longest text that is diffed character by character, which takes quadratic time. Longer text is diffed
+ * by line, and text with too many lines is replaced whole.
  */
 const CHARACTERS_COMPARED_MAX = 5_000;
 const LINES_COMPARED_MAX = 2_000;
@@ -129,7 +130,10 @@ class NamedList {
     );
   }
 
-  /** Returns unique names by ID. On a conflict the smaller ID keeps the name, which is stable under moves. */
+  /**
+   * Returns a unique name for each ID. If two items have the same name, the one with the smaller ID keeps it,
+   * so that reordering does not change the result.
+   */
   names(ids: string[]): Map<string, string> {
     const storedNames = ids.map((id) => this.read(id).name);
     const taken = new Set<string>();

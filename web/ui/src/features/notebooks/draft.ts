@@ -16,10 +16,12 @@ const RETRY_MILLIS = 200;
 const RETRY_MILLIS_MAX = 5000;
 const STORE_DELAY_MILLIS = 500;
 const PRESENCE_DELAY_MILLIS = 100;
-/** The server closes the socket on a larger message. */
+/** The maximum size of one edit message. The server closes the WebSocket if a message is larger. */
 const EDIT_BYTES_MAX = 1 << 20;
 
-/** Transaction origins: updates from the server, and local steps that can be undone. */
+/**
+ * Yjs transaction origins, which distinguish updates from the server from local edits that the user can undo.
+ */
 const SERVER = 'server';
 const STEP = 'step';
 
@@ -343,7 +345,8 @@ export class NotebookDraft {
     const { clientID, meta } = this.awareness;
     if (!this.#view.online || !this.#id || !meta.has(clientID)) return;
     if (this.#sent) {
-      // The server handles messages in order, so let a pending edit go before the cursor position.
+      // Delay the cursor position until the server has acknowledged the edit in flight, because it handles
+      // messages in order.
       this.#schedule('tell', PRESENCE_DELAY_MILLIS, this.#sendPresence);
       return;
     }

@@ -104,7 +104,10 @@ export function toJupyter(spec: NotebookSpec, resultOf: ResultOf): string {
   return `${JSON.stringify(file, null, 1)}\n`;
 }
 
-/** The statement of a magic with its templates and saved names resolved; null, with a note, if that is impossible. */
+/**
+ * Translates a `%sql` magic to SQL, resolving its templates and its references to saved statements. If that
+ * is impossible, adds a note and returns null.
+ */
 function translate(session: JupyterSession, magic: Magic): { expanded: string; sql: string } | null {
   if (!magic.unsupported && magic.sql.trim() === '' && magic.notes.length > 0) return null;
   const expanded = magic.unsupported ? null : session.expand(magic.sql, magic.notes);

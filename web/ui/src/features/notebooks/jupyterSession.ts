@@ -51,14 +51,19 @@ const codeOf = (sql: string) =>
     .join('');
 
 interface Snippet {
-  /** The cell that holds it; null if it could not be translated. */
+  /**
+   * The name of the imported cell that holds the statement; null if the statement could not be translated.
+   */
   cell: string | null;
   sql: string;
-  /** The definitions that it read when it was saved. */
+  /** The saved statements that this statement referenced when it was saved, by name. */
   reads: Map<string, Snippet>;
 }
 
-/** The variables and saved statements of a Jupyter kernel, as they are after each cell from top to bottom. */
+/**
+ * Simulates the variables and saved SQL statements of a Jupyter kernel while the cells are imported from top
+ * to bottom.
+ */
 export class JupyterSession {
   readonly parameters: Parameter[] = [];
   private readonly variables = new Map<string, { value: string; type: 'Text' | 'Number' }>();
@@ -102,7 +107,10 @@ export class JupyterSession {
     return undefined;
   }
 
-  /** Replaces templates with parameters or, where SQL allows none, with their values. Null if a value is unknown. */
+  /**
+   * Replaces `{{variable}}` templates with query parameters, or with the variable's value where SQL allows no
+   * parameter. Returns null if a value is unknown.
+   */
   expand(sql: string, notes: string[]): string | null {
     let before = '';
     const pieces = tokenizeSql(sql).map(({ text, kind }) => {
@@ -140,8 +148,9 @@ export class JupyterSession {
   }
 
   /**
-   * Binds the saved names that a statement reads to their latest definitions, with a common table expression where
-   * the cell has another name. Null if a definition was not translated or is cyclic.
+   * Resolves a statement's references to saved statements, using their latest definitions. Adds a common
+   * table expression if the defining cell has a different name. Returns null if a definition was not
+   * translated or is cyclic.
    */
   resolve(sql: string, own: string, path: string[] = []): string | null {
     const definitions: string[] = [];

@@ -66,7 +66,8 @@ function mergeCell(base: NotebookCell | undefined, mine: NotebookCell, theirs: N
 const namesOf = (spec: NotebookSpec) => spec.cells.map((cell) => cell.name);
 
 /**
- * Merges the cell order. The side that moved cells wins; the other side's new cells follow their predecessor.
+ * Merges two cell orders. Uses the order of the version in which cells were moved, and inserts each new cell
+ * of the other version after the cell that preceded it there.
  */
 function orderOf(base: string[], mine: string[], theirs: string[]): string[] {
   const both = (names: string[], others: string[]) => names.filter((name) => others.includes(name));

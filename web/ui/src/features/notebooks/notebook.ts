@@ -2,10 +2,13 @@ import type { Notebook, NotebookCell, NotebookSpec } from '../../api/types.ts';
 import { changesOf, isSame } from '../resources/changes.ts';
 import { metadataOf, nameFrom, uniqueName } from '../resources/names.ts';
 
-/** These limits match the server's. */
+/** The size limits of a notebook, which match those that the server enforces. */
 export const CELLS_MAX = 1000;
 export const CELL_CHARACTERS_MAX = 100_000;
-/** Slightly below the server's limit, which also counts names and charts. */
+/**
+ * The maximum total length of all cells. It is slightly below the server's limit, which also counts cell
+ * names and chart settings.
+ */
 export const NOTEBOOK_CHARACTERS_MAX = 950_000;
 
 export type CellKind = NotebookCell['type'];
@@ -32,7 +35,8 @@ function withoutEmpty(value: unknown): unknown {
   const entries = Object.entries(value)
     .map(([key, each]) => [key, withoutEmpty(each)] as const)
     .filter(([key, each]) => {
-      // The empty string is a value of a text parameter; without a default the parameter is NULL.
+      // Keep an empty default of a text parameter: it means the empty string, whereas a missing default means
+      // NULL.
       if (key === 'default' && each === '') return (value as Parameter).type === 'Text';
       const empty = typeof each === 'object' && each !== null && Object.keys(each).length === 0;
       return !empty && each !== undefined && each !== null && each !== '' && each !== false;

@@ -65,7 +65,10 @@ export function isStale({ sql, reads, values }: CellResult, spec: NotebookSpec, 
   );
 }
 
-/** Maps an error position back to the cell, whose query is prefixed with the cells that it reads. */
+/**
+ * Converts the position of a query error to a position in the cell's SQL. They differ because the executed
+ * query starts with the SQL of the cells that this cell reads.
+ */
 export function relocateError(error: WeirError, sql: string, lettersAhead: number): WeirError {
   const firstLine = leadingTrivia(sql).split('\n').length;
   if (lettersAhead === 0 || error.line !== firstLine || error.column === null) return error;
@@ -172,7 +175,8 @@ export const isShown = (client: QueryClient, slug: string, cell: string, query: 
 export function showResults(client: QueryClient, slug: string, runs: CellRun[]) {
   for (const { name, sql, reads, values, status, rows } of runs) {
     if (!rows) continue;
-    // The server stores a result under the name that its cell had then, which another cell may have now.
+    // The server stores a result under the name that the cell had when it ran. After a rename, that name may
+    // belong to another cell.
     const cached = client.getQueriesData<CellResult>({ queryKey: ['notebook-result', slug] });
     if (cached.some(([, shown]) => shown?.status.id === status.id && shown.sql === sql)) continue;
     const stored = { status, columns: status.columns, rows, sql, reads: reads ?? {}, values: values ?? {} };

@@ -3,7 +3,7 @@ import * as Y from 'yjs';
 
 type Struct = ReturnType<typeof Y.decodeUpdate>['structs'][number];
 
-/** An update of consecutive structs of one client, without deletions. */
+/** Encodes consecutive Yjs structs of one client as an update that contains no deletions. */
 function updateOf(structs: Struct[]): Uint8Array {
   const encoder = new Y.UpdateEncoderV1();
   const { client, clock } = (structs[0] as Struct).id;
@@ -14,8 +14,8 @@ function updateOf(structs: Struct[]): Uint8Array {
 }
 
 /**
- * Splits a Yjs update into updates that together have the same effect. Only a single insertion, or the deletions,
- * which come last, can exceed `bytesMax`.
+ * Splits a Yjs update into smaller updates with the same combined effect. A part exceeds `bytesMax` only if
+ * it cannot be split: it is a single large insertion, or the last part, which holds all deletions.
  */
 export function splitUpdate(update: Uint8Array, bytesMax: number): Uint8Array[] {
   if (update.length <= bytesMax) return [update];

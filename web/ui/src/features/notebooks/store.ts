@@ -6,7 +6,10 @@ import { nameFrom } from '../resources/names.ts';
 import { emptyCell, resourceOf } from './notebook.ts';
 import { notebookKey } from './useNotebookDraft.ts';
 
-/** Parsing a larger file would freeze the page; its size is mostly outputs, which are ignored. */
+/**
+ * The size limit for imported files, because parsing a larger file would freeze the page. Large files consist
+ * mostly of cell outputs, which the import ignores.
+ */
 const FILE_MB_MAX = 100;
 
 /** Creates a notebook under a name derived from its title, and returns its slug. */

@@ -13,7 +13,10 @@ export const notebookKey = (slug: string) => ['notebook', slug];
 /** The draft that the cell editors are bound to. */
 export const OpenDraft = createContext<NotebookDraft | null>(null);
 
-/** Changes are stored per user, so that users who share a browser do not see each other's. */
+/**
+ * Returns the localStorage key of unsaved changes. It includes the user, so that users who share a browser do
+ * not see each other's changes.
+ */
 const unsavedKey = (user: string, slug: string) => `weir.notebook.${user}.${slug}`;
 
 function readUnsaved(key: string): Unsaved | null {

@@ -13,7 +13,8 @@ export function progressLabels({ state, stats }: QueryStatus, elapsedMillis: num
   const left = canEstimate
     ? `, about ${duration((elapsedMillis * (100 - stats.percent)) / stats.percent)} left`
     : '';
-  // `bytesRead` is known only at the end, whereas `bytesReturned` is updated continuously.
+  // Take the larger count: `bytesRead` is known only when the query ends, whereas `bytesReturned` grows while
+  // it runs.
   const moved = Math.max(stats.bytesRead, stats.bytesReturned);
   return [
     known ? `${stats.percent.toFixed(0)}%` : 'Running',

@@ -82,7 +82,10 @@ function bigNumberSvg(plan: ChartPlan, width: number): string {
   return parts.concat(below).join('');
 }
 
-/** A table or pivot table with the rows and columns that fit above `reserved` pixels. */
+/**
+ * Lays out the rows and columns of a table or pivot table that fit the card, leaving `reserved` pixels free
+ * at the bottom.
+ */
 function fittedTable(spec: ChartSpec, data: ResultData, width: number, height: number, reserved: number) {
   const rowsMax = Math.max(0, Math.floor((height - HEAD_PX - reserved) / ROW_PX));
   let plan = planChart(spec, data, { rowsMax });
@@ -108,7 +111,8 @@ function rowsSvg(
   height: number,
   onNotices?: NoticeListener,
 ): string {
-  // Notices take the space of rows, and the loss of these rows may need another notice.
+  // The height reserved for notices. Reserving it displaces table rows, which can add another notice, so it
+  // is found by iteration.
   let reserved = 0;
   let table = fittedTable(spec, data, width, height, reserved);
   while (noticesHeight(table.lines) > reserved) {
@@ -196,7 +200,8 @@ export function frame(spec: ChartSpec, width: number, height: number, body: stri
   const small = spec.type === 'BigNumber';
   const title = spec.title ?? spec.name;
   const size = small ? 12 : 13;
-  // The subtitle of a long table holds its notice, which a long title must not push out.
+  // Reserve width for a table's subtitle, so that a long title cannot push out the row count notice that it
+  // holds.
   const reserved =
     spec.type === 'Table' && spec.subtitle ? Math.min(textWidth(spec.subtitle) + 9, width / 2) : 0;
   const shown = truncate(title, width - 2 * PADDING - reserved, size, !small);

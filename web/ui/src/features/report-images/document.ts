@@ -8,11 +8,11 @@ import { columnsOf } from './table.ts';
 
 /** The most rows of a dashboard table that the appendix pages show. */
 const APPENDIX_ROWS = 1_000;
-/** Both paddings of a cell, and a margin for rounding. */
+/** The width that a table cell needs besides its text: left and right padding, plus a margin for rounding. */
 const CELL_PX = 24;
 const BAR_PX = 66;
 const COLUMN_PX_MAX = 420;
-/** Rows that a card may lose to its notice. */
+/** The number of table rows that a notice can displace in a card. */
 const NOTICE_ROWS = 2;
 
 interface Table {
@@ -146,7 +146,7 @@ export function documentOf(given: RenderRequest): (Page & { notices: string[] })
     ...(appendix ? pagesOf(withSplitTables(appendix)) : []),
   ];
   const notices = request.spec.charts.flatMap((chart) => {
-    // A table continues beyond its card, so the notices of the card do not describe the document.
+    // Ignore the notices on a table's card, because the document shows more of the table on later pages.
     const shown = chart.type === 'Table' ? [] : (onCards.get(chart.name) ?? []);
     return shown.length > 0 ? [`${chart.title ?? chart.name}: ${shown.join(' ')}`] : omission(chart, request);
   });

@@ -35,8 +35,8 @@ const decimalsOf = (currency: string) =>
   WITHOUT_CENTS.includes(currency) ? 0 : WITH_THOUSANDTHS.includes(currency) ? 3 : 2;
 
 /**
- * Rounds the shortest decimal representation of `value` to `keep` digits. Also returns the position of the
- * point.
+ * Rounds the shortest decimal representation of `value`, and returns its digits and the position of the
+ * decimal point. `keep` maps that position to the number of digits to retain.
  */
 function rounded(value: number, keep: (point: number) => number): { digits: string; point: number } {
   const [mantissa = '', exponent = '0'] = value.toExponential().split('e');

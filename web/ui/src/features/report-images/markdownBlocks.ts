@@ -21,7 +21,8 @@ function inlineText(node: Nodes): string {
   if ('alt' in node) return node.alt ?? '';
   if ('value' in node) return node.value.replace(/\r\n?|\n/g, ' ');
   const text = 'children' in node ? node.children.map(inlineText).join('') : '';
-  // Without its markers, struck-out text would read as valid.
+  // Keep the `~~` markers, because report images cannot strike text through and it would look as if it still
+  // applied.
   return node.type === 'delete' ? `~~${text}~~` : text;
 }
 

@@ -24,17 +24,19 @@ const HEADING = 52;
 export const CONTENT = WIDTH - 2 * MARGIN;
 const ROOM = HEIGHT - 2 * MARGIN;
 
-/** The grid of the page: rows of 8 pixels with gaps of 12. */
+/** The height of a dashboard grid row in pixels: 8 for the row plus 12 for the gap. */
 const ROW = 20;
 const GAP = 12;
 const COLUMN = (CONTENT + GAP) / 12;
 
 const CHART_PX = 328;
 const BIG_NUMBER_PX = 88;
-/** Text between charts uses a larger font and a limited line length, for readability. */
+/**
+ * The maximum width of the text between charts. That text has a larger font and short lines, for readability.
+ */
 const READING_PX = 840;
 const READING_SCALE = 1.25;
-/** The fewest rows of a continued table that may end a page. */
+/** The fewest rows of a table that are placed at the bottom of a page before it continues on the next. */
 const ROWS_MIN = 3;
 /** The most rows of a table in a single, unpaged image. */
 export const IMAGE_ROWS_MAX = 50;

@@ -11,7 +11,10 @@ import './shell.css';
 
 const railKey = (workbench: boolean) => `weir.rail.${workbench ? 'workbench' : 'reading'}`;
 
-/** Whether the sidebar is collapsed to a rail. Stored separately for workbench and reading pages. */
+/**
+ * Returns whether the sidebar is collapsed to icons, and a function that toggles it. The choice is stored
+ * separately for workbench pages (SQL console, notebooks) and all other pages.
+ */
 function useRail(workbench: boolean): [boolean, () => void] {
   const [, rerender] = useState(0);
   const stored = localStorage.getItem(railKey(workbench));

@@ -14,7 +14,7 @@ export const textOf = (value: unknown): string =>
 /** A chart or filter has no translation. The message is the reason, shown to the user. */
 export class UnsupportedError extends Error {}
 
-/** A value that Superset stores either as structured data or as a JSON string. */
+/** Parses a value that Superset stores either as structured data or as a JSON string. */
 export function parsedJson(value: unknown): unknown {
   if (typeof value !== 'string' || value === '') return value;
   try {
@@ -40,7 +40,7 @@ function parseFile(path: string, text: string): Fields {
   try {
     return fieldsOf(parse(text));
   } catch {
-    // The parser's message quotes the line, which may hold a database password.
+    // Do not include the parser's message: it quotes the invalid line, which may hold a database password.
     throw new Error(`The file ${path} in the archive is not valid YAML. Export the dashboards again.`);
   }
 }

@@ -53,7 +53,10 @@ const TRANSLATORS = new Map<string, Translator>(
   }),
 );
 
-/** `.1%` is a percentage with one decimal, `$,.2f` is dollars with two. */
+/**
+ * Translates a chart's D3 number format. For example, `.1%` is a percentage with one decimal, and `$,.2f` is
+ * dollars with two.
+ */
 function formatOf(settings: Settings): NumberFormatSpec | undefined {
   const key = ['y_axis_format', 'number_format', 'valueFormat'].find((each) => settings.peek(each)) ?? '';
   const format = textOf(settings.peek(key));
@@ -76,9 +79,9 @@ export interface TranslatedChart {
   body: ChartBody;
   /** Reasons why the numbers may differ from Superset's. */
   changes: string[];
-  /** Differences that leave the numbers as they are. */
+  /** Differences from Superset that do not affect the chart's numbers. */
   notes: string[];
-  /** Restrictions to show in the subtitle. */
+  /** Descriptions of limits and transformations, such as "At most 10 rows", for the chart's subtitle. */
   captions: string[];
   /** Keys of the appearance settings that were dropped. */
   appearance: string[];

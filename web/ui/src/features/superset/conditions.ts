@@ -19,7 +19,8 @@ export const isNullValue = (value: unknown) => value === null || value === undef
 function literal(value: unknown, kind: ColumnKind): string {
   if (typeof value === 'number' && kind === 'time') return `epoch_ms(${Math.round(value)})`;
   const text = value === '<empty string>' ? '' : String(value);
-  // A quoted '2.5' would be rounded to the type of an integer column.
+  // Write numbers without quotes, because a quoted '2.5' would be rounded when compared with an integer
+  // column.
   const numeric =
     /^-?\d+(\.\d+)?$/.test(text) && (kind === 'number' || (kind === 'other' && text.includes('.')));
   const scalar = typeof value === 'number' || typeof value === 'boolean';
@@ -56,15 +57,21 @@ function simpleCondition(dataset: Dataset, sql: string, { subject, operator, com
 
 /** The time restrictions of a chart, as Superset resolves them. */
 export interface TimeFilters {
-  /** Columns that a dashboard's time range replaces the range of; `range` may be “No filter”. */
+  /**
+   * The time range of each filtered column; `range` may be “No filter”. A dashboard's time range filter
+   * replaces these ranges.
+   */
   ranges: { column: unknown; range: string }[];
   /** The ad hoc filters that still apply, without the temporal ones. */
   others: Fields[];
-  /** Temporal filters whose own range has no effect. */
+  /** The temporal ad hoc filters whose range is overridden by the chart's time range. */
   overridden: Fields[];
 }
 
-/** `since` and `until` take precedence over `time_range` when Superset loads a saved chart. */
+/**
+ * Converts the legacy settings `since` and `until` to `time_range`. They take precedence over it, as they do
+ * when Superset loads a saved chart.
+ */
 export function withLegacyRange(params: Fields): Fields {
   if (!('since' in params || 'until' in params)) return params;
   const { since, until, ...rest } = params;

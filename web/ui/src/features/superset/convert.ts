@@ -23,7 +23,10 @@ import type { RowCountProbe } from './translation.ts';
 export interface Converted {
   spec: DashboardSpec;
   report: ImportReport;
-  /** Row count probes by chart name. */
+  /**
+   * The query that counts each chart's rows, by chart name. It detects charts that exceed Superset's row
+   * limit.
+   */
   probes: Map<string, RowCountProbe>;
 }
 
@@ -36,7 +39,7 @@ export interface Findings {
   rejectedCharts: Map<string, string>;
   /** Rejection reasons by filter name. */
   rejectedFilters: Map<string, string>;
-  /** Names of the charts that have more rows than their probe's limit. */
+  /** The names of the charts whose query returns more rows than their Superset row limit. */
   overLimit: Set<string>;
 }
 
@@ -91,7 +94,10 @@ function prepare(archive: Archive, { tile, file }: NamedTile): FilteredChart {
   };
 }
 
-/** The chart's spec. A changed chart has the mark in its title, which every rendering of a chart shows. */
+/**
+ * Builds the spec of an imported chart. If its numbers may differ from Superset's, the title is marked,
+ * because the title is visible wherever the chart is rendered.
+ */
 function chartSpec(
   { name, title }: NamedTile,
   chart: FilteredChart,
@@ -131,7 +137,10 @@ class Converter {
     }
   }
 
-  /** One slot stays free for the import notes. */
+  /**
+   * Whether the dashboard has no room for another chart. One chart position is reserved for the text card
+   * with the import notes.
+   */
   private get isFull(): boolean {
     return this.specs.size >= CHARTS_MAX - 1;
   }
@@ -162,7 +171,10 @@ class Converter {
   }
 }
 
-/** Appends a text with the report below the first tab, so that it remains available after the import. */
+/**
+ * Adds a text card with the import report at the bottom of the first tab, so that the report remains
+ * available after the import.
+ */
 function withImportNotes(spec: DashboardSpec, report: ImportReport): DashboardSpec {
   const text = reportMarkdown(report);
   if (!text || spec.charts.length === 0) return spec;

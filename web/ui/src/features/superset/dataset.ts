@@ -17,7 +17,10 @@ const INTEGER_DIVISION = /^(postgres|redshift|sqlite|mssql|trino|presto|awsathen
 /** Dialects whose default collation compares strings case-insensitively. */
 const CASE_INSENSITIVE = /^(mysql|mariadb|mssql)/;
 
-/** A Superset dataset, as the source of one chart. It records dialect differences in the SQL that the chart uses. */
+/**
+ * A Superset dataset, as the source of one chart. Records where the chart's SQL behaves differently in Weir
+ * than in the source database.
+ */
 export class Dataset {
   readonly dialectDifferences = new Set<string>();
 
@@ -31,14 +34,17 @@ export class Dataset {
     return DEFAULT_SCHEMAS.includes(schema) ? 'default' : schema;
   }
 
-  /** The table as a filter target names it; null for a virtual dataset, which is a query. */
+  /**
+   * The table name in the form that a dashboard filter's target uses; null for a virtual dataset, which is a
+   * query rather than a table.
+   */
   get target(): string | null {
     if (textOf(this.fields.sql).trim()) return null;
     const table = textOf(this.fields.table_name);
     return this.namespace === 'default' ? table : `${this.namespace}.${table}`;
   }
 
-  /** The operand of FROM. */
+  /** Returns the SQL for the FROM clause: the table name, or a subquery for a virtual dataset. */
   relation(): string {
     return this.target === null
       ? `(\n${this.customSql(this.fields.sql)}\n) AS source`
@@ -79,7 +85,10 @@ export class Dataset {
       .find((metric) => textOf(metric.metric_name) === name);
   }
 
-  /** The dataset's definition of a column reference, which may be an ad hoc column that only names it. */
+  /**
+   * Looks up a column in the dataset. `column` is a name, or an ad hoc column whose expression is just a
+   * name.
+   */
   private definition(column: unknown): Fields {
     const { sqlExpression, column_name } = fieldsOf(column);
     return this.findColumn(textOf(column) || textOf(sqlExpression) || textOf(column_name)) ?? {};

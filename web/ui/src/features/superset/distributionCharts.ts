@@ -6,7 +6,10 @@ import { type ChartBody, type Translation, unpivotMetrics } from './translation.
 const BINS_DEFAULT = 5;
 const BINS_MAX = 500;
 
-/** Equal-width bins with NumPy's edges: the last bin includes its upper edge, and a constant gets a range of 1. */
+/**
+ * Translates a histogram. The bins have equal width and the same edges as in NumPy: the last bin includes its
+ * upper edge, and if all values are equal the bins span a range of 1.
+ */
 export function histogram(chart: Translation): ChartBody {
   const { settings, dataset } = chart;
   const [column, ...others] = chart.list(chart.type === 'histogram' ? 'all_columns_x' : 'column');
@@ -81,7 +84,10 @@ function whiskersOf(chart: Translation): [low: string, high: string] {
 const quartile = (fraction: number) =>
   `avg(observed) FILTER (WHERE abs(place - ${fraction} * last_place) < 1) OVER (PARTITION BY label)`;
 
-/** A box for each series and metric, over the metric's values per “Distribute across” group. */
+/**
+ * Translates a box plot. Each series and metric gets one box, which summarizes the metric's values across the
+ * groups of Superset's “Distribute across” setting.
+ */
 export function boxPlot(chart: Translation): ChartBody {
   const given = chart.list('columns');
   const across = (given.length > 0 ? given : chart.list('granularity_sqla')).map((column) =>

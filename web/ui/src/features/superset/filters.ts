@@ -18,22 +18,25 @@ export interface FilteredChart {
   tile: Tile;
   dataset: Dataset;
   params: Fields;
-  /** Defaults of filters that no control applies to this chart, as ad hoc filters for its SQL. */
+  /**
+   * Filter defaults that are written into the chart's SQL as ad hoc filters, because no Weir filter can apply
+   * them to this chart.
+   */
   fixedFilters: Fields[];
   ignoreFilters: string[];
   captions: string[];
   changes: string[];
 }
 
-/** How one native filter restricts charts. */
+/** Describes how one Superset dashboard filter (a “native filter”) restricts charts. */
 interface Restriction {
-  /** The equivalent control, or the reason why there is none. */
+  /** The equivalent Weir filter, or the reason why there is none. */
   control: Pick<FilterSpec, 'type' | 'default'> | string;
   /** A description of the default; empty if there is none. */
   summary: string;
   /** The columns that Superset restricts in a chart; none if the filter does not affect it. */
   columnsOf(chart: FilteredChart): string[];
-  /** Makes the default part of the chart's query. */
+  /** Writes the filter's default value into the chart's query. */
   fix(chart: FilteredChart): void;
 }
 
@@ -46,7 +49,10 @@ function isInScope(filter: Fields, { id, meta, ancestors }: Tile): boolean {
   );
 }
 
-/** The conditions of a filter's default. Superset stores them in `extraFormData`; the control's value is the fallback. */
+/**
+ * Returns the conditions of a filter's default value. Reads them from `extraFormData`, and falls back to the
+ * value stored for the filter's input control.
+ */
 function defaultConditions(filter: Fields, column: string): Fields[] {
   const { extraFormData, filterState } = fieldsOf(filter.defaultDataMask);
   const stored = listOf(fieldsOf(extraFormData).filters).map(fieldsOf);
@@ -95,7 +101,10 @@ function rangeControl(conditions: Fields[]): Restriction['control'] {
   return { type: 'Range', ...(conditions.length > 0 && { default: bounds }) };
 }
 
-/** Superset applies a value or range filter to every dataset that has a column of that name. */
+/**
+ * Returns the restriction of a value or range filter. Superset applies such a filter to every dataset that
+ * has a column with the filter's column name.
+ */
 function columnRestriction(filter: Fields, charts: FilteredChart[]): Restriction {
   const column = textOf(fieldsOf(fieldsOf(listOf(filter.targets)[0]).column).name);
   const conditions = defaultConditions(filter, column);
@@ -116,7 +125,10 @@ function columnRestriction(filter: Fields, charts: FilteredChart[]): Restriction
 const timeRangesOf = ({ dataset, params }: FilteredChart) =>
   timeFiltersOf(dataset, new Settings(params)).ranges;
 
-/** Superset replaces a chart's own time range with the filter's; a chart without a time column is not affected. */
+/**
+ * Returns the restriction of a time range filter. In Superset it replaces a chart's own time range, and does
+ * not affect charts without a time column.
+ */
 function timeRestriction(filter: Fields): Restriction {
   const { extraFormData, filterState } = fieldsOf(filter.defaultDataMask);
   const given = textOf(fieldsOf(extraFormData).time_range) || textOf(fieldsOf(filterState).value);
@@ -127,7 +139,7 @@ function timeRestriction(filter: Fields): Restriction {
     const days = rangeAsDays(range);
     if (days) control = { type: 'DateRange', ...(isSet(days) && { default: days }) };
   } catch (cause) {
-    // Each affected chart reports the unsupported range.
+    // An unsupported range is ignored here, because each affected chart reports it.
     if (!(cause instanceof UnsupportedError)) throw cause;
   }
   return {
@@ -175,7 +187,10 @@ function restrictionOf(filter: Fields, charts: FilteredChart[]): Restriction {
   }
 }
 
-/** Chooses the column that a control restricts in each table, and returns the charts that it filters correctly. */
+/**
+ * Chooses the column that a Weir filter restricts in each table, and returns the charts that it then filters
+ * as Superset does.
+ */
 function bind(restriction: Restriction, type: string, charts: FilteredChart[]) {
   const targets = new Map<string, string>();
   const bound = charts.filter((chart) => {
@@ -190,7 +205,10 @@ function bind(restriction: Restriction, type: string, charts: FilteredChart[]) {
   return { targets, bound };
 }
 
-/** A Weir filter narrows a chart's own time range, where Superset's replaces it. */
+/**
+ * Handles a chart that has its own time range, and records the difference: a Weir filter narrows that range,
+ * whereas Superset's filter replaces it.
+ */
 function replaceOwnRange(chart: FilteredChart, title: string, hasDefault: boolean): void {
   const own = timeRangesOf(chart).find(({ range }) => !/^(No filter| : |)$/.test(range))?.range;
   if (own === undefined) return;
@@ -202,7 +220,9 @@ function replaceOwnRange(chart: FilteredChart, title: string, hasDefault: boolea
   );
 }
 
-/** Marks the charts in scope for the parts of a default that no translation covers. */
+/**
+ * Marks the charts that a filter applies to as changed if part of the filter's default cannot be translated.
+ */
 function markUntranslatedDefault(filter: Fields, title: string, charts: FilteredChart[]): void {
   const extra = fieldsOf(fieldsOf(filter.defaultDataMask).extraFormData);
   const known = {
@@ -234,7 +254,7 @@ export function translateFilters(
   const filters: FilterSpec[] = [];
   const notes: string[] = [];
   const names: string[] = [];
-  // A time column filter decides which column a time range filter restricts.
+  // Translate time column filters first, because they decide which column a time range filter restricts.
   const early = (filter: Fields) => Number(filter.filterType === 'filter_timecolumn');
   for (const filter of configuration.toSorted((a, b) => early(b) - early(a))) {
     if (filter.type === 'DIVIDER') continue;

@@ -8,12 +8,16 @@ import type { ChartBody, Translation } from './translation.ts';
 
 const nameAt = (terms: Term[], index: number) => terms[index]?.name ?? '';
 
-/** The order that `sort_by_metric` selects; without it Superset's query is unordered. */
+/**
+ * Returns the sort order that `sort_by_metric` selects. Without that setting, Superset's query is unordered.
+ */
 function byMetric({ settings }: Translation, term: Term, byDefault = false): SortKey[] {
   return (settings.take('sort_by_metric') ?? byDefault) ? [{ term, descending: true }] : [];
 }
 
-/** Pie, funnel and treemap. The first of several groups of a treemap is its outer level. */
+/**
+ * Translates a pie, funnel or treemap. If a treemap has several group columns, the first is its outer level.
+ */
 export function partsChart(chart: Translation, type: ChartType): ChartBody {
   const metric = chart.singleMetric();
   const groups = chart.groups('groupby');
@@ -85,7 +89,7 @@ export function bubbleChart(chart: Translation): ChartBody {
     order: chart.metrics('orderby').map((term) => chart.sortKey(term)),
     limitKey: legacy ? 'limit' : 'row_limit',
   });
-  // The same metric may be used twice; the result has it once.
+  // A metric that is used for two channels appears only once in the result.
   const [x = '', y = '', size] = wanted.map(({ name }, i) =>
     metrics.length === wanted.length ? nameAt(metrics, i) : name,
   );

@@ -2,7 +2,7 @@
 
 const wordSet = (text: string) => new Set(text.trim().split(/\s+/));
 
-/** Identity and bookkeeping of the saved chart; not settings. */
+/** Keys that identify the saved chart or are Superset's bookkeeping. They do not affect the chart. */
 const METADATA = wordSet(`
   cache_timeout chart_id dashboardId dashboards datasource queryFields slice_id slice_name temporal_columns_lookup
   time_range_endpoints viz_type`);
@@ -28,20 +28,26 @@ const APPEARANCE_PATTERN =
   /^(legend|tooltip|showTooltip|show_[xy]_axis)|_font_size$|^[xy]_?axis_?(bounds|forma|label|number_?format|showminmax|time_?format|title|force_?categorical)/i;
 
 /**
- * Settings that Superset evaluates only for the chart types whose translation takes them. A saved chart retains the
- * controls of the types that it had before, so one that is left over has no effect in Superset either.
+ * Settings that apply only to certain chart types, whose translators read them. Superset keeps such settings
+ * when a chart's type is changed but ignores them, so an unread one can be dropped safely.
  */
 const TYPE_SPECIFIC = wordSet(`
   all_columns compare_lag country_fieldtype entity limit markup_type min_periods order_bars order_by_cols order_desc
   percent_metric_calculation rolling_periods show_bubbles show_empty_columns time_grain_sqla x_axis_sort_asc`);
 
-/** Settings that take effect only together with another one, which is reported itself, or with Jinja, which is refused. */
+/**
+ * Settings that have no effect on their own and need no report. Each depends on another setting, which is
+ * reported, or on a Jinja template, which is rejected.
+ */
 const DEPENDENT_PATTERN =
   /^(comparison_type|resample_method|start_date_offset|url_params|forecast(?!Enabled).*|matrixify_(?!enable).*)$/;
 
 export type SettingKind = 'metadata' | 'appearance' | 'inactive' | 'unknown';
 
-/** Classifies a chart setting that no translation took. An `unknown` one may change the numbers. */
+/**
+ * Classifies a chart setting that the translation did not read. An `unknown` setting may change the chart's
+ * numbers.
+ */
 export function classifySetting(key: string): SettingKind {
   if (METADATA.has(key)) return 'metadata';
   if (APPEARANCE.has(key) || APPEARANCE_PATTERN.test(key)) return 'appearance';

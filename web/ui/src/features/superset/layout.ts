@@ -11,9 +11,12 @@ export interface Tile {
   id: string;
   type: string;
   meta: Fields;
-  /** The ids of its ancestors, from the root; a filter's scope names some of them. */
+  /**
+   * The IDs of the tile's ancestors in the layout tree, starting at the root. Superset defines the scope of a
+   * filter by such IDs.
+   */
   ancestors: string[];
-  /** The name of its tab in Weir, or empty. */
+  /** The name of the Weir tab that shows the tile; empty if the dashboard has no tabs. */
   tab: string;
 }
 
@@ -21,7 +24,10 @@ interface Node extends Tile {
   children: Node[];
 }
 
-/** Superset counts heights in units of 8 pixels; a grid row is 20 pixels with its gap of 12. */
+/**
+ * Converts a Superset height, in units of 8 pixels, to Weir grid rows. A row takes 20 pixels, including a gap
+ * of 12.
+ */
 const rowsOf = (height: number) => Math.max(4, Math.round((height * 8 + 12) / 20));
 
 /** The layout tree of a Superset dashboard. Top-level tabs stay tabs; nested tabs follow one another. */

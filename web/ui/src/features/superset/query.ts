@@ -24,7 +24,7 @@ export interface Selection {
 export const selectItem = ({ name, sql }: Term) =>
   sql === quoteIdentifier(name) ? sql : `${sql} AS ${quoteIdentifier(name)}`;
 
-/** A result column of the preceding step. */
+/** Returns a term that refers to a result column of the preceding query step. */
 export const reference = ({ name }: { name: string }): Term => ({ name, sql: quoteIdentifier(name) });
 
 export const referenceList = (terms: Term[]) => terms.map(({ name }) => quoteIdentifier(name)).join(', ');
@@ -37,7 +37,7 @@ export function unusedName(name: string, terms: Term[]): string {
   return unused;
 }
 
-/** Drops repeated terms, and renames those whose name another expression has. */
+/** Drops duplicate terms, and renames a term if a different expression already has its name. */
 export function distinctTerms(terms: Term[], taken: Term[] = []): Term[] {
   const distinct: Term[] = [];
   terms.forEach((term, i) => {
@@ -74,7 +74,7 @@ export function selectSql({
     const position = terms.findIndex(({ sql }) => sql === term.sql) + 1;
     return `${position || term.sql}${descending ? ' DESC' : ''}`;
   });
-  // The groups break ties, so that a limit selects the same rows every time.
+  // Also sort by the group columns, so that ties are ordered and the LIMIT selects the same rows every time.
   if (keys.length > 0 && limit)
     keys.push(...positions.filter((at) => !keys.some((key) => key.split(' ')[0] === at)));
   return [

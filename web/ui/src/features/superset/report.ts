@@ -5,7 +5,7 @@ export interface ChartReport {
   status: 'exact' | 'changed' | 'skipped';
   /** Why the chart is changed or skipped. */
   reasons: string[];
-  /** Differences that leave the numbers as they are. */
+  /** Differences from Superset that do not affect the chart's numbers. */
   notes: string[];
   /** Keys of the appearance settings that were dropped. */
   appearance: string[];

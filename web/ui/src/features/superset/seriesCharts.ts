@@ -28,7 +28,10 @@ function mapMetrics(rows: Rows, changed: Term[], expression: (metric: string) =>
   return { ...rows, query: rows.query.select([...rows.columns, ...mapped], clauses) };
 }
 
-/** Adds a row for each missing pair of x and series: Superset computes windows on the pivoted table. */
+/**
+ * Adds a row for each missing combination of x value and series. This makes window functions match Superset,
+ * which computes them on a pivoted table that has every combination.
+ */
 function densified(rows: Rows): Rows {
   const { query, columns, metrics } = rows;
   if (columns.length === 1) return rows;

@@ -17,8 +17,8 @@ export function describeSetting(key: string, value: unknown): string {
 }
 
 /**
- * The settings of one exported object. It records the keys that a translation reads, so a key is reported unless
- * some code has used it.
+ * The settings of one exported Superset object. Records which keys the translation reads, so that the import
+ * report can list all unread keys.
  */
 export class Settings {
   private readonly taken = new Set<string>();
@@ -36,7 +36,7 @@ export class Settings {
     return this.fields[key];
   }
 
-  /** The enabled settings that were not taken. */
+  /** Returns the enabled settings that were never read with `take`. */
   remaining(): [key: string, value: unknown][] {
     return Object.entries(this.fields).filter(([key, value]) => !this.taken.has(key) && isSet(value));
   }

@@ -17,7 +17,10 @@ export interface RowCountProbe {
   change: string;
 }
 
-/** Superset's default row limit, which is also Weir's. From here on a limit is a safeguard, not a ranking. */
+/**
+ * The default row limit of both Superset and Weir. A limit this high or higher is treated as a safeguard
+ * rather than as a top-N selection.
+ */
 const ROW_LIMIT_DEFAULT = 10_000;
 /** The row limit that Superset applies when the control is empty. */
 const ROW_LIMIT_UNSET = 50_000;
@@ -32,7 +35,7 @@ interface Request {
   order?: SortKey[];
   /** The setting that holds the row limit. */
   limitKey?: string;
-  /** Later steps aggregate the rows, so a limit in arbitrary order is not applied. */
+  /** Whether later query steps aggregate the rows. If so, a row limit without a sort order is not applied. */
   summarized?: boolean;
 }
 
@@ -47,9 +50,9 @@ export interface Rows {
 export class Translation {
   /** Reasons why the numbers may differ from Superset's. */
   readonly changes: string[];
-  /** Differences that leave the numbers as they are. */
+  /** Differences from Superset that do not affect the chart's numbers. */
   readonly notes: string[];
-  /** Restrictions that the chart shows in its subtitle. */
+  /** Descriptions of limits and transformations, such as "At most 10 rows", for the chart's subtitle. */
   readonly captions: string[] = [];
   readonly inactiveKeys: string[] = [];
   probe: RowCountProbe | undefined;
@@ -78,8 +81,8 @@ export class Translation {
   }
 
   /**
-   * A setting of the chart type's predecessor. Superset's migration converts it, but a chart whose type was only
-   * renamed still has it and ignores it. It is translated in both cases, and marked in the second.
+   * Reads a setting that belongs to an older version of the chart type. The setting is always translated. If
+   * the chart already has the newer type, Superset ignores the setting, so the chart is marked as changed.
    */
   legacy(key: string): unknown {
     const value = this.settings.take(key);
@@ -146,7 +149,10 @@ export class Translation {
     return { term, descending: this.settings.take('order_desc') !== false };
   }
 
-  /** Conditions that keep only the top series. Like Superset's join, they never match a NULL series. */
+  /**
+   * Returns the conditions that keep only the top series. They exclude a NULL series, as Superset's own query
+   * does.
+   */
   seriesLimit(series: Term[], key: SortKey): string[] {
     const limit = Math.trunc(Number(this.settings.take('series_limit') ?? this.settings.take('limit')));
     if (series.length === 0 || !(limit > 0)) return [];

@@ -6,7 +6,10 @@ import { resourceOf } from '../dashboard-model/spec.ts';
 import type { Archive, Fields } from './archive.ts';
 import { type Converted, convert, type Findings, noFindings } from './convert.ts';
 
-/** The server's reason for refusing a request; null if it succeeds. An outage is not a refusal and is thrown. */
+/**
+ * Sends a request and returns the server's reason for rejecting it, or null if it succeeds. Throws if the
+ * server is unavailable.
+ */
 async function refusalOf(request: () => Promise<unknown>): Promise<string | null> {
   try {
     await request();

@@ -6,7 +6,10 @@ interface NoPreviewProps {
   onChange: (change: Partial<Choices>) => void;
 }
 
-/** Replaces the preview of a file that is too large to upload twice. */
+/**
+ * Shown instead of the preview if the file is too large to upload once for the preview and again for the
+ * load.
+ */
 export function NoPreview({ choices, onChange }: NoPreviewProps) {
   const setKey = (text: string) =>
     onChange({

@@ -19,7 +19,7 @@ export type Progress = { sent: number } | { status: QueryStatus };
 export interface Loaded {
   rows: number;
   rejected: number;
-  /** The object that contains the rejected rows. */
+  /** The location in the object store of the file with the rejected rows. */
   report: string | null;
   notes: string[];
 }
@@ -50,7 +50,8 @@ async function sendAndLoad(
   let query: QueryStatus | undefined;
   const stop = () => {
     if (query) void cancelQuery(query.id);
-    // Once the upload is complete the load may have started, so wait for the response and cancel its query.
+    // Abort only an unfinished upload. After a complete upload the load may have started, so wait for the
+    // response and then cancel the load query.
     else if (sent < file.size) sending.abort(signal.reason);
   };
   signal.addEventListener('abort', stop);
@@ -66,7 +67,7 @@ async function sendAndLoad(
   const [rows, rejected, report, notes] = (await loadRows(query.id, 0, 1)).rows[0] ?? [];
   return {
     rows: Number(rows),
-    // The result has only the row count if there is nothing else to report.
+    // The result omits the following columns if there are no rejected rows or notes.
     rejected: Number(rejected ?? 0),
     report: report ? String(report) : null,
     notes: String(notes ?? '')
