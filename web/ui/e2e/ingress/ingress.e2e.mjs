@@ -11,7 +11,7 @@ import { browserForTests, screenshot, token, url } from '../browser.mjs';
 const host = new URL(url).hostname;
 const flags = [`--host-resolver-rules=MAP ${host}:443 127.0.0.1:${process.env.WEIR_HTTPS_PORT}`];
 
-// Removed after the browser that uses it has exited.
+// This directory is removed only after the browser that uses it has exited.
 const home = mkdtempSync(join(tmpdir(), 'weir-stranger-'));
 after(() => rmSync(home, { recursive: true, force: true }));
 

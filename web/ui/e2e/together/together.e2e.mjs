@@ -115,7 +115,7 @@ describe('three users on two web servers', () => {
     };
     await Promise.all(pages.map((page, i) => write(page, i, ` zeppelin${i} 😀 ภาษาไทย`)));
 
-    // Other users find it, also on the other server, but only if it is shared with them.
+    // Other users find the notebook by search, also on the other server, but only if it is shared with them.
     const began = performance.now();
     const hits = await eventually(
       () => call(other, 'search?q=zeppelin0', { as: tokens.ben }),
@@ -161,7 +161,7 @@ describe('three users on two web servers', () => {
     const { rows, rowCount } = await call(other, `queries/${query}/rows?offset=24999&limit=9`);
     assert.deepEqual([rowCount, rows.length, Number(rows[0][0])], [25_000, 1, 24_999]);
 
-    // They keep typing while a server is killed.
+    // The users keep typing while a server is killed.
     await ada.locator('#notes .writable').click();
     await write(ada, 0, '');
     const more = Promise.all(pages.map((page) => page.keyboard.type(' and more', { delay: 40 })));

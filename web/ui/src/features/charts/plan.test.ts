@@ -28,7 +28,10 @@ interface Item {
   children?: Item[];
 }
 
-/** The measures that the renderer receives, read from its own structures. */
+/**
+ * Returns the measure values that a chart actually renders, extracted from the renderer's own data
+ * structures.
+ */
 function rendered(plan: ChartPlan): unknown[] {
   const { spec, data } = plan;
   if (spec.type === 'PivotTable')
@@ -74,7 +77,7 @@ describe('every chart type, with random rows', () => {
     RegionMap: ['VARCHAR', parts],
     PivotTable: ['VARCHAR', grid],
   };
-  /** Notices of rows that are combined or annotated, but still count. */
+  /** Matches the notices about rows that were combined or annotated rather than dropped. */
   const LOSSLESS = /added up|is the sum of|has the points of/;
 
   it.each(Object.entries(CHARTS))('should render the sum of %s or report the loss', (type, [x, encoding]) => {

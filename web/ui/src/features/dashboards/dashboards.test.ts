@@ -38,7 +38,7 @@ describe('filters in the URL', () => {
   it('should use the default until the user clears it', () => {
     expect(readChoices([distance], new URLSearchParams())).toEqual({ distance: { min: '100' } });
     const cleared = writeChoice(new URLSearchParams(), distance, undefined);
-    // Present but empty, because the server applies the default of an absent filter.
+    // A cleared filter is present but empty, because the server would apply the default to an absent filter.
     expect(readChoices([distance], cleared)).toEqual({ distance: {} });
     expect(writeChoice(new URLSearchParams('f.origin=ORD'), origin, undefined).toString()).toBe('');
   });

@@ -31,7 +31,7 @@ it('keeps the suggested chart when the title is typed before the suggestion is s
     </QueryClientProvider>,
   );
 
-  // In one act, so that the second event comes while React still has updates to render.
+  // Fire both events in one `act`, so that the second arrives before React has rendered the first.
   act(() => {
     fireEvent.change(screen.getByLabelText('Cell'), { target: { value: 'total' } });
     fireEvent.change(screen.getByLabelText('Chart title'), { target: { value: 'Total' } });

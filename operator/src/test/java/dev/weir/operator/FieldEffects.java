@@ -13,7 +13,10 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.function.Function;
 
-/** Checks that changing any field of a kind's schema changes what the operator does. */
+/**
+ * Checks that every field in a custom resource's schema has an effect: changing the field must
+ * change the operator's output.
+ */
 public final class FieldEffects {
   private FieldEffects() {}
 

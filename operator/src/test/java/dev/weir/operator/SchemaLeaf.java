@@ -14,10 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A scalar or map field of a JSON schema, with two documents that differ in that field alone. Each
- * document has the field, its ancestors, and the fields that those require.
+ * A scalar or map field of a JSON schema, with two minimal documents that differ only in that
+ * field. Each document contains the field, its parent objects, and the required fields of those
+ * objects.
  *
- * @param path such as {@code node.tolerations[].key}
+ * @param path the path of the field, such as {@code node.tolerations[].key}
  */
 public record SchemaLeaf(String path, JsonNode one, JsonNode other) {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

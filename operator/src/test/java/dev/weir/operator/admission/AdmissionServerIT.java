@@ -166,7 +166,8 @@ class AdmissionServerIT {
   }
 
   /**
-   * Sends many requests, because about one connection in a thousand hangs if the body is not read.
+   * Sends many requests, because the bug is rare: about one connection in a thousand hangs if the
+   * server does not read the request body.
    */
   @Test
   @Tag("long")

@@ -82,7 +82,7 @@ class WebhookRotationIT {
 
   @Test
   void shouldRotateTheCaAndCertificateWithoutInterruption() throws Exception {
-    // Given an old CA and a certificate that is not new
+    // Given a CA that is close to rotation, and a serving certificate that it signed earlier
     Instant now = Instant.now();
     WebhookSecret secret = new WebhookSecret(client, namespace);
     secret.ensure(HOSTS, now.minus(Duration.ofDays(500)));

@@ -27,11 +27,16 @@ import org.junit.jupiter.api.Test;
 class OperatorConfigReferenceTest {
   private static final Path PAGE = Path.of("../docs/reference/configuration.md");
 
-  /** The comment of a variable's constant: its record component, and further details. */
+  /**
+   * Matches the Javadoc of an environment variable's constant, and captures the record component
+   * that it links to and any further text.
+   */
   private static final Pattern VARIABLE =
       Pattern.compile("The environment variable for \\{@link #(\\w+)}(.*)");
 
-  /** The variables without which a configuration record is not created. */
+  /**
+   * The required environment variables, without which the configuration records cannot be created.
+   */
   private static final Map<String, String> MINIMAL =
       Map.of(
           OperatorConfig.IMAGE_REPOSITORY, "weir",
@@ -74,7 +79,8 @@ class OperatorConfigReferenceTest {
     Class<?> type = constant.getDeclaringClass();
     Matcher comment = match(VARIABLE, javadoc.comment(type, constant.getName()));
     Method component = type.getMethod(comment.group(1));
-    // The clause after a semicolon describes Java values such as null.
+    // Drop the text after a semicolon: it describes Java values such as null, which do not apply to
+    // environment variables.
     String subject =
         match(Pattern.compile("@param " + component.getName() + " ([^;@]+)"), javadoc.comment(type))
             .group(1)

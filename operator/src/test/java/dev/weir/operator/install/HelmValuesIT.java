@@ -14,11 +14,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Changing any value of the chart changes what Helm renders. Helm refuses a key of {@code
- * values.yaml} that the schema lacks, so walking the schema covers both files.
+ * Checks that changing any value of the chart changes the rendered output. The test walks the
+ * values schema, which also covers {@code values.yaml}, because Helm rejects keys that the schema
+ * lacks.
  */
 class HelmValuesIT {
-  /** Intervals and labels have an effect only on objects that are enabled. */
+  /**
+   * Base values that enable the monitoring objects, without which their interval and label values
+   * would have no effect.
+   */
   private static final String BASE =
       """
       crds: {install: false}

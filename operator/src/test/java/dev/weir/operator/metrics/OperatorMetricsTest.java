@@ -41,7 +41,7 @@ class OperatorMetricsTest {
     assertThat(queued()).isZero();
   }
 
-  /** This happens when a resource is deleted while its reconcile is queued. */
+  /** A reconcile finishes without having started if its resource is deleted while it is queued. */
   @Test
   void shouldDequeueAReconcileThatNeverStarted() {
     metrics.reconciliationSubmitted(warehouse, null, Map.of());

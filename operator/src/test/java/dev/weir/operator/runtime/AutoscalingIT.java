@@ -75,7 +75,9 @@ class AutoscalingIT {
     catalog.close();
   }
 
-  /** Waits until the meta group exists, after which the Warehouse causes no more writes. */
+  /**
+   * Waits until the meta group exists. After that, reconciling the Warehouse causes no more writes.
+   */
   private void awaitFounded() throws Exception {
     Eventually.holds(
         () ->

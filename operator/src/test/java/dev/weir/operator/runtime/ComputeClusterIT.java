@@ -268,7 +268,7 @@ class ComputeClusterIT {
           .withName(NAME)
           .scale(scale(namespace, 5));
       awaitReplicas(namespace, 5);
-      // Triggers another apply.
+      // Change the spec, so that the operator applies the objects again.
       patch(namespace, "{\"limits\":{\"concurrentQueriesMax\":2}}");
 
       Eventually.holds(

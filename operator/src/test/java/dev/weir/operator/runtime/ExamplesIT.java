@@ -114,12 +114,14 @@ class ExamplesIT {
                 "--set=monitoring.dashboards.enabled=true");
 
     for (HasMetadata object : rendered) {
-      Eventually.holds(() -> dryRun(object)); // some kinds are served later than others
+      Eventually.holds(() -> dryRun(object)); // the API server may not serve every new kind yet
     }
     assertThat(rendered).hasSizeGreaterThan(9);
   }
 
-  /** Proves that the tests above can fail. */
+  /**
+   * Checks that the API server rejects an unknown field, which shows that the tests above can fail.
+   */
   @Test
   void shouldDetectAnUnknownField() throws IOException {
     for (String file : List.of("keda/scaledobject.yaml", "flux/operator.yaml")) {

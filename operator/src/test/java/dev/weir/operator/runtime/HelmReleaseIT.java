@@ -112,8 +112,8 @@ class HelmReleaseIT {
   }
 
   /**
-   * The operator must wait instead of exiting if its first requests fail, because a restart would
-   * be just as early.
+   * The operator must keep retrying if its first API requests fail. Exiting would not help, because
+   * the restarted process would hit the same failures.
    */
   @Test
   @Order(0)

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a real HorizontalPodAutoscaler on the scale subresource. It has no metrics here and only
- * enforces its bounds, which is enough to show which controller writes the replica count.
+ * Tests a real HorizontalPodAutoscaler on the scale subresource. The test cluster has no metrics,
+ * so the autoscaler only enforces its minimum and maximum. That is enough to show which controller
+ * writes the replica count.
  */
 @Tag("long")
 class HorizontalPodAutoscalerIT {

@@ -273,7 +273,7 @@ class MetaMembershipIT {
     write("kept");
     Set<String> before = new HashSet<>(catalog.peers(1));
 
-    // When the founder loses both its pod and its volume
+    // When the member that bootstrapped the group loses both its pod and its volume
     kubelet.failPods(NAME + "-meta-0");
     catalog.loseDisk(0);
     awaitReadyMembers(2);

@@ -54,10 +54,10 @@ class PermissionsIT {
   private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
   /**
-   * Permissions that no request in this test uses. An admission plugin in some API servers checks
-   * the first two. Leader election does not start without the third. No volume is expanded here,
-   * because that needs a suitable storage class. Content is re-read only after a concurrent
-   * modification.
+   * Permissions that the operator needs although no request in this test uses them. The first two
+   * are checked by an admission plugin of some API servers, and leader election does not start
+   * without the third. The others are for expanding volumes, which needs a suitable storage class,
+   * and for re-reading content after a concurrent modification.
    */
   private static final Set<String> WITHOUT_REQUEST =
       Stream.concat(

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Statuses follow changes in the Warehouse that no watch reports: runs and row counts. */
+/**
+ * Tests that statuses follow changes in the Warehouse that cause no Kubernetes event: report and
+ * notebook runs, and row counts.
+ */
 class PolledStatusIT {
   private final TestingControlPlane controlPlane = TestingControlPlane.shared();
   private final KubernetesClient client = controlPlane.client();
@@ -103,7 +106,7 @@ class PolledStatusIT {
     for (String collection : List.of("reports", "notebooks")) {
       String path = "/api/v1/" + collection + "/" + namespace + "~it";
       web.set(path, "/resource/status", "lastRunTime", new TextNode("2026-01-01T07:00:00Z"));
-      // In the past, so that the operator polls at its fastest rate.
+      // Set the next run time in the past, so that the operator polls at its fastest rate.
       web.set(path, "/resource/status", "nextRunTime", new TextNode("2026-01-02T07:00:00Z"));
       web.set(path, "/resource/status", "lastRunState", new TextNode(state));
       web.set(path, "/resource/status", "lastError", error);

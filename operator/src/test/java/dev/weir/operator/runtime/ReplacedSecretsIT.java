@@ -18,7 +18,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Pods are rolled when a generated credential that they hold is replaced, and only then. */
+/**
+ * Tests that pods are restarted when a generated Secret that they use is replaced, and only then.
+ */
 class ReplacedSecretsIT {
   private static final String COMPUTE = "default-compute";
 

@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A gateway's real admission queue and demand service. Its queries run on no node, for as long as
- * the test wants.
+ * A fake gateway with a real admission queue and demand service. Its queries are not executed; they
+ * count as running until the test ends them.
  */
 final class TestingDemandGateway implements AutoCloseable {
   private static final int PLACES = 1_000;

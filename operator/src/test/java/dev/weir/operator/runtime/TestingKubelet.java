@@ -26,7 +26,7 @@ public final class TestingKubelet implements AutoCloseable {
   private final Thread thread;
   private volatile boolean stopped;
 
-  /** Starts immediately. */
+  /** Starts marking the namespace's pods as ready immediately. */
   public TestingKubelet(KubernetesClient client, String namespace) {
     this.client = client;
     this.pods = client.pods().inNamespace(namespace).inform();

@@ -72,7 +72,10 @@ public final class TestingWeb implements AutoCloseable {
     jobs = List.copyOf(all);
   }
 
-  /** Rejects every put and check with this error. A null code resets this. */
+  /**
+   * Rejects all later requests that save or validate content with this error. A null {@code code}
+   * accepts them again.
+   */
   public void reject(String code, String message, String hint) {
     if (code == null) {
       refusal = null;

@@ -76,7 +76,7 @@ class ScalingRuleTest {
     AggregateDemand partly = new AggregateDemand(0, 0, Duration.ofHours(1), true, false);
     assertThat(nodes(3, partly, 0)).isEqualTo(3);
     assertThat(nodes(3, AggregateDemand.UNKNOWN, 0)).isEqualTo(3);
-    // Scale up regardless of what the silent gateway would report.
+    // Scale up even if a gateway has not reported its demand.
     assertThat(nodes(1, new AggregateDemand(9, 0, Duration.ZERO, true, false), 0)).isEqualTo(3);
   }
 

@@ -239,7 +239,8 @@ class ComponentTlsIT {
     // Remove the old CA.
     mountAll(second, second);
     Eventually.holds(() -> assertRejected(service(0), client(first, second), NAME));
-    // Uses an existing connection. The member restarted below is reached over new connections.
+    // This call uses a connection from before the CA rotation. The member that is restarted below
+    // tests new connections.
     assertResponds(old);
     nodes.remove(1).close();
     start(1);
@@ -254,7 +255,10 @@ class ComponentTlsIT {
     }
   }
 
-  /** The three files are not replaced atomically. */
+  /**
+   * The certificate, key and CA files are not replaced atomically, so a member can briefly see a
+   * mix of old and new files.
+   */
   @Test
   void shouldKeepTheOldIdentityWhileFilesArePartiallyReplaced() throws Exception {
     TlsDirectory mounted = TlsDirectory.open(mounted(0));

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The expected state of a newly created Warehouse, derived from the golden files for another
- * namespace.
+ * The expected objects of a newly created Warehouse: those in the golden files, adapted to the
+ * test's namespace.
  */
 public final class GoldenState {
   private static final ObjectMapper JSON = new ObjectMapper();
