@@ -1,11 +1,11 @@
 package dev.weir.bench;
 
 /**
- * One result in the benchmark report.
+ * One result in the benchmark report. A peer is the other system that Weir is compared with.
  *
  * @param description description of the measurement
  * @param measured Weir's value, with its unit
- * @param peer the reference system and its value; empty if there is none
+ * @param peer the peer's name and value; empty if there is no peer
  * @param ratio Weir's value divided by the peer's; empty if there is no peer
  * @param target the goal; empty for an informational result
  * @param verdict whether the target was met
@@ -31,7 +31,10 @@ public record BenchResult(
     return new BenchResult(what, measured, "", "", "", Verdict.NO_TARGET);
   }
 
-  /** Creates a result that has a target but no peer. */
+  /**
+   * Creates a result that is judged against a fixed target instead of being compared with another
+   * system.
+   */
   public static BenchResult absolute(String what, String measured, String target, boolean met) {
     return new BenchResult(what, measured, "", "", target, met ? Verdict.MET : Verdict.MISSED);
   }

@@ -53,7 +53,9 @@ public final class BenchRun implements AutoCloseable {
     return allocator;
   }
 
-  /** Returns {@code quickValue} in a quick run, otherwise {@code full}. */
+  /**
+   * Returns {@code quickValue} in a smoke test ({@code --quick}), and {@code full} in a normal run.
+   */
   public int choose(int full, int quickValue) {
     return quick ? quickValue : full;
   }

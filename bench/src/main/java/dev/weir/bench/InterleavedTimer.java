@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Times several contenders in alternation, reversing their order every round, so that machine noise
- * affects them equally.
+ * Times several competing operations (contenders) in alternation. Their order is reversed every
+ * round, so that machine noise affects them equally.
  */
 public final class InterleavedTimer {
   private InterleavedTimer() {}

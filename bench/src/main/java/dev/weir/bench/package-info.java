@@ -1,4 +1,6 @@
-/** Benchmarks that report Weir's performance relative to a peer measured in the same run. */
+/**
+ * Benchmarks that report Weir's performance relative to another engine measured in the same run.
+ */
 @NullMarked
 package dev.weir.bench;
 

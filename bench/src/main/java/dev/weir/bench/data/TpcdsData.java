@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Generates the TPC-DS tables and queries. Uses an old release of DuckDB's Python package, which
- * bundles both, in a virtual environment.
+ * Generates the TPC-DS tables and queries. It installs an old release of DuckDB's Python package in
+ * a virtual environment, because that release bundles the data generator and the queries.
  */
 public final class TpcdsData {
   private static final String GENERATOR = "duckdb==0.8.1";
@@ -25,8 +25,8 @@ public final class TpcdsData {
   private static final String CUSTOMER = "ds_customer";
 
   /**
-   * Takes the scale factor and the customer table's name as arguments and writes its files to the
-   * working directory.
+   * The Python script that generates the data and the queries in its working directory. Its
+   * arguments are the scale factor and the name of the customer table.
    */
   private static final String SCRIPT =
       """
@@ -94,7 +94,8 @@ public final class TpcdsData {
             new TypeReference<LinkedHashMap<String, String>>() {});
     queries.replaceAll(
         (name, text) ->
-            // One query uses AT as a table alias, which is a keyword in current DuckDB.
+            // One TPC-DS query uses AT as a table alias. Rename the alias, because AT is a keyword
+            // in current DuckDB.
             text.replace(") AT,", ") AS am,").replaceAll("(?i)\\bcustomer\\b", CUSTOMER));
     return queries;
   }

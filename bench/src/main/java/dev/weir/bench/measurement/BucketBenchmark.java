@@ -54,7 +54,10 @@ public final class BucketBenchmark implements Benchmark {
   /** Number of warm-up lookups, enough for the JIT to compile the lookup path. */
   private static final int WARMUP_LOOKUPS = 5_000;
 
-  /** Queries that together cover all tables. Each runs alone with a cold cache. */
+  /**
+   * TPC-H queries that together read all tables. Each is run separately, starting with an empty
+   * file cache.
+   */
   private static final List<String> COLD_QUERIES =
       List.of("q01", "q03", "q06", "q11", "q14", "q22");
 
@@ -262,7 +265,10 @@ public final class BucketBenchmark implements Benchmark {
     }
   }
 
-  /** Returns a lookup query with a unique text, which bypasses the result cache. */
+  /**
+   * Returns a primary key lookup whose SQL text is unique, so that it is never served from the
+   * result cache.
+   */
   private static String byKey(long key) {
     return new UncachedQuery("SELECT * FROM by_key WHERE o_orderkey = " + key).next();
   }

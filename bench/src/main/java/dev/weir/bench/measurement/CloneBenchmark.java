@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Measures the time from a clean clone of the last commit to the sign-in link of the flights
- * example. Takes minutes, so it runs only on request.
+ * Measures the time from a fresh Git clone of the last commit until Weir prints the sign-in link of
+ * the flights example. It takes minutes, so it runs only when selected by name.
  */
 public final class CloneBenchmark implements Benchmark {
   private static final int SECONDS_MAX = 3600;
@@ -68,7 +68,8 @@ public final class CloneBenchmark implements Benchmark {
     // Build the clone even if the benchmark itself was started with WEIR_NO_BUILD.
     environment.put("WEIR_NO_BUILD", "");
     if (emptyCaches) {
-      // Hide only downloaded artifacts. User settings such as mirrors still apply.
+      // Use empty cache directories, so that dependencies are downloaded again. User settings such
+      // as mirrors still apply.
       environment.put("MAVEN_ARGS", "-Dmaven.repo.local=" + folder.resolve("m2"));
       environment.put("npm_config_cache", folder.resolve("npm").toString());
       environment.put("XDG_CACHE_HOME", folder.resolve("cache").toString());

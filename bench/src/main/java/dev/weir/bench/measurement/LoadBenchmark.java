@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * Measures an upload of the flights file into a table sorted by key, until the commit is visible to
- * queries. The peer is DuckDB writing the same file as sorted Parquet.
+ * Measures the time from uploading the flights file into a table sorted by key until the rows are
+ * visible to queries. The baseline is DuckDB writing the same file as sorted Parquet.
  */
 public final class LoadBenchmark implements Benchmark {
   private static final double TARGET_ROWS_PER_SECOND = 1_000_000;

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 
 /**
  * Compares Weir on TPC-H with every other engine that can be installed. The other engines read the
- * generator's Parquet files. The engines alternate on each query, and the best of several rounds
- * counts, to exclude noise.
+ * Parquet files of the TPC-H data generator. The engines take turns on each query. Only the fastest
+ * of several rounds is reported, to exclude noise.
  */
 public final class PeersBenchmark implements Benchmark {
   private static final int ROUNDS = 3;

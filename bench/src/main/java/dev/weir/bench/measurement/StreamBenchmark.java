@@ -20,7 +20,10 @@ import org.apache.arrow.vector.VectorSchemaRoot;
 public final class StreamBenchmark implements Benchmark {
   private static final double TARGET_BYTES_PER_SECOND = 200e6;
 
-  /** Maximum memory growth while streaming a result several times this size. */
+  /**
+   * Target for the growth of Weir's memory during streaming, in bytes. The streamed result is
+   * several times larger, so a server that buffered it would miss the target.
+   */
   private static final double FLAT_BYTES_MAX = 128e6;
 
   private static final long SAMPLE_MILLIS = 20;

@@ -23,10 +23,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Compares the 22 TPC-H queries, run warm through Flight SQL, with plain DuckDB. The first pass
- * disables the hot tier, and both engines read Weir's data files. The second uses default settings
- * with a populated hot tier and also compares with native DuckDB tables. {@link UncachedQuery}
- * bypasses the result cache.
+ * Compares the 22 TPC-H queries, run with warm caches through Flight SQL, with plain DuckDB. The
+ * first pass disables the hot tier (Weir's cache of frequently read columns), and both engines read
+ * Weir's data files. The second pass uses default settings with a populated hot tier and also
+ * compares with native DuckDB tables. {@link UncachedQuery} bypasses the result cache.
  */
 public final class TpchBenchmark implements Benchmark {
   private static final Map<String, String> HOT_TIER_DISABLED = Map.of("WEIR_HOT_BYTES", "0");
@@ -35,7 +35,10 @@ public final class TpchBenchmark implements Benchmark {
   private static final double TARGET = 1.10;
   private static final double TABLES_TARGET = 1.15;
 
-  /** Number of passes without a new promotion to the hot tier after which warm-up ends. */
+  /**
+   * Warm-up ends after this many passes over the queries in which no data was added to the hot
+   * tier.
+   */
   private static final int IDLE_PASSES_MAX = 15;
 
   @Override
@@ -47,7 +50,8 @@ public final class TpchBenchmark implements Benchmark {
   public void measure(BenchRun run) throws Exception {
     String scale = run.quick() ? "0.01" : "1";
     Map<String, String> statements = BenchQueries.tpch(scale);
-    // A quick run skips the extra restart: freshly loaded tables are not in the hot tier yet.
+    // A quick run does not restart Weir to disable the hot tier, because the freshly loaded tables
+    // are not in the hot tier yet anyway.
     Map<String, String> cold = run.quick() ? Map.of() : HOT_TIER_DISABLED;
     Path folder = Files.createTempDirectory("weir-bench-duckdb");
     try (DuckPeer files = new DuckPeer(run.allocator());
@@ -147,7 +151,10 @@ public final class TpchBenchmark implements Benchmark {
     return cold;
   }
 
-  /** Returns the sum of median times in milliseconds, first for Weir and then for each peer. */
+  /**
+   * Times every query and returns the sum of the median times in milliseconds, first for Weir and
+   * then for each DuckDB instance in {@code peers}.
+   */
   private static double[] time(
       BenchRun run, BenchFlightClient weir, List<DuckPeer> peers, Map<String, String> statements)
       throws Exception {

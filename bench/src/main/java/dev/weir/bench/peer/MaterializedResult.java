@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A query result read from Arrow batches into comparable Java values. Not thread-safe. */
 public final class MaterializedResult {
-  /** Tolerance for sums of doubles, which vary with the order in which threads add them. */
+  /**
+   * Maximum relative difference at which two doubles count as equal. Floating-point sums vary with
+   * the order in which threads add the values.
+   */
   private static final double RELATIVE_ERROR_MAX = 1e-9;
 
   private final List<List<@Nullable Object>> rows = new ArrayList<>();

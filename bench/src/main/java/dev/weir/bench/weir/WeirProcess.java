@@ -32,8 +32,8 @@ public final class WeirProcess implements AutoCloseable {
   private static final int FLIGHT_PORT_OFFSET = 10;
 
   /**
-   * Disables the build and background AOT cache creation, which would compete with the benchmark
-   * for CPU.
+   * Environment variables that disable the launcher's build step and the background creation of the
+   * JVM's AOT cache. Both would compete with the benchmark for CPU.
    */
   private static final Map<String, String> ENVIRONMENT =
       Map.of("WEIR_NO_BUILD", "1", "WEIR_AOT", "off");
@@ -71,7 +71,8 @@ public final class WeirProcess implements AutoCloseable {
       ExternalCommand.run(root(), UP_SECONDS_MAX, command, environment);
     } catch (IOException failure) {
       IOException explained = new IOException(failure.getMessage() + logTail(data), failure);
-      // The server may be running even though a resource failed to become ready, so stop it.
+      // Stop the server before reporting the failure: it may be running even though a resource
+      // failed to become ready.
       try {
         stop(data);
       } catch (IOException notRunning) {

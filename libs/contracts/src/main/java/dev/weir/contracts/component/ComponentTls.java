@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Mutual TLS between the components of a warehouse, with certificates issued by the warehouse's CA.
- * The identity is fetched for each handshake, so it can be rotated without affecting existing
- * connections. Thread-safe.
+ * The certificate and key are fetched for each handshake, so they can be rotated without affecting
+ * existing connections. Thread-safe.
  */
 public final class ComponentTls {
   private final ReloadingKeys keys;

@@ -23,7 +23,10 @@ import java.security.MessageDigest;
  * logged.
  */
 public final class ComponentToken {
-  /** The HTTP header with which a component marks the catalog requests that it makes for users. */
+  /**
+   * The HTTP header that marks an Iceberg catalog request as sent by a Weir component on behalf of
+   * a user.
+   */
   public static final String HTTP_HEADER = "X-Weir-Component";
 
   private static final Metadata.Key<String> AUTHORIZATION =

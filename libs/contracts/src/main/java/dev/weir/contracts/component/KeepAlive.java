@@ -20,8 +20,9 @@ public final class KeepAlive {
   public static final Duration PING_INTERVAL_MIN = Duration.ofSeconds(2);
 
   /**
-   * Timeout after which a connection attempt is retried; gRPC's default is 20 seconds. A replaced
-   * pod can disappear before its address does, and packets to that address are silently dropped.
+   * Timeout after which a connection attempt is retried. It is shorter than gRPC's default of 20
+   * seconds, because a client may still have the address of a deleted pod. Packets to such an
+   * address are silently dropped, so the attempt would hang.
    */
   public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 

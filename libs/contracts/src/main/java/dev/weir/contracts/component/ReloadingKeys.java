@@ -20,7 +20,10 @@ public final class ReloadingKeys extends X509ExtendedKeyManager {
   private final Supplier<? extends @Nullable TlsIdentity> identity;
   private final AtomicReference<@Nullable Identities> identities = new AtomicReference<>();
 
-  /** The current identity and the previous one, which handshakes in progress may still request. */
+  /**
+   * The current TLS identity and the one before the last rotation. A handshake that began before
+   * the rotation may still request the previous identity.
+   */
   private record Identities(TlsIdentity current, @Nullable TlsIdentity previous) {
 
     @Nullable TlsIdentity find(@Nullable String alias) {

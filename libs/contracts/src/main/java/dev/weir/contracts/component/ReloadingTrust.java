@@ -97,8 +97,9 @@ final class ReloadingTrust extends X509ExtendedTrustManager {
   }
 
   /**
-   * Returns no issuers. They only help a peer choose among several certificates, and a component
-   * has just one. Some servers also read the list only once and would keep advertising retired CAs.
+   * Returns an empty list of accepted CAs. The list only helps a peer choose among several
+   * certificates, and a component has just one certificate. Also, some servers read the list only
+   * once and would keep advertising retired CAs.
    */
   @Override
   public X509Certificate[] getAcceptedIssuers() {

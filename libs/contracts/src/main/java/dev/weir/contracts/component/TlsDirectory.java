@@ -97,10 +97,16 @@ public final class TlsDirectory implements Supplier<TlsIdentity> {
       if (!now.equals(content)) {
         identity = parse(now);
         content = now;
-        LOG.info("tls.renewed until=" + identity.chain().getFirst().getNotAfter().toInstant());
+        LOG.info(
+            "loaded a renewed TLS certificate: until="
+                + identity.chain().getFirst().getNotAfter().toInstant());
       }
     } catch (IOException | GeneralSecurityException e) {
-      LOG.warn("tls.unusable folder=" + folder + " reason=" + e.getMessage());
+      LOG.warn(
+          "cannot reload the TLS certificate, so the previous one stays in use: folder="
+              + folder
+              + " reason="
+              + e.getMessage());
     }
   }
 
@@ -146,7 +152,10 @@ public final class TlsDirectory implements Supplier<TlsIdentity> {
     }
   }
 
-  /** Returns whether the keys match. They may not while the files are being replaced one by one. */
+  /**
+   * Returns whether the private key belongs to the public key. The two can mismatch while the
+   * certificate and key files are being replaced one after the other.
+   */
   private static boolean isPair(PublicKey publicKey, PrivateKey key)
       throws GeneralSecurityException {
     Signature signature =

@@ -26,8 +26,8 @@ public record DatabaseConfig(
    * Only one process can open it at a time.
    *
    * <p>Commits are written before they are acknowledged, so a killed process loses none. The {@code
-   * async:} prefix keeps the file open when a thread is interrupted, which happens when a query is
-   * cancelled.
+   * async:} prefix in the JDBC URL keeps the database file open when a thread is interrupted, which
+   * happens when a query is cancelled.
    */
   public static DatabaseConfig onDisk(Path folder) {
     return new DatabaseConfig(

@@ -62,7 +62,7 @@ public record EngineConfig(
    */
   public record Admission(int runningMax, int queuedMax, long timeoutMillisMax) {
     /**
-     * Default timeout of the process and of a ComputeCluster's {@code
+     * Default statement timeout. It is also the default of a ComputeCluster's {@code
      * spec.limits.statementTimeout}.
      */
     public static final long TIMEOUT_MILLIS_DEFAULT = 600_000;
@@ -108,7 +108,8 @@ public record EngineConfig(
    * @param metadataBytesMax total JSON size of cached Iceberg metadata files
    * @param manifestFilesMax number of cached Iceberg manifest entries, one per data file
    * @param footersMax number of cached Parquet footers, one per data file
-   * @param viewSetsMax number of view sets that the SQL engine retains for repeated statements
+   * @param viewSetsMax number of in-memory databases, each holding the views of one statement, that
+   *     the SQL engine retains for repeated statements
    * @param fileBytesMax total size of data files in the disk cache; with a remote object store,
    *     also the most that one statement can read
    * @param fileFetchesMax maximum number of concurrent requests to a remote object store
@@ -131,15 +132,18 @@ public record EngineConfig(
       long hotBytesMax,
       double diskFreeShare) {
 
-    /** Fraction of a node's disk budget that goes to the hot tier. */
+    /**
+     * Fraction of a node's disk cache that is used for the hot tier, which holds frequently read
+     * columns in the SQL engine's native format.
+     */
     private static final double HOT_SHARE = 0.4;
 
     /** Fraction of the disk to leave free. Kubernetes evicts pods when less than 15% is free. */
     private static final double FREE_SHARE = 0.2;
 
     /**
-     * Returns a copy that splits {@code bytes} between cached data files and the hot tier, and
-     * leaves space free for other users of the disk.
+     * Returns a copy that divides a disk budget of {@code bytes} between cached data files and the
+     * hot tier. The copy also keeps part of the disk free for other processes.
      */
     public Caches withDiskBytesMax(long bytes) {
       long hot = (long) (HOT_SHARE * bytes);
@@ -197,7 +201,7 @@ public record EngineConfig(
 
   private static final long MIB = 1L << 20;
 
-  /** Returns the directory of the hot tier. */
+  /** Returns the directory of the hot tier, the cache of frequently read columns. */
   public Path hotFolder() {
     return cacheFolder.resolve("hot");
   }

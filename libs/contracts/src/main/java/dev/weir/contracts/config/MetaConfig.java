@@ -47,7 +47,7 @@ public record MetaConfig(
   /** Default read and write timeout, chosen to outlast a leader election. */
   public static final long TIMEOUT_MILLIS_DEFAULT = 10_000;
 
-  /** Default disk reserve, enough for several Raft log segments. */
+  /** Default free disk space that writes must leave, enough for several Raft log segments. */
   public static final long DISK_RESERVE_BYTES_DEFAULT = 64L << 20;
 
   public MetaConfig {
@@ -119,7 +119,10 @@ public record MetaConfig(
   public record Bootstrap(
       String tenant, String principal, String namespace, @Nullable String token) {
 
-    /** Tenant {@code default}, administrator {@code admin}, namespace {@code default}. */
+    /**
+     * Returns the default bootstrap settings: tenant {@code default}, administrator {@code admin}
+     * and namespace {@code default}.
+     */
     public static Bootstrap standard(@Nullable String token) {
       return new Bootstrap("default", "admin", "default", token);
     }

@@ -11,12 +11,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Reads the secrets that resources reference from a directory. Each secret is a subdirectory with
- * one file per key. Thread-safe.
+ * Reads the secrets that resources reference from a directory. Thread-safe.
  *
- * <p>The operator instead mounts all secrets as one directory of files named {@code SECRET_KEY}, so
- * that adding a secret restarts no pod. This is unambiguous because the name of a Kubernetes Secret
- * cannot contain an underscore.
+ * <p>Two layouts are supported. In the first, each secret is a subdirectory with one file per key.
+ * In the second, all secrets share one directory, and each file is named after the secret and the
+ * key, joined by an underscore. The operator mounts the second layout, so that adding a secret
+ * restarts no pod. The file names are unambiguous because the name of a Kubernetes Secret cannot
+ * contain an underscore.
  */
 public final class SecretFolder {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]*");

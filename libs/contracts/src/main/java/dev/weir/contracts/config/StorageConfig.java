@@ -56,7 +56,10 @@ public record StorageConfig(Kind kind, @Nullable String folder, @Nullable S3 s3)
     public static final int ATTEMPTS_MAX = 5;
     public static final int PART_BYTES = 16 * 1024 * 1024;
 
-    /** Long enough for a storage pod to be replaced. */
+    /**
+     * Default time for which requests are retried during an object store outage. It is long enough
+     * for a storage pod to be replaced.
+     */
     public static final long OUTAGE_WAIT_MILLIS = 45_000;
 
     /** Returns bucket settings with the default timeouts and limits. */

@@ -47,7 +47,8 @@ public record WriteConfig(
   }
 
   /**
-   * Returns a copy with another minimum age of orphan files; use 0 if there is only one process.
+   * Returns a copy with another minimum age before the files of an unfinished write are deleted.
+   * Use 0 if there is only one process, because no other process could still commit them.
    */
   public WriteConfig withOrphanAgeMillis(long millis) {
     return new WriteConfig(

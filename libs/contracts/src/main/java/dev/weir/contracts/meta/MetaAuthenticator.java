@@ -7,8 +7,8 @@ import dev.weir.contracts.query.Caller;
 import io.grpc.StatusRuntimeException;
 
 /**
- * Authenticates tokens against meta. Results are not cached, so a revoked token is rejected
- * immediately. Thread-safe.
+ * Authenticates tokens by calling the meta service. Results are not cached, so a revoked token is
+ * rejected immediately. Thread-safe.
  */
 public final class MetaAuthenticator implements Authenticator {
   private final MetaServiceBlockingStub meta;

@@ -20,17 +20,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a default deadline to meta calls that have none, and makes them wait for a connection
- * until then. Immutable.
+ * Applies a default deadline to meta service calls that have none, and makes them wait for a
+ * connection until that deadline. Immutable.
  *
- * <p>Also translates gRPC's timeouts, which report only the elapsed time: UNAVAILABLE if the call
- * had no effect, or COMMIT_STATE_UNKNOWN if a write was already sent. The latter also applies when
- * the connection is lost.
+ * <p>Also replaces gRPC's timeout errors, which report only the elapsed time. A call that had no
+ * effect fails with UNAVAILABLE. A write that was already sent fails with COMMIT_STATE_UNKNOWN,
+ * whether it timed out or lost its connection.
  */
 public final class MetaRetryPolicy implements ClientInterceptor {
   /**
-   * Default deadline. It outlasts both a leader election and the recreation of a single-member
-   * group's pod.
+   * Default deadline of a call. It is long enough for a leader election, or for Kubernetes to
+   * recreate the pod if there is only one meta node.
    */
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
@@ -79,7 +79,8 @@ public final class MetaRetryPolicy implements ClientInterceptor {
   }
 
   /**
-   * Records whether a call was assigned to a connection. Until then, meta cannot have received it.
+   * Records whether a call was assigned to a connection. A call without a connection cannot have
+   * reached the meta service.
    */
   private static final class SendTracer extends ClientStreamTracer.Factory {
     private volatile boolean dispatched;
@@ -103,7 +104,8 @@ public final class MetaRetryPolicy implements ClientInterceptor {
   private @Nullable WeirException translate(
       Status status, Metadata trailers, MethodDescriptor<?, ?> method, boolean dispatched) {
     boolean timedOut = status.getCode() == Status.Code.DEADLINE_EXCEEDED;
-    // A meta node that shuts down during a call cancels the call.
+    // CANCELLED also counts as a lost connection, because a meta node that shuts down cancels its
+    // running calls.
     boolean disconnected =
         Set.of(Status.Code.UNAVAILABLE, Status.Code.CANCELLED).contains(status.getCode())
             && !trailers.containsKey(MetaErrors.CODE);

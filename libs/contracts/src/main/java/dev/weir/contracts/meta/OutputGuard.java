@@ -18,8 +18,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authorizes access to stored output: a user may see it only if they could produce it now. Every
- * endpoint that returns stored rows, error messages or images calls this class. Thread-safe.
+ * Authorizes access to stored query output, such as rows, error messages and images. A user may see
+ * an output only if their current permissions would allow them to produce it. Every endpoint that
+ * returns stored output calls this class. Thread-safe.
  */
 public final class OutputGuard {
   /** Replaces the text of an error that the viewer may not see. */
@@ -29,7 +30,7 @@ public final class OutputGuard {
   private static final String HINT =
       "Run it again with your own permissions, or ask an administrator.";
 
-  /** Maximum number of names in one Resolve call. */
+  /** Maximum number of table and view names in one Resolve call to the meta service. */
   private static final int NAMES_MAX = 1_000;
 
   private final MetaServiceBlockingStub meta;
@@ -53,10 +54,11 @@ public final class OutputGuard {
     }
 
     /**
-     * Returns whether the viewer could produce the output now.
+     * Returns whether the viewer's current permissions would allow them to produce the stored
+     * output.
      *
-     * @param access the access recorded with the output; if null, only administrators may see the
-     *     output
+     * @param access the permissions recorded with the output; if null, only administrators may see
+     *     the output
      * @throws WeirException UNAVAILABLE
      */
     public boolean allows(@Nullable OutputAccess access) {
@@ -72,9 +74,9 @@ public final class OutputGuard {
     }
 
     /**
-     * Like {@link #allows}, for a query result. Results from an earlier release record only table
-     * names; such a result is visible only to its producer, and only while all of its tables are
-     * readable.
+     * Like {@link #allows}, for a query result. A result stored by an earlier release records only
+     * table names, not permissions. It is visible only to the user who ran the query, and only
+     * while that user can read all of its tables.
      *
      * @param producerId the user who ran the query
      */
@@ -97,8 +99,8 @@ public final class OutputGuard {
     }
 
     /**
-     * Returns whether the viewer is the producer and has lost no permission since producing the
-     * output.
+     * Returns whether the viewer is the user who produced the output and has lost no permission
+     * since then.
      */
     private boolean isProducerWithSamePermissions(OutputAccess.Producer producer) {
       return !producer.admin()
@@ -144,7 +146,10 @@ public final class OutputGuard {
         error.code(), HIDDEN_ERROR, HINT, null, null, null, error.queryId());
   }
 
-  /** Returns the failure for a request for rows or a file that the viewer may not see. */
+  /**
+   * Returns the PERMISSION_DENIED error for a viewer who requests stored rows or a file that they
+   * may not see.
+   */
   public static WeirException denied() {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,

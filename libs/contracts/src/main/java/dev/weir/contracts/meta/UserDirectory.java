@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Loads users and roles from meta with their current permissions. Thread-safe. */
+/** Loads users and roles, with their current permissions, from the meta service. Thread-safe. */
 public final class UserDirectory {
   private final MetaServiceBlockingStub meta;
 
@@ -39,7 +39,10 @@ public final class UserDirectory {
         .findFirst();
   }
 
-  /** Returns the guest principal of the role with this ID, or empty if the role was dropped. */
+  /**
+   * Returns a guest principal, which has exactly the permissions of the role with this ID. Returns
+   * empty if the role was dropped.
+   */
   public Optional<Caller> findGuest(String tenant, String roleId) {
     return find(tenant, Caller.ROLE_PREFIX + roleId);
   }
@@ -52,13 +55,14 @@ public final class UserDirectory {
   }
 
   /**
-   * Maps role names to ids. A role that does not exist maps to the id that it will get, so a
-   * resource can be applied before the roles that it names.
+   * Returns a function that maps role names to IDs. A role that does not exist yet maps to the ID
+   * that it will get when it is created. A resource can therefore be applied before the roles that
+   * it names.
    */
   public UnaryOperator<String> loadRoleIds(String tenant) {
     ListRolesResponse response = roles(tenant);
     Map<String, String> ids = new HashMap<>(response.getNextIdsMap());
-    // An older version of meta returns no ids.
+    // An older version of the meta service returns no role IDs, so fall back to the role's name.
     response
         .getRolesList()
         .forEach(

@@ -12,11 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The warehouse's settings, read from meta on demand. While meta is unavailable the last known
- * settings stay in force. Thread-safe.
+ * Caches the warehouse's settings, which it reads from the meta service on demand. While that
+ * service is unavailable, the last known settings stay in effect. Thread-safe.
  */
 public final class WarehouseSettingsCache {
-  /** A change is seen by every {@link #load} that starts this long after it was stored. */
+  /**
+   * Maximum age of the cached settings. A {@link #load} that starts at least this long after a
+   * change returns the changed settings.
+   */
   public static final Duration AGE_MAX = Duration.ofMillis(250);
 
   private static final Logger LOG = LoggerFactory.getLogger(WarehouseSettingsCache.class);
@@ -65,7 +68,10 @@ public final class WarehouseSettingsCache {
     return settings;
   }
 
-  /** During an outage only one caller waits for the timeout. */
+  /**
+   * Acquires the lock for reloading the settings. While the meta service is failing, returns false
+   * if another caller holds the lock, so that only one caller waits for the timeout.
+   */
   private boolean acquire() {
     if (failing) {
       return lock.tryLock();
@@ -83,9 +89,13 @@ public final class WarehouseSettingsCache {
       failing = false;
       expiresNanos = start + AGE_MAX.toNanos();
     } catch (StatusRuntimeException e) {
-      // UNIMPLEMENTED: a meta node of an earlier release, which stores no settings.
+      // UNIMPLEMENTED is not logged: it comes from a meta node of an earlier release, which stores
+      // no settings.
       if (!failing && e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
-        LOG.warn("settings.read_failed status=" + e.getStatus());
+        LOG.warn(
+            "cannot read the warehouse settings, so the last known settings stay in effect:"
+                + " status="
+                + e.getStatus());
       }
       failing = true;
       expiresNanos = System.nanoTime() + RETRY_NANOS;

@@ -71,7 +71,7 @@ public record BackgroundQuery(
       Map<String, @Nullable String> values) {}
 
   /**
-   * Returns a copy that runs for a notebook cell. It has no row limit, although the notebook
+   * Returns a copy that runs for a notebook cell. The copy has no row limit, although the notebook
    * displays only the first rows.
    */
   public BackgroundQuery withCell(Cell replacement) {
@@ -101,7 +101,8 @@ public record BackgroundQuery(
 
   private static @Nullable Object unpack(@Nullable Object packed) {
     if (packed instanceof BigInteger large) {
-      // JSON numbers are untyped. An integer beyond the range of long was originally a decimal.
+      // JSON does not distinguish integers from decimals. An integer too large for a long must have
+      // been a BigDecimal before it was encoded.
       return new BigDecimal(large);
     }
     if (!(packed instanceof Map<?, ?> typed)) {

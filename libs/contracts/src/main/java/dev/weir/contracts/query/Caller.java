@@ -32,7 +32,10 @@ public record Caller(
   /** The prefix of a guest principal, which has the permissions of one role: {@code role/sales}. */
   public static final String ROLE_PREFIX = "role/";
 
-  /** Creates a caller whose user and roles have generation 0, like the built-in administrator. */
+  /**
+   * Creates a caller whose user ID and role IDs equal their names (generation 0; see {@link Ids}),
+   * as for the built-in administrator.
+   */
   public Caller(
       String tenant, String principal, String displayName, List<String> roles, boolean admin) {
     this(
@@ -47,11 +50,11 @@ public record Caller(
         "");
   }
 
-  /** Converts a principal returned by meta. */
+  /** Converts a principal returned by the meta service. */
   public static Caller of(Principal principal) {
     List<String> roles = List.copyOf(principal.getRolesList());
     if (principal.getId().isEmpty()) {
-      // Meta still runs an older version.
+      // An older version of the meta service returns no IDs, so use the names as IDs.
       return new Caller(
           principal.getTenant(),
           principal.getName(),
@@ -87,8 +90,9 @@ public record Caller(
   }
 
   /**
-   * Returns a caller with the intersection of both callers' permissions. It has this caller's
-   * identity, unless only this caller is an administrator.
+   * Returns a caller that has only the permissions common to this caller and {@code other}. The
+   * result has this caller's identity. The exception is an administrator limited by a
+   * non-administrator, for whom the result is {@code other}.
    */
   public Caller limitedBy(Caller other) {
     if (other.admin) {

@@ -11,6 +11,9 @@ package dev.weir.contracts.query;
  */
 public record ExportedFile(
     String name, ExportFormat format, long bytes, long rows, long expiresEpochMillis) {
-  /** The field of an export job's result that holds the {@link OutputAccess} of its file. */
+  /**
+   * Name of the field in an export job's result that holds the {@link OutputAccess}: the
+   * permissions with which the file was produced.
+   */
   public static final String ACCESS_FIELD = "access";
 }

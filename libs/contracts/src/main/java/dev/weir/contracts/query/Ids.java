@@ -7,7 +7,10 @@ package dev.weir.contracts.query;
  * never displayed.
  */
 public final class Ids {
-  /** A control character, which no name can contain. */
+  /**
+   * Separates the name from the generation in an ID. It is a control character, which no name can
+   * contain.
+   */
   private static final char SEPARATOR = '\u001f';
 
   private Ids() {}

@@ -25,7 +25,10 @@ public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
     SYSTEM
   }
 
-  /** Returns an origin that is not a stored object. */
+  /**
+   * Returns an origin that has only a kind, for a query that belongs to no dashboard, notebook or
+   * report.
+   */
   public static Origin of(Kind kind) {
     return new Origin(kind, null, null);
   }

@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
   /**
-   * A table or view as it was read.
+   * A table or view that was read to produce the output.
    *
    * @param namespace the levels of its namespace
-   * @param uuid distinguishes it from a later relation of the same name
-   * @param restriction the hash of the policy; empty if it had no row filter and no column mask
+   * @param uuid distinguishes it from a later table or view of the same name
+   * @param restriction hash of the access policy under which it was read; empty if the policy had
+   *     no row filter and no column mask
    */
   public record Source(List<String> namespace, String name, String uuid, String restriction) {
-    /** Converts a relation returned by meta. */
+    /** Converts a table or view that the meta service returned. */
     public static Source of(Relation relation) {
       Policy policy = relation.getPolicy();
       boolean unrestricted = policy.getRowFiltersCount() == 0 && policy.getColumnMasksCount() == 0;
@@ -42,17 +43,20 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
    */
   public record Producer(String id, boolean admin, Map<String, Long> roleRevisions) {}
 
-  /** The access of an output that contains no data. */
+  /** Requires no permissions. Used for an output that contains no table data. */
   public static final OutputAccess PUBLIC = new OutputAccess(List.of(), null);
 
-  /** Returns the access of an output that may depend on any permission of the caller. */
+  /**
+   * Returns the permissions to record for an output that is specific to the caller, because it may
+   * depend on any of the caller's permissions.
+   */
   public static OutputAccess personal(Caller caller) {
     return new OutputAccess(
         List.of(), new Producer(caller.id(), caller.admin(), caller.roleRevisions()));
   }
 
   /**
-   * Returns the access of an output that combines this output and {@code other}, both produced by
+   * Combines these permissions with {@code other}, for an output that is built from two outputs of
    * the same caller.
    */
   public OutputAccess and(OutputAccess other) {

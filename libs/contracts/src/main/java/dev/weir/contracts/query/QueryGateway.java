@@ -61,10 +61,11 @@ public interface QueryGateway {
   List<QueryStatus> history(Caller caller, int limit);
 
   /**
-   * Returns the table usage of all users' statements that the caller has not yet collected. Each
-   * gateway retains only its recent entries.
+   * Returns the table usage entries, for the statements of all users, that are newer than those in
+   * {@code known}. Each gateway retains only its recent entries.
    *
-   * @param known the sequence number of the last collected entry, by gateway log ID
+   * @param known the sequence number of the last entry already collected from each gateway, by the
+   *     ID of the gateway's log
    */
   default List<TableUseLog> listTableUses(Map<String, Long> known) {
     return List.of();

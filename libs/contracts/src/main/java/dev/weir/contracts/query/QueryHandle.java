@@ -66,9 +66,10 @@ public interface QueryHandle {
   /**
    * Writes result rows of a successful query as a JSON array of arrays in column order.
    *
-   * <p>Decimals and integers beyond 2^53 are strings; dates and timestamps are ISO 8601; NaN and
-   * infinities are the strings {@code "NaN"}, {@code "Infinity"} and {@code "-Infinity"}; binary is
-   * base64; lists, structs and maps are nested JSON.
+   * <p>All decimals are written as strings. Integers are written as strings only if their magnitude
+   * exceeds 2^53. Dates and timestamps use ISO 8601. NaN and infinities are the strings {@code
+   * "NaN"}, {@code "Infinity"} and {@code "-Infinity"}. Binary values use base64. Lists, structs
+   * and maps are nested JSON.
    *
    * @param offset 0-based index of the first row
    * @param rowsMax maximum number of rows to write

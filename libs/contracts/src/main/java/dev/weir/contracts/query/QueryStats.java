@@ -46,7 +46,10 @@ public record QueryStats(
     double percent,
     boolean truncated,
     List<PinnedTable> tables) {
-  /** Returns these statistics without the tables' row counts, which a row filter must hide. */
+  /**
+   * Returns a copy without the tables' row counts, which must be hidden from a user who is subject
+   * to a row filter.
+   */
   public QueryStats withoutRowCounts() {
     return new QueryStats(
         cacheHit,

@@ -35,7 +35,10 @@ public record QueryStatus(
     long submittedEpochMillis,
     List<String> warnings,
     @Nullable OutputAccess access) {
-  /** The {@link #statementKind} of USE CLUSTER, which clients apply to their later statements. */
+  /**
+   * The {@link #statementKind} of a USE CLUSTER statement. A client that receives this kind sends
+   * its later statements to the selected cluster.
+   */
   public static final String USE_CLUSTER_KIND = "USE CLUSTER";
 
   /** Accepts null warnings, because statuses stored by an earlier version have none. */

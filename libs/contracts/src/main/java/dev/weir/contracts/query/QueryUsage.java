@@ -3,7 +3,8 @@ package dev.weir.contracts.query;
 import java.time.LocalDate;
 
 /**
- * The resources that one user consumed from one origin on one ComputeCluster on one day.
+ * The total resource usage of the queries that share a user, an origin (such as the console or a
+ * dashboard), a ComputeCluster and a day.
  *
  * @param day the day of submission, in UTC
  * @param queries all statements, including failed ones and cache hits

@@ -44,16 +44,18 @@ public record StatementSource(String sql) {
     return error(ErrorCode.SYNTAX_ERROR, offset, length, message, hint);
   }
 
-  /** The SYNTAX_ERROR for an error of the lexer or the type parser in this text. */
+  /**
+   * Converts an error that the lexer or the type parser found in this statement to a SYNTAX_ERROR.
+   */
   public WeirException syntaxError(SqlSyntaxException error) {
     return syntaxError(
         error.offset(), error.length(), String.valueOf(error.getMessage()), error.hint());
   }
 
   /**
-   * Returns a token of this text if it is well-formed.
+   * Checks that a token of this statement is well-formed, and returns it.
    *
-   * @throws WeirException SYNTAX_ERROR otherwise
+   * @throws WeirException SYNTAX_ERROR if it is malformed
    */
   public Token validate(Token token) {
     try {
