@@ -12,8 +12,9 @@ public final class ApiGroup {
   public static final String DEFAULT_NAMESPACE = "default";
 
   /**
-   * Annotation on dashboards and notebooks that are synchronized from a file, Git or the API
-   * server, so that edits in the web app would be overwritten. Its value names the managing source.
+   * Annotation that marks a dashboard or notebook as synchronized from a file, Git or the API
+   * server. Edits to such an object in the web app would be overwritten. The annotation's value
+   * names the source.
    */
   public static final String MANAGED_BY = NAME + "/managed-by";
 

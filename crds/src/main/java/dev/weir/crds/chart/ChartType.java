@@ -18,7 +18,10 @@ public enum ChartType {
   AREA,
   @JsonProperty("Bar")
   BAR,
-  /** A cell for each x and y, colored by value. */
+  /**
+   * A grid with one cell for each pair of {@code x} and {@code y} values, colored by the {@code
+   * value} column.
+   */
   @JsonProperty("HeatMap")
   HEAT_MAP,
   /** Adjacent bars: x is the lower bound of a bin and y its count. */
@@ -30,7 +33,10 @@ public enum ChartType {
   PIE,
   @JsonProperty("Table")
   TABLE,
-  /** A square for each day in x, colored by value. */
+  /**
+   * A calendar with one square for each date in the {@code x} column, colored by the {@code value}
+   * column.
+   */
   @JsonProperty("Calendar")
   CALENDAR,
   /**
@@ -39,25 +45,37 @@ public enum ChartType {
    */
   @JsonProperty("BoxPlot")
   BOX_PLOT,
-  /** Funnel stages, largest first: x names the stage and value is its count. */
+  /**
+   * Funnel stages, largest first. The {@code x} column names the stage and the {@code value} column
+   * holds its count.
+   */
   @JsonProperty("Funnel")
   FUNNEL,
-  /** Rectangles sized by value: x labels them and series groups them. */
+  /**
+   * Rectangles sized by the {@code value} column, labeled by the {@code x} column and grouped by
+   * the {@code series} column.
+   */
   @JsonProperty("Treemap")
   TREEMAP,
-  /** Flows from x to the first y column, with widths proportional to value. */
+  /**
+   * A flow diagram. The {@code x} column is the source of a flow, the first {@code y} column its
+   * target, and the {@code value} column its width.
+   */
   @JsonProperty("Sankey")
   SANKEY,
   /** Points on a world map: x is the longitude and the first y column the latitude. */
   @JsonProperty("PointMap")
   POINT_MAP,
-  /** Countries colored by value: x holds their English names or ISO codes. */
+  /**
+   * A map of countries colored by the {@code value} column. The {@code x} column holds their
+   * English names or ISO codes.
+   */
   @JsonProperty("RegionMap")
   REGION_MAP,
-  /** A table with a column for each x and a row for each y. */
+  /** A table with one column for each {@code x} value and one row for each {@code y} value. */
   @JsonProperty("PivotTable")
   PIVOT_TABLE,
-  /** Markdown from {@code text}, without a query. */
+  /** Static Markdown from the chart's {@code text} field. It has no query. */
   @JsonProperty("Text")
   TEXT
 }

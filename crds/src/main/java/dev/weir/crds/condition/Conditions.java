@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the conditions of one reconciliation and merges them with the stored conditions. A
- * condition whose status is unchanged keeps its transition time, and the newer generation wins.
- * Create one instance per reconciliation; not thread-safe.
+ * condition whose status is unchanged keeps its transition time. Of two conditions of the same
+ * type, the one with the newer observed generation is retained. Create one instance per
+ * reconciliation; not thread-safe.
  */
 public final class Conditions {
   private final List<Condition> before;
@@ -57,8 +58,9 @@ public final class Conditions {
   }
 
   /**
-   * Sets a condition to {@code True}, unless it is already stored for this generation. This
-   * preserves an earlier finding while it cannot be verified again.
+   * Sets a condition to {@code True}, unless a condition of this type is already stored for the
+   * current generation. This preserves the result of an earlier check while the check cannot be
+   * repeated.
    */
   public Conditions setTrueUnlessKnown(ConditionType type, Reason reason, String message) {
     boolean known =
@@ -81,8 +83,8 @@ public final class Conditions {
   }
 
   /**
-   * Returns the conditions in the order of {@link ConditionType}: those set on this instance, and
-   * the other stored conditions unless they describe an older generation.
+   * Returns the conditions that were set on this instance, plus the remaining stored conditions
+   * that do not describe an older generation. They are in the order of {@link ConditionType}.
    */
   public List<Condition> toList() {
     Map<String, Condition> merged = new LinkedHashMap<>();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** The type of a filter control. */
 public enum FilterType {
-  /** Any number of the column's distinct values. */
+  /** A selection of any number of the column's distinct values. */
   @JsonProperty("Values")
   VALUES,
   /** An inclusive range of numbers. */

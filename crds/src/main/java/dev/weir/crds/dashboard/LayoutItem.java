@@ -10,7 +10,10 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** The position and size of a chart in a 12-column grid. A row is 8 pixels high, plus the gap. */
+/**
+ * The position and size of a chart in a 12-column grid. Each grid row is 8 pixels high, not
+ * counting the gap between rows.
+ */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "self.x + self.w <= 12",

@@ -61,8 +61,9 @@ public enum Kind {
   }
 
   /**
-   * Returns whether resources of this kind live inside a warehouse, and are therefore applied the
-   * same way in standalone mode and on Kubernetes.
+   * Returns whether resources of this kind are the content of a warehouse, such as tables and
+   * dashboards, rather than infrastructure. Content is applied the same way in standalone mode and
+   * on Kubernetes.
    */
   public boolean isContent() {
     return content;

@@ -26,16 +26,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The statement of a query cell, rewritten for execution.
  *
- * <p>Named parameters become positional. Earlier query cells that the statement reads by name
- * ({@code by-hour}, or {@code by_hour}) are prepended as common table expressions, unless a table
- * has the same name. The rewrite adds no lines.
+ * <p>Named parameters become positional. A statement can read an earlier query cell like a table:
+ * the cell {@code by-hour} can also be written {@code by_hour}. Such cells are prepended as common
+ * table expressions, unless a table has the same name. The rewrite adds no lines.
  *
  * @param sql the statement with {@code $1} instead of {@code $name}; quoted text and comments are
  *     unchanged
  * @param parameters values of the parameters that it uses, in order
  * @param reads the original SQL of the cells that it reads, by cell name
  * @param values the notebook's parameter values as strings, by name
- * @param lettersAhead number of characters inserted before the first word, or after WITH
+ * @param lettersAhead length of the prepended text, which is inserted before the statement's first
+ *     word or after its WITH keyword
  */
 public record CellStatement(
     String sql,
@@ -56,14 +57,15 @@ public record CellStatement(
     Map<String, String> definitions = new LinkedHashMap<>();
     Map<String, String> reads = new LinkedHashMap<>();
     addRead(spec, cell, isTable, definitions, reads);
-    // Cells share the WITH clause with the statement's own CTEs, so a cell whose name collides is
-    // renamed.
+    // Referenced cells become CTEs in the same WITH clause as the statement's own CTEs. A cell that
+    // has the same name as one of those CTEs is therefore renamed.
     Map<String, String> renamed = new HashMap<>();
     StatementText.defined(statement(cell)).stream()
         .filter(definitions::containsKey)
         .forEach(name -> renamed.put(name, name + " (cell)"));
     String own = StatementText.redirect(statement(cell), renamed);
-    // Under WITH RECURSIVE, a cell's top-level UNION would be treated as a recursive query.
+    // Under WITH RECURSIVE, wrap each cell in a subquery. Otherwise a top-level UNION in the cell
+    // would be treated as a recursive query.
     String form =
         StatementText.isRecursive(own) ? "\"%s\" AS (SELECT * FROM (%s))" : "\"%s\" AS (%s)";
     String text =
@@ -186,8 +188,9 @@ public record CellStatement(
   }
 
   /**
-   * Replaces a named parameter with its positional form, padded to the same length so that error
-   * columns stay correct. Other tokens are returned unchanged.
+   * Replaces a named parameter such as {@code $name} with its positional form such as {@code $1}.
+   * The result is padded to the original length, so that errors report the correct column number.
+   * Other tokens are returned unchanged.
    */
   private static String toPositional(
       String token, List<Parameter> parameters, List<Parameter> used) {

@@ -65,8 +65,8 @@ public record NotebookSpec(
         List<Cell> cells) {
 
   /**
-   * Maximum number of cells. Up to this size, a notebook can be loaded, indexed and saved while a
-   * user types.
+   * Maximum number of cells. Up to this size, loading, indexing and saving a notebook are fast
+   * enough to keep up with a user's typing.
    */
   public static final int CELLS_MAX = 1_000;
 

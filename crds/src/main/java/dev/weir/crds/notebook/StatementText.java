@@ -44,7 +44,7 @@ final class StatementText {
           "VALUES",
           "RETURNING");
 
-  /** An unqualified table reference that no enclosing WITH defines. */
+  /** An unqualified table name in the statement that does not refer to a CTE. */
   private record Reference(String name, Token token, boolean aliased) {}
 
   /** The scanner's position within a WITH clause. */

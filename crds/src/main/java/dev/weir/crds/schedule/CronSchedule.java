@@ -197,7 +197,7 @@ public final class CronSchedule {
         return period;
       }
     } catch (DateTimeException invalidDuration) {
-      // Reported below, like an interval that is out of range.
+      // An unparsable interval causes the same error below as an interval that is out of range.
     }
     throw invalid(
         "\"" + text + "\" is not an interval between one minute and one year",
@@ -221,7 +221,8 @@ public final class CronSchedule {
     LocalDateTime local = LocalDateTime.ofInstant(from, offset);
     ZoneOffsetTransition last = rules.previousTransition(from.plusNanos(1));
     if (hasFixedHours && last != null && local.isBefore(last.getDateTimeBefore())) {
-      // This is the second occurrence of a repeated hour.
+      // The search starts in an hour that is repeated because the clocks were set back. Skip the
+      // repetition, so that the schedule does not fire twice.
       local = firstAfter(last);
     }
     while (true) {
@@ -245,7 +246,10 @@ public final class CronSchedule {
     }
   }
 
-  /** Returns the exclusive local time from which to search for matches after a transition. */
+  /**
+   * Returns the local time after which the search for the next run continues, following a daylight
+   * saving transition.
+   */
   private LocalDateTime firstAfter(ZoneOffsetTransition transition) {
     boolean repeated = hasFixedHours && transition.isOverlap();
     return (repeated ? transition.getDateTimeBefore() : transition.getDateTimeAfter())

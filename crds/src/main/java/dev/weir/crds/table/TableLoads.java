@@ -63,7 +63,10 @@ public final class TableLoads {
     return all;
   }
 
-  /** The warnings about those sources. A table that was created again has none of the old ones. */
+  /**
+   * Returns only the warnings that belong to the given load sources. This discards outdated
+   * warnings after a table was dropped and created again.
+   */
   public static List<String> warningsOf(List<String> warnings, List<String> sources) {
     return warnings.stream()
         .filter(warning -> sources.stream().anyMatch(source -> warning.startsWith(prefix(source))))

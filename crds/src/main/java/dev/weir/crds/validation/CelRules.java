@@ -96,7 +96,8 @@ final class CelRules {
       }
     } else if (value instanceof ArrayNode array) {
       for (int i = 0; i < array.size(); i++) {
-        // Weir's lists are atomic, so an item cannot be correlated with an old item.
+        // Pass no old value: Weir's lists have the Kubernetes list type "atomic", so an item cannot
+        // be matched with an item of the old list.
         walk(ResourcePaths.item(path, i), array.get(i), null, schema.path("items"), problems);
       }
     }

@@ -21,9 +21,9 @@ public final class Problems {
   }
 
   /**
-   * Returns an exception with the {@link #text} of the problems. Its code is their common code, or
-   * INVALID_RESOURCE if they differ, so that a caller can tell when missing tables are the only
-   * problem.
+   * Returns an exception whose message is the {@link #text} of the problems. If all problems have
+   * the same error code, the exception has that code; otherwise it has INVALID_RESOURCE. A caller
+   * can thus detect that missing tables are the only problem.
    */
   public static WeirException toException(List<Problem> problems) {
     List<ErrorCode> codes = problems.stream().map(Problem::code).distinct().toList();

@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates a resource in isolation, with the same verdict as the API server. Checks the schema
- * first and, if it passes, the CEL rules and then the rules that a schema cannot express.
- * Thread-safe.
+ * Validates a single resource, without looking up the objects that it references, and with the same
+ * verdict as the API server. Checks the schema first. If that passes, checks the CEL rules and then
+ * the rules that a schema cannot express. Thread-safe.
  */
 public final class ResourceValidator {
   private static final ObjectMapper MAPPER =

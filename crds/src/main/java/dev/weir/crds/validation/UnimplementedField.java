@@ -17,16 +17,17 @@ import java.util.stream.Stream;
 /**
  * A field, or a value of a field, that the schema accepts but this version does not implement.
  *
- * <p>{@link #ALL} is the only list of them. It drives the warnings of the admission webhook and of
- * {@code weir apply}, the conditions, and the exemptions from the tests that require every other
- * field to be read. Remove an entry when its feature is implemented.
+ * <p>{@link #ALL} is the only list of such fields. The admission webhook, {@code weir apply} and
+ * the status conditions derive their warnings from it. The tests that require code to read every
+ * field skip the listed fields. Remove an entry when its feature is implemented.
  *
  * @param type the resource class
  * @param path the field path shown in the message
  * @param effect the effect on a resource that uses the field
  * @param advice the missing feature and the alternative to use
  * @param used tests whether a resource uses the field
- * @param unread paths of the fields, including their subfields, that no code reads for this reason
+ * @param unread paths of the fields, including their subfields, that no code reads because the
+ *     feature is missing
  */
 public record UnimplementedField<R extends WeirResource<?, ?>>(
     Class<R> type,
@@ -38,9 +39,9 @@ public record UnimplementedField<R extends WeirResource<?, ?>>(
 
   /** The effect on a resource that uses an unimplemented field. */
   public enum Effect {
-    /** The rest of the resource is applied. */
+    /** The field is ignored, and the rest of the resource is applied. */
     IGNORED("it is ignored"),
-    /** Applying the rest would give wrong results, so nothing is applied. */
+    /** The resource is not applied at all, because ignoring the field would give wrong results. */
     BLOCKS("the resource is not applied");
 
     private final String text;
@@ -133,7 +134,10 @@ public record UnimplementedField<R extends WeirResource<?, ?>>(
         .collect(Collectors.joining("; "));
   }
 
-  /** Returns whether a field is exempt from the tests that require every field to be read. */
+  /**
+   * Returns whether no code reads a field because its feature is not implemented. The tests that
+   * require code to read every field skip such fields.
+   */
   public static boolean isUnread(Class<?> type, String path) {
     return ALL.stream()
         .filter(field -> field.type == type)

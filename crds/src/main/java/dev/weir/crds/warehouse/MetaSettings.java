@@ -12,7 +12,10 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of meta, the Raft group that stores the catalog and access control. */
+/**
+ * Settings of the meta service, the Raft group that stores the catalog and the access control
+ * rules.
+ */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
     value = "self.replicas in [1, 3, 5]",

@@ -15,7 +15,10 @@ public final class ParserLimits {
   /** Maximum nesting depth of maps and lists. */
   public static final int DEPTH_MAX = 50;
 
-  /** Maximum number of values per input after alias expansion, which stops alias bombs early. */
+  /**
+   * Maximum number of values per input after YAML aliases are expanded. It stops a small input
+   * whose nested aliases expand exponentially.
+   */
   public static final int NODES_MAX = 300_000;
 
   private ParserLimits() {}

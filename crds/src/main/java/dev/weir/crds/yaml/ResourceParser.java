@@ -83,7 +83,10 @@ public final class ResourceParser {
           new Problem(
               new Problem.FileLocation(source, 1, 0),
               "",
-              "the input has " + text.length() + " characters, more than " + ParserLimits.TEXT_MAX,
+              "the input has "
+                  + text.length()
+                  + " characters, more than the limit of "
+                  + ParserLimits.TEXT_MAX,
               "split it into several files"));
     }
     if (text.stripLeading().startsWith("{")) {
