@@ -15,22 +15,24 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Strips the native libraries of other platforms from jars and extracts the large remaining ones
- * into a {@code java.library.path} directory. They must be removed from the jar, because a bundled
- * copy takes precedence and is unpacked on every start. Does not modify its input.
+ * Removes the native libraries of other platforms from jars, and moves the large libraries of the
+ * target platform into a {@code java.library.path} directory. A moved library must not stay in its
+ * jar, because the bundled copy would take precedence and be unpacked on every start. Does not
+ * modify its input.
  */
 final class NativeLibraries {
   private static final Pattern UNPACKED =
       Pattern.compile("lib(duckdb_java|rocksdbjni)[^/]*\\.(so|jnilib|dll)[^/]*");
   private static final Pattern NATIVE = Pattern.compile(".*\\.(so|jnilib|dylib|dll)");
 
-  /** Matches libraries for other C libraries and for other systems that use the .so suffix. */
+  /** Matches native libraries that have the .so suffix but are not built for Linux with glibc. */
   private static final Pattern OTHER_SYSTEMS =
       Pattern.compile("(?i).*(musl|android|freebsd|sunos).*");
 
   /**
-   * Architectures as library paths name them. Only a library that names another architecture is
-   * removed, so an unknown spelling costs space instead of breaking a feature.
+   * Spellings of CPU architectures in library paths. A library is removed only if its path names a
+   * known architecture other than the target. An unknown spelling therefore wastes space but never
+   * breaks a feature.
    */
   private static final String X86_NAMES = "x86_64|amd64|x64";
 
@@ -38,7 +40,10 @@ final class NativeLibraries {
   private static final String OTHER_NAMES =
       "x86(?!_64)|i[36]86|arm(v\\d+)?|ppc(64(le)?)?|s390x|riscv64|loongarch64";
 
-  /** Identifies these rules in the hash of a cached layer. */
+  /**
+   * The architecture patterns as one string. It is part of an image layer's cache key, so that
+   * changing a pattern rebuilds the layer.
+   */
   static final String RULES = String.join(" ", X86_NAMES, ARM_NAMES, OTHER_NAMES);
 
   /** A library's file name in the jar, and the name under which the JVM loads it. */
@@ -58,9 +63,11 @@ final class NativeLibraries {
   private final int level;
 
   /**
+   * Creates a filter for one target architecture.
+   *
    * @param architecture the target architecture, as in {@code os.arch}
-   * @param level the compression level for all jars, from 0 to 9; -1 copies jars that need no
-   *     change as they are
+   * @param level the compression level for all jars, from 0 to 9; with -1, a jar from which nothing
+   *     is removed is copied without recompression
    */
   NativeLibraries(String architecture, int level) {
     boolean arm = architecture.equals("aarch64");

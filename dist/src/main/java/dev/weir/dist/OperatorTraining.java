@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The operator's AOT training run: it reconciles the quickstart against a real API server without
- * nodes.
+ * The training run that creates the operator's JVM ahead-of-time (AOT) cache. The operator
+ * reconciles the quickstart example against a real Kubernetes API server without nodes.
  *
  * @param project the repository root, which contains the chart and the quickstart
  * @param binaries provides the control plane executables
@@ -117,7 +117,7 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
             .run("train the operator");
   }
 
-  /** Stops the operator gracefully, which makes its JVM write the cache. */
+  /** Stops the operator gracefully, which makes its JVM write the AOT cache. */
   private static void stop(Process operator, Path log) throws IOException {
     operator.children().forEach(ProcessHandle::destroy);
     try {
@@ -130,6 +130,6 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
     throw new WeirException(
         ErrorCode.DEADLINE_EXCEEDED,
         "the operator did not exit after its training run; its log:\n" + Files.readString(log),
-        "On a very busy host, trying again may be enough.");
+        "The host may be too busy. Try again.");
   }
 }

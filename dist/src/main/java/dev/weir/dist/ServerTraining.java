@@ -4,7 +4,10 @@ import dev.weir.e2e.cluster.process.HostCommand;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The data plane's AOT training run: the server starts each component, exercises it and exits. */
+/**
+ * The training run that creates the data plane's JVM ahead-of-time (AOT) cache. The server starts
+ * each component, exercises it and exits.
+ */
 public final class ServerTraining {
   private static final String WORK = StartupCacheLayer.WORK;
   private static final String TLS = WORK + "/tls";

@@ -19,8 +19,8 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * The standalone distribution for the current platform: one archive with the launcher, Java
- * runtime, application and examples. The archive is reproducible for a commit as long as the
- * compiled classes are.
+ * runtime, application and examples. Two builds of the same commit produce identical archives,
+ * provided that their compiled classes are identical.
  */
 public final class StandaloneArchive {
   private static final String JAR = "local-";
@@ -68,7 +68,8 @@ public final class StandaloneArchive {
       writer.tree(app.resolve(directory), libraries + "/app/" + directory);
     }
     writer.copy(app.resolve("quarkus-run.jar"), libraries + "/app/quarkus-run.jar");
-    // Store the jars uncompressed: classes compress better together than individually.
+    // Store the jars uncompressed, because compressing the whole archive gives a smaller result
+    // than compressing each class separately.
     new NativeLibraries(System.getProperty("os.arch"), 0)
         .write(app.resolve("lib"), writer, libraries + "/app/lib", libraries + "/native");
   }

@@ -20,7 +20,10 @@ import java.util.Objects;
  * @param folder the working directory; the image's root file system is in a subdirectory
  */
 public record UnpackedImage(ContainerImage image, Path folder) {
-  /** The URL, including credentials, of a bucket in the process's isolated network. */
+  /**
+   * The URL, including credentials, of the MinIO bucket that the image's process can reach in its
+   * isolated network.
+   */
   static final String BUCKET = "http://training:only-for-training@127.0.0.1:9000/weir";
 
   private static final String ISOLATED = "isolated.sh";

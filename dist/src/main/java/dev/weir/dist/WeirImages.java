@@ -21,7 +21,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
 
-/** The images of Weir, assembled from the build output, and of the services that it manages. */
+/**
+ * The container images of Weir, assembled from the build output, and the images of the services
+ * that Weir manages.
+ */
 public final class WeirImages {
   /** The data plane image. */
   public static final String SERVER = "weir.dev/weir:test";
@@ -117,9 +120,9 @@ public final class WeirImages {
   }
 
   /**
-   * Returns the operator's command line. The training run and normal runs must use the same JVM
-   * options apart from the cache option. If the cache does not match, the operator silently starts
-   * without it.
+   * Returns the operator's command line. The AOT training run and normal runs must use the same JVM
+   * options, apart from the option that names the AOT cache. Otherwise the JVM silently starts
+   * without the cache.
    */
   private static String[] operatorCommand(List<String> cache) {
     return Stream.of(
@@ -160,8 +163,8 @@ public final class WeirImages {
             writer ->
                 new NativeLibraries(System.getProperty("os.arch"), -1)
                     .write(libraries, writer, APP + "/lib", NATIVE));
-    // The quarkus directory is not hashed: it is derived from the other inputs, but its generated
-    // names differ between builds.
+    // The quarkus directory is left out of the cache key. It is derived from the other inputs, and
+    // its generated names differ between builds.
     Layer above =
         Layer.require(
             binaries.cache(),

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * millisecond; a random suffix keeps IDs from different processes distinct. Thread-safe.
  */
 public final class AuditIdGenerator {
-  /** Allows 65,536 entries per millisecond. */
+  /** Number of ID bits for the sequence number, which allows 65,536 entries per millisecond. */
   private static final int SEQUENCE_BITS = 16;
 
   private final AtomicLong last = new AtomicLong();

@@ -19,12 +19,15 @@ public final class AuditRepository {
   /** Retention period of 400 days. Older entries are deleted when new ones are written. */
   public static final long RETENTION_MILLIS = 400L * 24 * 60 * 60 * 1000;
 
-  /** Maximum number of entries per tenant. It can be exceeded by about 1% between sweeps. */
+  /**
+   * Maximum number of entries per tenant. Excess entries are deleted only periodically, so the
+   * limit can be exceeded by about 1%.
+   */
   public static final int ENTRIES_MAX = 200_000;
 
   /**
-   * The tenant of entries from unauthenticated callers. It has its own limit, so that guessing
-   * tokens cannot push other entries out of the log.
+   * The placeholder tenant for audit entries of unauthenticated callers. It has its own entry
+   * limit, so that an attacker who guesses tokens cannot push real tenants' entries out of the log.
    */
   public static final String ANONYMOUS_TENANT = "";
 
@@ -64,7 +67,8 @@ public final class AuditRepository {
 
   /** Writes entries in one transaction, skipping those whose ID is already stored. */
   public void insert(List<StoredEntry> entries) {
-    // Sweep at random, so that short-lived processes and quiet tenants are also covered.
+    // Delete old entries on randomly chosen inserts. A counter might never reach its threshold in a
+    // short-lived process or for a tenant with little activity.
     boolean sweep =
         ThreadLocalRandom.current().nextInt(Math.max(1, entriesMax / SWEEPS)) < entries.size();
     Map<String, Long> newest = new TreeMap<>();

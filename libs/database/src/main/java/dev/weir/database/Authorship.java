@@ -3,7 +3,8 @@ package dev.weir.database;
 import java.util.List;
 
 /**
- * The last change to the executable content of a dashboard, notebook or report.
+ * The authors and time of the last change to the parts of a dashboard, notebook or report that are
+ * executed, such as its queries.
  *
  * @param userIds the users who made the change; several if concurrent edits were saved together
  * @param epochMillis when the change was saved

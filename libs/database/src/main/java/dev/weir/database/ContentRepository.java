@@ -116,7 +116,7 @@ public final class ContentRepository {
     }
   }
 
-  /** Replaces an object without storing additional data in the transaction. */
+  /** Like {@link #replace(StoredContent, String, AdditionalWrite)}, without an additional write. */
   public boolean replace(StoredContent content, String savedBy) {
     return replace(content, savedBy, AdditionalWrite.NONE);
   }
@@ -210,7 +210,8 @@ public final class ContentRepository {
           boolean deleted =
               JdbcStatements.update(connection, "DELETE FROM content" + BY_KEY, values) > 0;
           if (key.kind() == ContentKind.NOTEBOOK) {
-            // Delete the document after the notebook row, in the same order as saving does.
+            // Delete the notebook's collaborative editing document after its content row, so that
+            // rows are locked in the same order as when a notebook is saved.
             NotebookDocumentRepository.delete(connection, key.tenant(), key.slug());
           }
           return deleted;
@@ -251,7 +252,10 @@ public final class ContentRepository {
         authorship(row));
   }
 
-  /** During an upgrade, an older web server inserts rows without authors. */
+  /**
+   * Reads the authors of a row, falling back to its owner if none are stored. During an upgrade, an
+   * older web server still inserts rows without authors.
+   */
   private static Authorship authorship(ResultSet row) throws SQLException {
     List<String> authors = names(row.getString("authors"));
     return authors.isEmpty()

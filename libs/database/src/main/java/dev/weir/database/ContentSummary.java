@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata of a dashboard or notebook without its resource, for lists and search.
+ * The metadata of a dashboard or notebook without its full definition, for lists and search.
  *
  * @param key the object's key
  * @param title the display title
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdEpochMillis creation time
  * @param updatedEpochMillis time of the last change
  * @param sharing the roles that may view and edit it
- * @param authorship determines the permissions with which it runs unattended
+ * @param authorship its last authors, who determine the permissions of its automatic runs
  */
 public record ContentSummary(
     ContentKey key,

@@ -18,8 +18,8 @@ public final class ContentVersionRepository {
   private static final long BYTES_MAX = 64L << 20;
 
   /**
-   * Notebooks are autosaved while users type, so all saves within one such interval count as one
-   * version.
+   * All saves of a notebook within one interval of this length count as one version, because
+   * notebooks are autosaved while users type.
    */
   private static final long AUTOSAVE_WINDOW_MILLIS = Duration.ofMinutes(5).toMillis();
 

@@ -8,7 +8,8 @@ import java.sql.SQLException;
 
 /** Translates JDBC failures of the metadata database to {@link WeirException}. */
 final class DatabaseFailures {
-  // H2's own codes; other databases report a lost connection by SQL state 08xxx.
+  // H2's vendor-specific error codes. Other databases report a lost connection with the standard
+  // SQL state 08xxx.
   private static final int H2_ALREADY_OPEN = 90020;
   private static final int H2_IO = 90028;
   private static final int H2_IO_NAMED = 90031;
@@ -32,8 +33,8 @@ final class DatabaseFailures {
           ErrorCode.ALREADY_EXISTS, "The object already exists.", null, failure);
     }
     if (failure.getSQLState() != null && failure.getSQLState().startsWith("22")) {
-      // A data exception, so retrying cannot help. H2's message is omitted because it contains the
-      // value.
+      // The value itself is invalid (SQL state class 22), so retrying cannot help. H2's message is
+      // omitted because it contains the value.
       return new WeirException(
           ErrorCode.BAD_REQUEST,
           "The metadata database cannot store a value: "

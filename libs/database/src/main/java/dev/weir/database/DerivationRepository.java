@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores table lineage: which tables and views are derived from which. Thread-safe. */
 public final class DerivationRepository {
-  /** Maximum number of lineage edges per tenant. It can be exceeded slightly between sweeps. */
+  /**
+   * Maximum number of lineage edges per tenant. Excess edges are deleted only periodically, so the
+   * limit can be exceeded slightly.
+   */
   static final int DERIVATIONS_MAX = 50_000;
 
   private static final int NAME_MAX = 600;
@@ -128,8 +131,8 @@ public final class DerivationRepository {
   }
 
   /**
-   * Moves lineage to the new name. The old name also keeps its downstream edges, because another
-   * table may take over the name, as in a table swap.
+   * Moves the lineage of a renamed table to its new name. The old name also keeps its edges to
+   * downstream tables, because another table may take over that name, as in a table swap.
    */
   private static void rename(Connection connection, String tenant, String from, String to)
       throws SQLException {
@@ -184,7 +187,10 @@ public final class DerivationRepository {
     return known.equals(found);
   }
 
-  /** Upserts an edge, merging its column lineage with that of earlier statements. */
+  /**
+   * Inserts or updates a lineage edge, merging its column lineage with the column lineage stored by
+   * earlier statements.
+   */
   private static void put(Connection connection, String tenant, StoredDerivation derivation)
       throws SQLException {
     if (derivation.target().length() > NAME_MAX || derivation.source().length() > NAME_MAX) {

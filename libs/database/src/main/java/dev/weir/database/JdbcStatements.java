@@ -39,8 +39,8 @@ public final class JdbcStatements {
   }
 
   /**
-   * Like {@link #update}, for log tables: U+0000 in a string is replaced instead of rejected,
-   * because one entry must not block those after it.
+   * Like {@link #update}, for log tables such as the audit log. The character U+0000 in a string is
+   * replaced instead of rejected, because a rejected entry would block the entries after it.
    */
   public static int updateLog(Connection connection, String sql, @Nullable Object... values)
       throws SQLException {
@@ -129,7 +129,8 @@ public final class JdbcStatements {
   private static void bind(PreparedStatement statement, @Nullable Object... values)
       throws SQLException {
     for (int i = 0; i < values.length; i++) {
-      // Reject NUL on H2 too, so that content from standalone mode can be applied to a cluster.
+      // PostgreSQL cannot store NUL. Reject it on H2 too, so that content created in standalone
+      // mode can be applied to a Kubernetes installation.
       if (values[i] instanceof String text && text.indexOf(NUL) >= 0) {
         throw new WeirException(
             ErrorCode.BAD_REQUEST,

@@ -69,7 +69,8 @@ public final class MetadataDatabase implements AutoCloseable {
       }
       PostgresConnections connections = PostgresConnections.discover(config);
       PostgresMonitor monitor = new PostgresMonitor(connections);
-      // A migration of a large table may run for longer than the socket timeout.
+      // Migrate without the socket timeout, because migrating a large table may take longer than
+      // that.
       Map<String, String> untimed = new HashMap<>(connections.properties());
       untimed.remove("socketTimeout");
       migrated(pool(config, kind, untimed), kind).close();
@@ -98,7 +99,10 @@ public final class MetadataDatabase implements AutoCloseable {
     }
   }
 
-  /** On a lost connection the rollback fails too, which must not hide the cause. */
+  /**
+   * Rolls back the transaction. If the rollback fails too, as on a lost connection, that failure
+   * does not replace the original {@code cause}.
+   */
   private static void rollBack(Connection connection, Exception cause) {
     try {
       connection.rollback();
@@ -264,7 +268,8 @@ public final class MetadataDatabase implements AutoCloseable {
       Flyway.configure(MetadataDatabase.class.getClassLoader())
           .dataSource(dataSource)
           .locations(MIGRATIONS)
-          // By default Flyway accepts a schema from a newer version, which this version cannot use.
+          // Make Flyway reject a schema that a newer Weir version has migrated. Flyway accepts such
+          // a schema by default, but this version cannot use it.
           .ignoreMigrationPatterns(new String[0])
           .placeholders(Map.of("text", kind.textType(), "bytes", kind.bytesType()))
           .load()

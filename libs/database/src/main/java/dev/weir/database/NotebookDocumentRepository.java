@@ -32,10 +32,10 @@ public final class NotebookDocumentRepository {
   }
 
   /**
-   * The edit position of a document.
+   * How far a notebook's collaborative document has been edited.
    *
    * @param lastEdit number of the latest edit
-   * @param changed whether the notebook was modified outside the document
+   * @param changed whether the stored notebook was modified other than through the document
    */
   public record Progress(String document, long lastEdit, boolean changed) {}
 
@@ -43,7 +43,8 @@ public final class NotebookDocumentRepository {
   public Optional<NotebookDocument> find(String tenant, String slug) {
     return database.transact(
         connection -> {
-          // Lock the row, so that the state and the edits are consistent.
+          // Lock the row, so that the compacted document state and the later edits are read
+          // consistently.
           Optional<NotebookDocument> found =
               JdbcStatements.find(
                   connection,
@@ -79,8 +80,8 @@ public final class NotebookDocumentRepository {
   }
 
   /**
-   * Returns the edit position of a notebook's document, or empty if the notebook or the document
-   * does not exist.
+   * Returns the latest edit number of a notebook's collaborative document, or empty if the notebook
+   * or the document does not exist.
    */
   public Optional<Progress> findProgress(String tenant, String slug) {
     return database.transact(
@@ -99,7 +100,10 @@ public final class NotebookDocumentRepository {
                 slug));
   }
 
-  /** Lists the edits after the given number that have not been compacted into the state yet. */
+  /**
+   * Lists a document's edits after the given edit number. Edits that were already compacted into
+   * the document's stored state are not included.
+   */
   public List<NotebookEdit> listAfter(String document, long edit) {
     return database.transact(connection -> list(connection, document, edit));
   }
@@ -222,7 +226,8 @@ public final class NotebookDocumentRepository {
   }
 
   /**
-   * Merges a change that was stored outside the document into the document.
+   * Merges a change that was made directly to the stored notebook into the notebook's collaborative
+   * document.
    *
    * @param seen the document that the change was computed against
    * @param version the notebook version that contains the change
@@ -271,9 +276,9 @@ public final class NotebookDocumentRepository {
   }
 
   /**
-   * Returns a write that records that the stored notebook matches the document. It belongs in the
-   * transaction that stores the notebook: after a crash between the two, the stored text would be
-   * mistaken for an external change.
+   * Returns a write that records that the stored notebook matches its collaborative document. Run
+   * it in the transaction that stores the notebook. With two transactions, a crash between them
+   * would make the saved notebook look like a change made outside the document.
    *
    * @param state the compacted document, which replaces the edits so far; null to skip compaction
    */

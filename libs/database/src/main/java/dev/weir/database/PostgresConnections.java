@@ -17,7 +17,10 @@ final class PostgresConnections {
   private static final int CONNECT_TIMEOUT_SECONDS = 3;
   private static final int LOGIN_TIMEOUT_SECONDS = 5;
 
-  /** A last resort for a single lost connection; {@link PostgresMonitor} detects a lost server. */
+  /**
+   * Socket timeout, as a last resort when a single connection is lost. {@link PostgresMonitor}
+   * detects the loss of the whole server sooner.
+   */
   private static final int SOCKET_TIMEOUT_SECONDS = 120;
 
   private final DatabaseConfig config;
@@ -31,7 +34,8 @@ final class PostgresConnections {
   /** Connects once to find out whether the URL points at a connection pooler. */
   static PostgresConnections discover(DatabaseConfig config) throws SQLException {
     try (Connection connection = new PostgresConnections(config, true).open()) {
-      // A pooler announces a fake backend process ID at login.
+      // Detect a connection pooler by comparing process IDs: a pooler reports a fake backend
+      // process ID at login.
       int announced = connection.unwrap(PGConnection.class).getBackendPID();
       int actual =
           JdbcStatements.find(connection, "SELECT pg_backend_pid()", row -> row.getInt(1))
@@ -53,13 +57,16 @@ final class PostgresConnections {
     Map<String, String> properties = new HashMap<>();
     properties.put("connectTimeout", Integer.toString(CONNECT_TIMEOUT_SECONDS));
     properties.put("socketTimeout", Integer.toString(SOCKET_TIMEOUT_SECONDS));
-    // The pool connects on one thread: a login that hangs would block all others.
+    // Limit the login time. The pool opens all connections on one thread, so a login that hangs
+    // would block all others.
     properties.put("loginTimeout", Integer.toString(LOGIN_TIMEOUT_SECONDS));
     properties.put("tcpKeepAlive", "true");
-    // After a failover, a host name may still resolve to the former primary.
+    // Accept only the primary server: after a failover, a host name may still resolve to the former
+    // primary.
     properties.put("targetServerType", "primary");
     if (proxied) {
-      // Named prepared statements belong to a session.
+      // Disable server-side prepared statements. They belong to one server session, and a pooler
+      // may use a different session for each transaction.
       properties.put("prepareThreshold", "0");
     }
     if (config.caFile() != null) {
@@ -72,7 +79,8 @@ final class PostgresConnections {
   Connection open() throws SQLException {
     Properties properties = new Properties();
     properties.putAll(properties());
-    // These connections run only trivial statements, and a timed-out login must end its thread.
+    // Use a short socket timeout, so that the driver's login thread ends after a login times out.
+    // This is safe because these connections run only trivial statements.
     properties.put("socketTimeout", Integer.toString(LOGIN_TIMEOUT_SECONDS));
     if (config.user() != null) {
       properties.put("user", config.user());

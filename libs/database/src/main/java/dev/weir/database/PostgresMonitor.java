@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Detects a PostgreSQL restart or failover over a connection of its own, outside the pool.
  * Thread-safe.
  *
- * <p>The address of a deleted pod drops packets instead of resetting connections, so a statement
- * would wait until its socket timeout, which has to be long enough for slow statements. When a
+ * <p>Packets to a deleted pod are dropped without resetting the connection. A running statement
+ * would thus wait for its socket timeout, which is long in order to allow slow statements. When a
  * probe fails, the monitor therefore aborts every pooled connection, idle or in use.
  */
 final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
@@ -71,7 +71,8 @@ final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
       } catch (SQLException e) {
         markUnavailable(e);
       }
-      // The first reconnect is immediate: a proxy may have closed only this connection.
+      // Reconnect without delay the first time, because the server may be healthy and a proxy may
+      // have closed only this connection.
     } while (!isClosedWithin(wasConnected ? 0 : INTERVAL_MILLIS));
   }
 
@@ -103,7 +104,7 @@ final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
         // The pool evicts the aborted connection at its next validation.
         connection.abort(Runnable::run);
       } catch (SQLException e) {
-        LOG.debug("a connection could not be aborted", e);
+        LOG.debug("a pooled connection to the metadata DB could not be aborted", e);
       }
     }
   }

@@ -29,10 +29,11 @@ public record Sharing(List<String> readers, List<String> editors) {
   }
 
   /**
-   * Replaces role names with IDs. A role that is already listed keeps its ID, so that saving an
-   * object never shares it with a later role of the same name.
+   * Replaces role names with role IDs. A role that {@code stored} already lists keeps its ID, so
+   * that saving an object never shares it with a newly created role of the same name.
    *
-   * @param roleIds maps a newly listed name to its ID; loaded only if there is such a name
+   * @param roleIds supplies the mapping from names to IDs; called only if a role is not listed in
+   *     {@code stored}
    */
   public Sharing bind(Sharing stored, Supplier<UnaryOperator<String>> roleIds) {
     Map<String, String> ids = new HashMap<>();

@@ -56,7 +56,8 @@ public final class TableUseRepository {
   }
 
   /**
-   * Aggregates the new entries of a log, unless another web server already has.
+   * Adds the new entries of a gateway's table usage log to the totals, unless another web server
+   * has already added them.
    *
    * @param known the sequence number after which the entries were requested; 0 for the start of the
    *     log
@@ -71,8 +72,8 @@ public final class TableUseRepository {
       boolean unused =
           database.transact(
               connection -> {
-                // This locks the row, so a concurrent collector finds that the entries are already
-                // aggregated.
+                // This write locks the log's row. Another web server that collects the same entries
+                // waits, and then finds that they are already aggregated.
                 int claimed =
                     known == 0
                         ? JdbcStatements.update(
@@ -166,8 +167,9 @@ public final class TableUseRepository {
   }
 
   /**
-   * Returns the name of a stored object. Other names, such as job IDs, are unique per run and are
-   * not aggregated.
+   * Returns the name of the dashboard, notebook or report that a query came from, or an empty
+   * string for other origins. Their names, such as job IDs, differ for each run and cannot be
+   * aggregated.
    */
   private static String objectOf(Origin origin) {
     boolean isStoredObject =

@@ -49,8 +49,9 @@ final class TableUseSanitizer {
   }
 
   /**
-   * Sanitizes only the table names, which must match the sources. Column names are stored as JSON,
-   * which escapes U+0000.
+   * Sanitizes the table names in column lineage, so that they still match the sanitized names of
+   * the source tables. Column names need no sanitizing, because they are stored as JSON, which
+   * escapes U+0000.
    */
   private static Map<String, List<SourceColumn>> of(Map<String, List<SourceColumn>> columns) {
     Map<String, List<SourceColumn>> storable = new HashMap<>();

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * The audit log. Recording an entry never waits for the database and never fails the action.
- * Thread-safe.
+ * The audit log. Recording an entry never waits for the database and never makes the audited action
+ * fail. Thread-safe.
  */
 public final class AuditLog implements AutoCloseable {
   /** The outcome of an action that succeeded. */
@@ -92,7 +92,10 @@ public final class AuditLog implements AutoCloseable {
     return new AuditRepository(database.get()).list(tenant, page);
   }
 
-  /** Records that a log has a gap. The entry has no tenant, so every administrator sees it. */
+  /**
+   * Records that entries of the named log were lost. The audit entry has no tenant, so every
+   * administrator sees it.
+   */
   void recordGap(String log, long entries) {
     record(
         AuditRepository.ANONYMOUS_TENANT,

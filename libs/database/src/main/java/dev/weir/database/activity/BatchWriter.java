@@ -38,7 +38,7 @@ final class BatchWriter<T> implements AutoCloseable {
   private long pendingBytes;
   private long dropped;
 
-  // Guarded by writing.
+  // Guarded by the {@code writing} lock.
   private long droppedReported;
 
   /** Whether the last flush failed. Accessed only by the timer thread. */
@@ -52,7 +52,7 @@ final class BatchWriter<T> implements AutoCloseable {
     /** Returns the approximate size of an entry in memory. */
     long bytes(T entry);
 
-    /** Reports entries that were dropped, once the database is available again. */
+    /** Reports the number of dropped entries. Called once the database is available again. */
     void dropped(long entries);
   }
 
@@ -100,7 +100,10 @@ final class BatchWriter<T> implements AutoCloseable {
       }
       long unreported = dropped() - droppedReported;
       if (unreported > 0) {
-        LOG.error("entries dropped log={} entries={}", name, unreported);
+        LOG.error(
+            "dropped entries that could not be written to the metadata DB: log={} entries={}",
+            name,
+            unreported);
         sink.dropped(unreported);
         droppedReported += unreported;
       }
@@ -126,7 +129,11 @@ final class BatchWriter<T> implements AutoCloseable {
       flush();
     } catch (WeirException e) {
       LOG.error(
-          "entries lost at shutdown log={} entries={} cause={}", name, pending(), e.getMessage());
+          "lost buffered entries at shutdown because they could not be written to the "
+              + "metadata DB: log={} entries={} cause={}",
+          name,
+          pending(),
+          e.getMessage());
     }
   }
 
@@ -136,7 +143,10 @@ final class BatchWriter<T> implements AutoCloseable {
       failing = false;
     } catch (RuntimeException e) {
       if (!failing) {
-        LOG.warn("write failed, retrying log={} cause={}", name, e.getMessage());
+        LOG.warn(
+            "cannot write buffered entries to the metadata DB, will retry: log={} cause={}",
+            name,
+            e.getMessage());
       }
       failing = true;
     }
@@ -153,7 +163,8 @@ final class BatchWriter<T> implements AutoCloseable {
       if (e instanceof WeirException known
           && known.code() == ErrorCode.ALREADY_EXISTS
           && attempt < CONFLICT_ATTEMPTS_MAX) {
-        // Another process has just inserted a row that this batch now updates.
+        // Another process inserted the same row concurrently. Retry, so that this batch updates
+        // that row instead.
         write(batch, attempt + 1);
         return;
       }
@@ -164,7 +175,7 @@ final class BatchWriter<T> implements AutoCloseable {
         batch.forEach(entry -> write(List.of(entry), 1));
         return;
       }
-      LOG.error("entry rejected log={}", name, e);
+      LOG.error("dropping an entry that the metadata DB rejected: log={}", name, e);
       synchronized (this) {
         dropped++;
       }

@@ -58,7 +58,10 @@ final class HistoryFiles {
       }
     }
     repository.insert(batch);
-    LOG.info("history imported file={} unreadableLines={}", file.getFileName(), unreadable);
+    LOG.info(
+        "imported a query history file: file={} unreadableLines={}",
+        file.getFileName(),
+        unreadable);
   }
 
   private static Optional<FinishedQuery> parse(String text, String cluster) {

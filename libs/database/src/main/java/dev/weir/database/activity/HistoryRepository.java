@@ -33,8 +33,8 @@ final class HistoryRepository {
   private final int entriesMax;
 
   /**
-   * Remaining inserts until the next pruning, by tenant. Starts at zero, so that a short-lived
-   * process also prunes.
+   * Number of inserts left, by tenant, until old statements are next deleted. It starts at zero, so
+   * that even a short-lived process deletes them once.
    */
   private final Map<String, Integer> untilPruning = new ConcurrentHashMap<>();
 

@@ -16,9 +16,10 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * The finished statements of all gateways, and their usage. Every statement of every protocol is
- * recorded here, so this is also where statements enter the audit log. Reads include the statements
- * that this process has buffered. Thread-safe.
+ * The history of the finished statements of all gateways, with their resource usage totals. Every
+ * statement is recorded here, whichever protocol submitted it, so this class also writes statements
+ * to the audit log. Reads include the statements that this process has buffered but not yet
+ * written. Thread-safe.
  */
 public final class QueryHistory implements AutoCloseable {
   /**

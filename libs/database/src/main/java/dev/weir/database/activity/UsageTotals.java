@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Accesses the {@code query_usage} table, which holds totals by day, user, origin and cluster. */
 final class UsageTotals {
-  /** The same retention period as the audit log. */
+  /** How long usage totals are retained: as long as audit log entries. */
   private static final long RETENTION_DAYS = 400;
 
   /** The kinds of statement for which the engine reports CPU time and scanned bytes. */
