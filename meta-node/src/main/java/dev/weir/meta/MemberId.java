@@ -13,11 +13,11 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Manages a node's ID in the Raft group. The ID is generated for a disk and stored on it.
+ * Manages a node's ID in the Raft group. The ID is generated once per disk and stored on that disk.
  *
- * <p>A pod that restarts with its disk is therefore the same member, whereas a pod that lost its
- * disk is a new member with no vote until the group adds it. An empty log under a known ID could
- * otherwise elect a leader that lacks acknowledged writes.
+ * <p>A pod that restarts with its disk is therefore the same member. A pod that lost its disk is a
+ * new member, which has no vote until the group adds it. If it kept its ID, it could vote with an
+ * empty log and help elect a leader that lacks acknowledged writes.
  */
 public final class MemberId {
   private static final String FILE = "member";

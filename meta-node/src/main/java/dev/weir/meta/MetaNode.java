@@ -171,8 +171,8 @@ public final class MetaNode implements AutoCloseable {
   }
 
   /**
-   * Returns the first administrator's token if this start created the first tenant of a
-   * single-member group. The token cannot be retrieved any other way.
+   * Returns the first administrator's token if this node created the first tenant while starting as
+   * a single-member group; otherwise returns empty. The token cannot be retrieved any other way.
    */
   public Optional<String> firstToken() {
     return bootstrap.token();

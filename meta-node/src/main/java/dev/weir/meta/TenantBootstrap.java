@@ -44,7 +44,9 @@ final class TenantBootstrap implements AutoCloseable {
         return;
       } catch (WeirException e) {
         LOG.info(
-            "tenant bootstrap is waiting tenant={} reason={}", tenant.tenant(), e.getMessage());
+            "cannot create the first tenant yet, will retry: tenant={} reason={}",
+            tenant.tenant(),
+            e.getMessage());
       }
     }
   }

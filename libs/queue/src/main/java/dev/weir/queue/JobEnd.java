@@ -29,7 +29,8 @@ public sealed interface JobEnd {
   }
 
   /**
-   * The attempt failed and does not count, because the handler has its own retry policy.
+   * The attempt failed, but does not count toward the job's attempt limit, because the job's
+   * handler has its own retry policy.
    *
    * @param error shown while the job waits
    * @param delayMillis delay until the job resumes from its checkpoint

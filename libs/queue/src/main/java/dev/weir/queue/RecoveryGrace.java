@@ -6,15 +6,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The period after an outage of the job store in which expired claims are left alone. No worker
- * could renew its claim during the outage, so an expired claim does not mean that its worker is
- * lost; taking it over would run the job twice and use up an attempt. Thread-safe.
+ * The grace period after an outage of the job store, in which jobs with expired claims are not
+ * reassigned. No worker could renew its claim during the outage, so an expired claim does not mean
+ * that its worker is lost. Reassigning the job would run it twice and use up an attempt.
+ * Thread-safe.
  */
 public final class RecoveryGrace {
-  /** Other workers need up to a connect timeout and a renewal interval to catch up. */
+  /**
+   * Length of the grace period, as a multiple of the claim lease. After an outage, a worker needs
+   * up to one connect timeout plus one renewal interval to renew its claim.
+   */
   private static final int LEASES = 2;
 
-  /** A call that takes longer counts as an outage: renewals have stalled as well. */
+  /**
+   * A call to the job store that takes longer than this counts as an outage, because the workers'
+   * claim renewals were delayed too.
+   */
   private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final long leaseNanos;
@@ -24,7 +31,9 @@ public final class RecoveryGrace {
     this.leaseNanos = TimeUnit.MILLISECONDS.toNanos(limits.leaseMillis());
   }
 
-  /** Runs a call to the job store; a failure or a stall starts the period. */
+  /**
+   * Runs a call to the job store, and starts the grace period if the call fails or is very slow.
+   */
   public <T> T observe(Supplier<T> call) {
     long start = System.nanoTime();
     try {
@@ -46,9 +55,10 @@ public final class RecoveryGrace {
   }
 
   /**
-   * Returns whether an expired claim may be taken over now.
+   * Returns whether the grace period has ended, so that jobs with expired claims may be reassigned.
    *
-   * @param callStartNanos start time of the current call, which may be the first to notice a stall
+   * @param callStartNanos start time of the current call to the job store; if that call has been
+   *     very slow, it is itself a sign of an outage
    */
   public boolean isOver(long callStartNanos) {
     long now = System.nanoTime();

@@ -30,14 +30,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches tokens, principals and grants for the hot paths, until the access rules of any tenant
- * change. The cache is filled within a state read and cleared within the write, so it is never
- * older than the state that is read with it. Thread-safe.
+ * Caches tokens, principals and grants, which every request looks up. The cache is cleared whenever
+ * the access rules of any tenant change. It is filled under the state's read lock and cleared under
+ * its write lock, so it is never older than the state. Thread-safe.
  */
 public final class AccessDirectory {
   /**
-   * Maximum number of entries per cache. A full cache is simply cleared, since an entry costs only
-   * a few reads.
+   * Maximum number of entries per cache. A full cache is simply cleared, because reloading an entry
+   * takes only a few reads.
    */
   private static final int ENTRIES_MAX = 10_000;
 
@@ -128,7 +128,10 @@ public final class AccessDirectory {
     }
   }
 
-  /** Like {@link #subject(StateView, String, String)}, in its own read. */
+  /**
+   * Like {@link #subject(StateView, String, String)}, but reads the current state itself instead of
+   * taking a view.
+   */
   public Subject subject(String tenant, String principal) {
     return log.read(view -> subject(view, tenant, principal));
   }
@@ -165,9 +168,9 @@ public final class AccessDirectory {
   }
 
   /**
-   * Returns the combined access of a principal and the users whose permissions limit it.
+   * Returns the permissions that a principal has in common with all users in {@code limitedBy}.
    *
-   * @throws WeirException UNAUTHENTICATED if any of them does not exist
+   * @throws WeirException UNAUTHENTICATED if the principal or one of these users does not exist
    */
   public EffectiveAccess access(
       StateView view, String tenant, String principal, List<String> limitedBy) {

@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * The permissions that several principals have in common. Immutable.
  *
- * @param subjects the principal of a request, then the users that limit it
+ * @param subjects the principal of a request, followed by any other users who must also be
+ *     permitted to make the request
  */
 public record EffectiveAccess(List<Subject> subjects) {
   /** Returns the intersection of the subjects' policies on a relation. */

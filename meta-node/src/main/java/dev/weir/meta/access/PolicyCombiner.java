@@ -17,11 +17,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Combines the grants that cover a relation into one policy.
+ * Combines the grants that cover a table or view into one policy.
  *
- * <p>Privileges are additive. A row is visible if any grant shows it. A value is unmasked only in
- * the rows that some grant shows unmasked. Only SELECT grants contribute row filters and masks. The
- * same grants in any order produce the same policy and hash.
+ * <p>Privileges are additive. A row is visible if any grant's row filter allows it. A column value
+ * is unmasked only if some grant both allows its row and has no mask on its column. Only SELECT
+ * grants contribute row filters and masks. The same grants in any order produce the same policy and
+ * hash.
  */
 public final class PolicyCombiner {
   private static final int HASH_BYTES = 16;

@@ -9,7 +9,10 @@ import dev.weir.meta.state.v1.RoleRecord;
 public final class RoleRevisions {
   private RoleRevisions() {}
 
-  /** Returns {@code after} with the generation of {@code before} and the appropriate revision. */
+  /**
+   * Returns the record to store for an updated role: {@code after} with the generation of {@code
+   * before}. The revision is incremented unless the update only adds permissions.
+   */
   public static RoleRecord successor(RoleRecord before, RoleRecord after) {
     boolean additive =
         before.getGrantsList().stream()

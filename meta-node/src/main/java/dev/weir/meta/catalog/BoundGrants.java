@@ -17,8 +17,9 @@ import org.apache.iceberg.exceptions.CommitFailedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Binds grants created by GRANT to their object. A rename moves them and a drop deletes them in the
- * same log entry, so that a later object of the same name inherits none.
+ * Keeps grants that were created by GRANT attached to their table, view or namespace. Renaming the
+ * object moves its grants, and dropping it deletes them, in the same Raft log entry. A later object
+ * of the same name therefore inherits no grants.
  */
 final class BoundGrants {
   private BoundGrants() {}

@@ -45,8 +45,8 @@ public record CatalogContext(
   }
 
   /**
-   * Returns the location for a new table or view. It has a random suffix, because a renamed table
-   * keeps its directory and the next table with its old name must not share it.
+   * Returns the location for a new table or view. The location has a random suffix: a renamed table
+   * keeps its directory, and a new table that reuses the old name must get a different directory.
    */
   String newLocation(TableIdentifier name) {
     return folderOf(name) + "-" + UUID.randomUUID().toString().substring(0, SUFFIX_DIGITS);

@@ -167,7 +167,7 @@ public final class CatalogListing {
         return key;
       }
     } catch (IllegalArgumentException expected) {
-      // Reported below, like any other invalid token.
+      // A token that cannot be decoded causes the same error below as any other invalid token.
     }
     throw new BadRequestException("The pageToken is not valid for this listing");
   }

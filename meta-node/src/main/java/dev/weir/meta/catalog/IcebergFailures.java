@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 final class IcebergFailures {
   private IcebergFailures() {}
 
-  /** Returns the Iceberg exception that makes clients react correctly to the failure. */
+  /**
+   * Converts a failure to the corresponding Iceberg exception, whose type tells a client whether it
+   * may retry or clean up.
+   */
   static RuntimeException toIceberg(WeirException failure) {
     return switch (failure.code()) {
       case COMMIT_STATE_UNKNOWN -> new CommitStateUnknownException(failure);
@@ -31,7 +34,8 @@ final class IcebergFailures {
   }
 
   /**
-   * Returns a commit's failure, after deleting its metadata file if the commit definitely failed.
+   * Deletes the metadata file of a commit that definitely failed, and returns the exception to
+   * throw. The file is retained if the commit's outcome is unknown.
    *
    * @param written the metadata file written for the commit; null if there is none
    */

@@ -9,8 +9,8 @@ import org.apache.iceberg.exceptions.BadRequestException;
 
 /**
  * Restricts the locations of tables and views: the directory must be under the tenant's root, and
- * the files inside that directory. This prevents a client from making meta write, or the engine
- * read, another owner's files.
+ * the files must be inside that directory. Otherwise a client could make the meta service write, or
+ * the query engine read, another owner's files.
  */
 final class LocationRule {
   private static final List<String> PATH_PROPERTIES =
@@ -23,8 +23,8 @@ final class LocationRule {
   private LocationRule() {}
 
   /**
-   * Checks a table, including its snapshots, because the committer chooses a snapshot's manifest
-   * list location.
+   * Checks the locations of a table and of its snapshots' manifest lists. The manifest lists need
+   * checking because the committing client chooses their locations.
    *
    * @throws BadRequestException if a location is not allowed
    */

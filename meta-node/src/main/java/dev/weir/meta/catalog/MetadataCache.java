@@ -34,8 +34,8 @@ public final class MetadataCache {
 
   /** Returns the metadata at a location, reading the file on a cache miss. */
   TableMetadata load(String location) {
-    // Read outside the cache's lock. Otherwise, during an outage, requests would time out one after
-    // another.
+    // Read the file outside the cache's lock. Otherwise, during an object store outage, requests
+    // would queue for the lock and time out one after another.
     TableMetadata table = tables.getIfPresent(location);
     if (table == null) {
       table = TableMetadataParser.read(io, location);

@@ -9,7 +9,7 @@ import org.apache.iceberg.exceptions.AlreadyExistsException;
 final class NameConflicts {
   private NameConflicts() {}
 
-  /** Returns the exception for a create whose name is taken. */
+  /** Returns the exception for creating a table or view whose name is already in use. */
   static AlreadyExistsException onCreate(
       CatalogContext context, TableIdentifier name, boolean view) {
     boolean takenByView = isView(context, name);

@@ -23,8 +23,9 @@ import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 
 /**
- * Lists all files that tables and views reference, for backups. A missing file is listed, but files
- * that only it references are not. Stateless.
+ * Lists all files that tables and views reference, for backups. A missing metadata file or manifest
+ * is still listed, but the files that only it references cannot be found and are omitted.
+ * Stateless.
  */
 public final class ReferencedFiles {
   private static final int PAGE = 1_000;
@@ -45,10 +46,10 @@ public final class ReferencedFiles {
   }
 
   /**
-   * The locations of their files, of every snapshot.
+   * Returns the locations of all files of the given tables and views, across all snapshots. A file
+   * outside its table's directory is neither read nor returned.
    *
-   * @param foreign receives the location of a table for each file outside of it, which is neither
-   *     read nor returned
+   * @param foreign called with the table's location for each such file
    */
   public static Set<String> of(
       List<RelationRecord> relations, FileIO io, Consumer<String> foreign) {
@@ -69,7 +70,10 @@ public final class ReferencedFiles {
   }
 
   private record GuardedFiles(LocationGuard guard, Set<String> files, Consumer<String> foreign) {
-    /** Whether the file is the table's own and was not known yet. */
+    /**
+     * Adds a file to the result. Returns false if the file was already added or is outside the
+     * table's directory.
+     */
     boolean add(String file) {
       if (!guard.contains(file)) {
         foreign.accept(guard.table());
@@ -107,8 +111,8 @@ public final class ReferencedFiles {
         ManifestFiles.readPaths(manifest, io, table.specsById())) {
       paths.forEach(files::add);
     } catch (NotFoundException | IllegalArgumentException missingOrOutsideOfStore) {
-      // The manifest itself is listed, so the caller will find that it is missing or outside the
-      // store.
+      // Skip the contents of this manifest. The manifest itself is in the result, so the caller
+      // will notice that it is missing or outside the object store.
       return;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

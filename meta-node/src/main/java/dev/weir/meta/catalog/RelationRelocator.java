@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Relocates a tenant's tables and views whose metadata pointers refer to a previous location of the
- * object store. A pointer is updated after its table's files, so the next start completes an
- * interrupted relocation. Stateless.
+ * object store. A table's pointer is updated only after its files are rewritten, so the next
+ * startup can complete an interrupted relocation. Stateless.
  */
 public final class RelationRelocator {
   private static final Logger LOG = LoggerFactory.getLogger(RelationRelocator.class);

@@ -26,9 +26,9 @@ import org.apache.iceberg.rest.requests.UpdateTableRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits changes to one or more tables atomically, as one log entry. The metadata files are
- * written first. An attempt that loses a race is retried on the winner's metadata, as long as the
- * request's requirements still hold. Thread-safe.
+ * Commits changes to one or more tables atomically, as one Raft log entry. The metadata files are
+ * written first. If a concurrent commit succeeds first, the changes are reapplied to the new
+ * metadata, as long as the request's requirements still hold. Thread-safe.
  */
 public final class TableCommitter {
   /** Maximum number of attempts of a commit that conflicts with concurrent commits. */
@@ -78,7 +78,10 @@ public final class TableCommitter {
     }
   }
 
-  /** Empty if a concurrent commit won; the last attempt throws instead. */
+  /**
+   * Applies the changes to the current metadata and tries once to commit them. If a concurrent
+   * commit conflicts, returns empty, or throws if this is the {@code last} attempt.
+   */
   private Optional<List<TableMetadata>> planAndCommit(
       List<UpdateTableRequest> changes, boolean last) {
     List<Change> planned = changes.stream().map(this::plan).toList();
@@ -110,7 +113,8 @@ public final class TableCommitter {
     try {
       change.updates().forEach(update -> update.applyTo(next));
     } catch (RetryableValidationException e) {
-      // The sequence number or row ID is behind the table's. The client should refresh and retry.
+      // The new snapshot's sequence number or first row ID is lower than the table's. The client
+      // should refresh the table and retry.
       throw new CommitFailedException(e, "Commit is stale: %s", e.getMessage());
     }
     return new Change(change.identifier(), table, base, next.build());
@@ -182,7 +186,8 @@ public final class TableCommitter {
     for (int i = 0; i < planned.size(); i++) {
       context.metadata().put(committed.get(i));
       if (!planned.get(i).isNoOp()) {
-        // The metadata log of a registered table may reference the files of another table.
+        // Restrict deletions to this table's directory, because the metadata log of a registered
+        // table may reference the files of another table.
         LocationGuard guard =
             new LocationGuard(planned.get(i).name().toString(), committed.get(i).location());
         CatalogUtil.deleteRemovedMetadataFiles(

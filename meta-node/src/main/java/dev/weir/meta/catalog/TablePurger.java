@@ -31,8 +31,8 @@ public final class TablePurger implements AutoCloseable {
   private static final int PAGE = 100;
 
   /**
-   * Rescan interval, which picks up purges left by departed nodes and purges that failed because
-   * the object store was unavailable.
+   * Interval between scans for pending purges. A scan finds the purges that a stopped node left
+   * unfinished, and those that failed because the object store was unavailable.
    */
   private static final long RESCAN_MINUTES = 10;
 
@@ -62,7 +62,10 @@ public final class TablePurger implements AutoCloseable {
     wakeups.release();
   }
 
-  /** Triggers a rescan, because relocation has made more locations valid. */
+  /**
+   * Triggers a scan for pending purges. Call it after tables were relocated, because dropped tables
+   * that were unreadable may now be readable.
+   */
   public void rescan() {
     wakeups.release();
   }
@@ -87,7 +90,9 @@ public final class TablePurger implements AutoCloseable {
       try {
         pending = log.read(view -> List.copyOf(view.scan(StateKeys.purges(), from, PAGE)));
       } catch (WeirException failure) {
-        LOG.info("purge postponed reason={}", failure.getMessage());
+        LOG.info(
+            "cannot list the dropped tables, so deleting their files is postponed: reason={}",
+            failure.getMessage());
         return;
       }
       if (pending.isEmpty()) {
@@ -111,7 +116,8 @@ public final class TablePurger implements AutoCloseable {
       }
     } catch (RuntimeException failure) {
       // The next scan retries this table.
-      LOG.warn("purge failed metadata={}", metadata, failure);
+      LOG.warn(
+          "cannot delete the files of a dropped table, will retry: metadata={}", metadata, failure);
     }
   }
 
@@ -128,7 +134,9 @@ public final class TablePurger implements AutoCloseable {
     } catch (RuntimeIOException unreadable) {
       if (unreadable.getCause() instanceof JsonProcessingException) {
         LOG.warn(
-            "cannot purge a table with corrupt metadata, leaving its files metadata={}", location);
+            "cannot purge a table with corrupt metadata, so its files stay in the "
+                + "object store: metadata={}",
+            location);
         return true;
       }
       throw unreadable;
@@ -137,8 +145,8 @@ public final class TablePurger implements AutoCloseable {
     try {
       CatalogUtil.dropTableData(files, table);
     } catch (NotFoundException interrupted) {
-      // Manifests are deleted after data files, so an interrupted purge has left only metadata
-      // files.
+      // A missing manifest means that an earlier purge was interrupted. Manifests are deleted after
+      // data files, so only the metadata files remain to be deleted.
       files.deleteFiles(
           table.previousFiles().stream().map(TableMetadata.MetadataLogEntry::file).toList());
       files.deleteFile(location);

@@ -230,9 +230,9 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
   }
 
   /**
-   * Returns the namespace's properties, including a default {@code location}. Without a location,
-   * Trino first has the catalog create a table and then rejects the table because its directory is
-   * not empty.
+   * Returns the namespace's properties, including a default {@code location}. Trino needs this
+   * property. Without it, Trino has the catalog create a table first, and then fails because the
+   * table's directory is not empty.
    */
   @Override
   public Map<String, String> loadNamespaceMetadata(Namespace namespace) {

@@ -23,7 +23,11 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
   private final TableIdentifier name;
   private @Nullable Versioned<RelationRecord> pointer;
 
-  /** Set during a commit, at whose end Iceberg deletes the files that left the metadata log. */
+  /**
+   * Restricts file deletions to the table's directory while a commit runs; null at other times. At
+   * the end of a commit, Iceberg deletes the old metadata files that are no longer in the metadata
+   * log.
+   */
   private @Nullable LocationGuard committing;
 
   WeirTableOperations(CatalogContext context, TableIdentifier name) {
@@ -31,7 +35,10 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
     this.name = name;
   }
 
-  /** Returns the pointer as of the last refresh, or null if the table did not exist. */
+  /**
+   * Returns the table's metadata pointer as of the last refresh, or null if the table did not
+   * exist.
+   */
   @Nullable Versioned<RelationRecord> pointer() {
     return pointer;
   }

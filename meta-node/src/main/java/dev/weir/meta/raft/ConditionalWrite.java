@@ -63,12 +63,18 @@ public final class ConditionalWrite {
    */
   public record CommitResult(long index, boolean replayed) {}
 
-  /** Starts a write that only this node may retry. */
+  /**
+   * Starts a write with a newly generated request ID. This node's own retries are deduplicated, but
+   * a client's retries are not.
+   */
   public static ConditionalWrite of(String tenant) {
     return new ConditionalWrite(tenant, RequestId.unique());
   }
 
-  /** Starts a write for a request that the client may retry. */
+  /**
+   * Starts a write with the client's request ID, so that a retry by the client is not applied
+   * twice.
+   */
   public static ConditionalWrite of(String tenant, RequestId requestId) {
     return new ConditionalWrite(tenant, requestId);
   }
@@ -123,7 +129,10 @@ public final class ConditionalWrite {
         Mutation.newBuilder().setPut(ByteString.EMPTY));
   }
 
-  /** Advances the version of the tenant's principals, tokens and roles, and also of its catalog. */
+  /**
+   * Advances both the tenant's access version, which covers principals, tokens and roles, and its
+   * catalog version.
+   */
   public ConditionalWrite changesAccess() {
     return change(
             StateKeys.accessVersion(transaction.getTenant()),
@@ -154,9 +163,9 @@ public final class ConditionalWrite {
               "the idempotency key was already used for a different request",
               "Use a new key for each request.");
         }
-        // A failed leader may have committed this same write without responding, in which case the
-        // resend is a replay. That does not count as an earlier request: this write's files are in
-        // use.
+        // A leader may have committed this very write and then failed before responding, so that
+        // the write was resent. Do not report that case as the replay of an earlier request: the
+        // files written for this commit are in use and must not be deleted.
         boolean sameProposal = outcome.getProposal().equals(transaction.getProposal());
         yield new CommitResult(outcome.getIndex(), !sameProposal);
       }

@@ -13,8 +13,9 @@ import org.slf4j.LoggerFactory;
  * Recovers a follower that receives no usable entries from its leader.
  *
  * <p>The leader remembers how far the follower's log reached and never lowers that index, even if
- * the follower has lost its disk. A new leader has no such memory. So while this node knows no
- * leader, or has applied nothing, it asks the leader to step down.
+ * the follower has lost its disk. A newly elected leader determines the index again. So while this
+ * node knows no leader or has applied no entries, it finds the leader through its peers and asks it
+ * to step down.
  */
 final class FollowerRecovery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FollowerRecovery.class);
@@ -74,17 +75,19 @@ final class FollowerRecovery implements AutoCloseable {
     boolean member =
         reports.leader().map(leader -> leader.getMembersList().contains(self)).orElse(false);
     if (client == null || !member) {
-      // This node is not a member yet or any more, or there is no leader to step down.
+      // Do nothing if this node is not currently a member of the group, or if the group has no
+      // leader.
       return;
     }
     try {
       LOG.warn(
-          "follower is stuck, asking the leader to step down applied={} leader={}",
+          "this follower receives no usable log entries, asking the Raft leader to step"
+              + " down: applied={} leader={}",
           info.getLastAppliedIndex(),
           info.getLeaderId());
       client.admin().transferLeadership(null, STEP_DOWN_MILLIS);
     } catch (IOException e) {
-      LOG.info("leader did not step down reason={}", e.getMessage());
+      LOG.info("the Raft leader did not step down on request: reason={}", e.getMessage());
     }
   }
 

@@ -72,7 +72,7 @@ final class GroupClient implements AutoCloseable {
     try {
       client.close();
     } catch (IOException expected) {
-      // The client's connections are gone either way.
+      // Ignore the failure: the client is discarded, and its connections are no longer used.
     }
     client = null;
   }

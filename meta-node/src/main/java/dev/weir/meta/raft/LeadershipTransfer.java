@@ -42,7 +42,7 @@ final class LeadershipTransfer {
     return followers().stream().anyMatch(this::transferTo);
   }
 
-  /** Returns the followers, most recently heard from first. */
+  /** Returns the followers, ordered by the time of their last response, most recent first. */
   private List<RaftPeerId> followers() {
     return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
         .sorted(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))

@@ -101,7 +101,7 @@ final class MembershipChanger {
       return;
     }
     try {
-      LOG.info("changing members from={} to={}", ids(from), ids(to));
+      LOG.info("changing the members of the meta Raft group: from={} to={}", ids(from), ids(to));
       client
           .admin()
           .setConfiguration(
@@ -111,7 +111,10 @@ final class MembershipChanger {
                   .setServersInNewConf(to)
                   .build());
     } catch (IOException failure) {
-      LOG.info("membership change failed to={} reason={}", ids(to), failure.getMessage());
+      LOG.info(
+          "cannot change the members of the meta Raft group: to={} reason={}",
+          ids(to),
+          failure.getMessage());
     }
   }
 

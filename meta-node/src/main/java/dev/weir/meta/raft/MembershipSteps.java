@@ -9,11 +9,13 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * Plans a membership change as a sequence of single-member steps. Members are compared by ID.
+ * Plans a membership change as a sequence of steps that each add or remove one member. Members are
+ * compared by ID.
  *
  * <p>Additions come before removals, so the group never shrinks below its initial or final size.
- * The exception is a member whose address a new member takes over: it has lost its disk and is
- * removed first, because otherwise the log would be replicated to both at one address.
+ * The exception is an old member that has lost its disk and whose address a new member takes over.
+ * The old member is removed first, because otherwise the leader would replicate the log to two
+ * members at one address.
  */
 final class MembershipSteps {
   private MembershipSteps() {}

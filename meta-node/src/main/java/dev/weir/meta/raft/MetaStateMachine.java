@@ -31,17 +31,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies committed log entries to the state. Ratis replays from the last snapshot, so entries that
- * the on-disk state already contains are skipped.
+ * Applies committed Raft log entries to the state. After a restart, Ratis replays the log from the
+ * last snapshot, so entries that the on-disk state already contains are skipped.
  *
  * <p>A disk failure stops the node, because continuing would make it diverge from its peers. The
- * entry is still in the log and is applied at the next start, so the reply must not be a failure,
- * which would mean that the write was rejected before it was logged.
+ * failed entry is still in the log and is applied at the next start. The reply therefore reports an
+ * unknown outcome: a failure reply would wrongly mean that the write was never logged.
  */
 final class MetaStateMachine extends BaseStateMachine {
   private static final Logger LOG = LoggerFactory.getLogger(MetaStateMachine.class);
 
-  /** The reply for a write that is logged but not applied on this node. It carries no outcome. */
+  /**
+   * The reply for a write that is in the Raft log but could not be applied on this node. It is
+   * empty, which means that the outcome is unknown.
+   */
   private static final Message UNDECIDED =
       Message.valueOf(ByteString.copyFrom(Outcome.getDefaultInstance().toByteArray()));
 
@@ -99,7 +102,9 @@ final class MetaStateMachine extends BaseStateMachine {
     }
     if (snapshot.getIndex() > store.appliedIndex()) {
       LOG.info(
-          "restoring state from snapshot={} applied={}", snapshot.getIndex(), store.appliedIndex());
+          "restoring the meta state from a Raft snapshot: snapshot={} applied={}",
+          snapshot.getIndex(),
+          store.appliedIndex());
       store.restore(snapshot.getFile().getPath());
     }
     setLastAppliedTermIndex(snapshot.getTermIndex());
@@ -118,7 +123,10 @@ final class MetaStateMachine extends BaseStateMachine {
       return CompletableFuture.completedFuture(
           Message.valueOf(ByteString.copyFrom(outcome.toByteArray())));
     } catch (IOException | RuntimeException e) {
-      LOG.error("cannot apply log entry, stopping this node index={}", entry.getIndex(), e);
+      LOG.error(
+          "stopping this meta node because a Raft log entry cannot be applied: index={}",
+          entry.getIndex(),
+          e);
       failed = true;
       Thread.ofVirtual().start(this::stopServer);
       return CompletableFuture.completedFuture(UNDECIDED);
@@ -152,7 +160,10 @@ final class MetaStateMachine extends BaseStateMachine {
             });
   }
 
-  /** Serves only as a read barrier. The caller then reads the state directly. */
+  /**
+   * Returns no data. Callers send a query only to wait until this node is up to date, and then read
+   * the state directly.
+   */
   @Override
   public CompletableFuture<Message> query(Message request) {
     return CompletableFuture.completedFuture(Message.EMPTY);

@@ -37,8 +37,8 @@ final class NodeReports {
   }
 
   /**
-   * Returns whether the node leads in this term. A node that has just learned of a later term
-   * briefly keeps its old leader role.
+   * Returns whether the node is the leader of the given Raft term. Checking the role alone is not
+   * enough, because a node briefly keeps its leader role after learning of a later term.
    */
   private static boolean leadsIn(long term, DivisionInfo info) {
     try {

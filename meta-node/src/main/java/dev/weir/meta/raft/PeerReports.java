@@ -22,11 +22,11 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines the read index by polling all members in parallel until a majority confirms a leader;
- * see {@link ReadIndex}. Thread-safe.
+ * Determines the read index, the log position that a linearizable read must wait for. It polls all
+ * members in parallel until a majority confirms a leader; see {@link ReadIndex}. Thread-safe.
  *
- * <p>Ratis 3.3 has its own read index request, but its leader serves that from memory if nothing
- * was written since the previous request, even if the group has elected another leader in the
+ * <p>The read index request of Ratis 3.3 is not used. If nothing was written since the previous
+ * request, a Ratis leader responds from memory, even if the group has elected another leader in the
  * meantime.
  */
 final class PeerReports {
@@ -35,7 +35,10 @@ final class PeerReports {
    */
   private static final int OUTSTANDING_MAX = 4;
 
-  /** The minimum index for stale reads. A peer responds even if it has applied nothing. */
+  /**
+   * The minimum applied index that a status request demands of a peer. With -1, a peer responds
+   * even if it has applied no entries.
+   */
   private static final long ANY_INDEX = -1;
 
   private final RaftServer.Division division;

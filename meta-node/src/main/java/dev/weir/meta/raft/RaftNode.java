@@ -162,8 +162,9 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
   }
 
   /**
-   * Transfers leadership to another member, if this node leads and another member can take over.
-   * Call it just before closing, since this node could otherwise be elected again.
+   * Transfers leadership to another member, if this node is the leader and another member can take
+   * over. Call it immediately before closing the node, so that the node has no time to be elected
+   * again.
    *
    * @return whether this node is no longer the leader
    */
@@ -188,7 +189,8 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
     try {
       server.close();
     } catch (IOException expected) {
-      // No data is lost: acknowledged writes are synced, and the next start recovers.
+      // A failure to close loses no data: acknowledged writes are already on disk, and the next
+      // start recovers the log.
     }
   }
 }

@@ -22,7 +22,8 @@ record RaftPeers(
   private static final TimeDuration PAUSE = TimeDuration.valueOf(50, TimeUnit.MILLISECONDS);
 
   static RaftPeers start(MetaConfig config, RaftServer.Division division) {
-    // Longer retries happen in the callers, which know the deadline.
+    // The client retries only briefly. Its callers retry for longer, because they know the
+    // deadline.
     GroupClient group =
         new GroupClient(
             division,

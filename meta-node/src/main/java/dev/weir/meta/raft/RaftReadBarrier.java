@@ -17,19 +17,18 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until this node has applied every write that was acknowledged anywhere before the wait
- * began.
+ * Waits until this node has applied every write that any node acknowledged before the wait began.
  *
- * <p>A single node that leads has already done so. In a group, a majority must confirm the leader
- * ({@link PeerReports}). A leader lease would save that round trip, but is not used because it
- * assumes that no follower that renewed it has restarted since.
+ * <p>The leader of a single-member group never has to wait. In a larger group, a majority must
+ * confirm the leader ({@link PeerReports}). A leader lease would save that round trip. It is not
+ * used, because it is unsafe if a follower restarts after renewing the lease.
  */
 final class RaftReadBarrier {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /**
-   * Timeout of the first attempt, so that a request lost with a leader is soon retried. It doubles
-   * with each retry to accommodate a slow group.
+   * Timeout of the first attempt. It is short, so that a request to a failed leader is retried
+   * soon. It doubles with each retry to accommodate a slow group.
    */
   private static final long FIRST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 

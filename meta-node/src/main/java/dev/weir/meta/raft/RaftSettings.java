@@ -85,7 +85,8 @@ final class RaftSettings {
               .setKeyManager(tls.keys())
               .setTrustManager(tls.trust())
               .setMutualTls(true)
-              // The default provider is a native library that would be unpacked at every start.
+              // Use the JDK's TLS provider, because the default provider is a native library that
+              // would be unpacked at every start.
               .setSslProvider(SslProvider.JDK)
               .build());
     }
@@ -104,7 +105,8 @@ final class RaftSettings {
   }
 
   private static void snapshots(RaftProperties properties, MetaConfig config) {
-    // Ratis shuts down after a long JVM pause, which is also how a suspended machine appears to it.
+    // Raise the JVM pause after which Ratis shuts down, because Ratis mistakes a suspended machine
+    // for a long pause.
     RaftServerConfigKeys.setCloseThreshold(properties, PAUSE_MAX);
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
     RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(
@@ -113,15 +115,16 @@ final class RaftSettings {
     // The on-disk state is already complete up to its applied index, so a snapshot at shutdown
     // would only duplicate it.
     RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
-    // A lagging follower receives the snapshot instead. Retaining the log for it could fill the
-    // disk.
+    // Purge the log up to the snapshot, even if a follower still lacks those entries. That follower
+    // receives the snapshot instead; retaining the log for it could fill the disk.
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
     RaftServerConfigKeys.Log.setPurgeGap(
         properties, (int) Math.min(1024, config.snapshotEveryEntries()));
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
-    // Limit the cache by size only. With more cached segments than this count, Ratis 3.3 can
-    // deadlock when closing the log, because it holds the lock that eviction waits for.
+    // Set the segment count so high that only the size limit of the cache applies. If the count is
+    // exceeded, Ratis 3.3 can deadlock when closing the log, because closing holds the lock that
+    // eviction waits for.
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 10_000);
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("32MB"));
     RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("4MB"));
@@ -149,9 +152,9 @@ final class RaftSettings {
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(900));
     RaftClientConfigKeys.Rpc.setRequestTimeout(
         properties, millis(Math.min(3000, config.writeTimeoutMillis())));
-    // Otherwise a Ratis 3.3 follower acknowledges entries that it does not have: if the leader
-    // resends entries that are still being written together with later ones, the follower drops the
-    // later ones.
+    // Work around a Ratis 3.3 bug that makes a follower acknowledge entries that it does not have.
+    // With this option enabled, if the leader resends entries that are still being written together
+    // with later entries, the follower drops the later entries.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // Send heartbeats on the same stream as entries. A heartbeat that overtakes entries would be
     // treated as a gap.

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * Submits transactions to the leader: in process if this node leads, and over the Raft protocol
  * otherwise. Retries across leader changes until the timeout.
  *
- * <p>Once an attempt may have reached a log, a timeout means that the outcome is unknown; before
- * that, it means that the write had no effect. An interrupted thread still waits for an in-process
- * outcome, because the interrupt does not undo the write and the caller needs to know whether it
- * committed.
+ * <p>If any attempt may have reached the Raft log, a timeout means that the outcome is unknown.
+ * Otherwise it means that the write had no effect. An interrupted thread still waits for an
+ * in-process outcome, because the interrupt does not undo the write and the caller needs to know
+ * whether it committed.
  */
 final class RaftWriter {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -89,8 +89,8 @@ final class RaftWriter {
   }
 
   /**
-   * Sleeps between attempts. The interrupt flag is cleared meanwhile, because an interrupted thread
-   * does not park and would spin.
+   * Sleeps between attempts. The interrupt flag is cleared during the sleep, because an interrupted
+   * thread would not sleep and the retry loop would spin.
    */
   private static void pause() {
     boolean interrupted = Thread.interrupted();
@@ -113,8 +113,11 @@ final class RaftWriter {
   }
 
   /**
-   * The result of one attempt: an outcome, or else whether it may have been logged or was rejected
-   * for lack of disk space.
+   * The result of one attempt to submit a write.
+   *
+   * @param outcome the outcome of the transaction; null if the attempt returned none
+   * @param maybeLogged whether the write may have reached the Raft log
+   * @param diskFull whether the write was rejected for lack of disk space
    */
   private record Attempt(@Nullable Outcome outcome, boolean maybeLogged, boolean diskFull) {
     static final Attempt REFUSED = new Attempt(null, false, false);
@@ -130,7 +133,8 @@ final class RaftWriter {
       RaftClient remote = group == null ? null : group.find();
       return remote == null ? Attempt.REFUSED : outcomeOf(remote.io().send(message));
     } catch (StateMachineException refused) {
-      // The remote client throws this exception, whereas an in-process reply contains it.
+      // The leader rejected the write because its disk is full. A remote call throws this
+      // rejection, whereas an in-process call returns it in the reply.
       return Attempt.DISK_FULL;
     } catch (IOException | ExecutionException | TimeoutException e) {
       return Attempt.LOST;

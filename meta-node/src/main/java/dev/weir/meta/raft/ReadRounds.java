@@ -6,8 +6,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the read index requests of concurrent reads. At most one round is in progress, and reads
- * that arrive meanwhile share the next round, which starts after they did. Thread-safe.
+ * Lets concurrent reads share one round of polling the Raft group for the read index. At most one
+ * round is in progress. Reads that arrive during a round share the next round, because a read may
+ * use only a round that started after it. Thread-safe.
  */
 final class ReadRounds {
   private final Supplier<OptionalLong> round;
@@ -23,7 +24,7 @@ final class ReadRounds {
     this.round = round;
   }
 
-  /** Returns the result of a round that starts after this call. */
+  /** Returns the read index from a polling round that starts after this call. */
   synchronized CompletableFuture<OptionalLong> join() {
     if (next == null) {
       next = new CompletableFuture<>();

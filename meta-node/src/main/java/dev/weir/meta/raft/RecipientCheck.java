@@ -12,12 +12,12 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Rejects Raft requests that are addressed to another member.
+ * Rejects Raft requests that are addressed to another member, which Ratis 3.3 does not check.
  *
- * <p>A pod that lost its disk returns at its old address with a new ID, and Ratis 3.3 does not
- * check the recipient. The new node would follow the leader in place of the lost member. When the
- * group then removes that member, the heartbeats stop; the node starts an election, finds that it
- * is not a member, and shuts down permanently.
+ * <p>A pod that lost its disk returns at its old address with a new ID. Without this check, the new
+ * node would accept the heartbeats meant for the lost member. Once the group removed that member,
+ * the heartbeats would stop. The new node would then start an election, find that it is not a
+ * member, and shut down permanently.
  *
  * @param self ID of this node
  */

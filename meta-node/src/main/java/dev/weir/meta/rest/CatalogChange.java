@@ -23,7 +23,7 @@ public record CatalogChange(String action, String object) {
   /** Name of the request property in which the endpoint stores the request's changes. */
   public static final String PROPERTY = "weir.catalog.changes";
 
-  /** The action of a commit that only adds or removes snapshots. */
+  /** The audit log action for a commit that only adds or removes snapshots. */
   public static final String WRITE = "write table";
 
   /** Returns the changes made by a successful call. */

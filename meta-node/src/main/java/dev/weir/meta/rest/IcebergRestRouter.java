@@ -41,9 +41,10 @@ public final class IcebergRestRouter {
   private static final String IDEMPOTENCY_KEY_LIFETIME = "PT30M";
 
   /**
-   * How long a request waits for an unreachable object store: less than the read timeout of
-   * clients, which otherwise cannot know whether a commit was applied. Iceberg's Java client sends
-   * a request six times if the 503 has {@code Retry-After}, so it outlasts an outage of about 45 s.
+   * How long a request waits for an unreachable object store. It is shorter than the clients' read
+   * timeout, because a client that times out cannot know whether its commit was applied. Iceberg's
+   * Java client sends a request up to six times if the 503 response has {@code Retry-After}, so the
+   * client survives an outage of about 45 s.
    */
   private static final Duration OUTAGE_WAIT = Duration.ofSeconds(6);
 

@@ -34,7 +34,7 @@ record Paging(String token, int size, boolean unpaged) {
         return Math.min(parsed, CatalogListing.PAGE_MAX);
       }
     } catch (NumberFormatException expected) {
-      // Reported below, like a number that is not positive.
+      // A non-numeric size causes the same error below as a size that is not positive.
     }
     throw new BadRequestException("pageSize must be a positive number, not %s", size);
   }

@@ -166,7 +166,8 @@ final class TableRoutes {
   }
 
   /**
-   * Validates and discards a metrics report. Scans are accounted for by the engine that runs them.
+   * Validates and discards a client's scan metrics report, because the query engine already
+   * measures the scans that it runs.
    */
   static CatalogResponse report(RestCall call) {
     call.body(ReportMetricsRequest.class).validate();

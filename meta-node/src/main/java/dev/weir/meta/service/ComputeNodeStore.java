@@ -37,7 +37,7 @@ public final class ComputeNodeStore {
   /** Maximum number of expired leases deleted per renewal, which keeps log entries small. */
   private static final int SWEPT_MAX = 100;
 
-  /** Compute nodes belong to no tenant. */
+  /** The placeholder tenant for lease writes, because compute nodes belong to no tenant. */
   private static final String NO_TENANT = "";
 
   private static final byte[] FROM_FIRST = {};
@@ -129,7 +129,8 @@ public final class ComputeNodeStore {
 
   private static WeirException renewedConcurrently() {
     return new WeirException(
-        ErrorCode.COMMIT_CONFLICT, "an expired node renewed its lease concurrently");
+        ErrorCode.COMMIT_CONFLICT,
+        "a compute node renewed its expired lease while the lease was being deleted");
   }
 
   private static long ttlMillis(RenewNodeRequest request) {
@@ -160,8 +161,8 @@ public final class ComputeNodeStore {
   }
 
   /**
-   * Sets the nodes of a cluster that are draining and accept no new queries. All other nodes stop
-   * draining.
+   * Marks exactly the given nodes of a cluster as draining, so that they accept no new queries. The
+   * mark is removed from all other nodes of the cluster.
    *
    * @throws WeirException BAD_REQUEST
    */

@@ -16,7 +16,10 @@ final class FormerNames {
 
   private FormerNames() {}
 
-  /** Returns the generation for the next user or role with the name that {@code key} identifies. */
+  /**
+   * Returns the generation that the next user or role with the name in {@code key} gets. The
+   * generation distinguishes successive users or roles of the same name.
+   */
   static int nextGeneration(StateView view, byte[] key) {
     Versioned<byte[]> former = view.find(key);
     return former == null
@@ -24,7 +27,10 @@ final class FormerNames {
         : RecordParser.parse(former.value(), FormerNameRecord.parser()).getGeneration() + 1;
   }
 
-  /** Returns the next generation of every name under the prefix. */
+  /**
+   * Maps each former user or role name under the key prefix to the generation that it gets if it is
+   * reused.
+   */
   static Map<String, Integer> list(StateView view, byte[] prefix) {
     Map<String, Integer> generations = new TreeMap<>();
     for (StateView.Entry entry : view.scan(prefix, new byte[0], NAMES_MAX)) {
@@ -41,8 +47,9 @@ final class FormerNames {
   }
 
   /**
-   * Records removed role members that are not users. Otherwise a report would treat their addresses
-   * as external recipients, which receive the rows of the report's author.
+   * Records the names of members that were removed from a role but never had a user account.
+   * Otherwise a report would treat such an email address as an external recipient, and send it the
+   * rows that the report's author may see.
    */
   static void addRemovedMembers(
       StateView view,

@@ -30,7 +30,8 @@ final class NodeSlots {
       if (isPresumedDead(other, now) && other.getRenewedMillis() < node.getSinceMillis()) {
         vacated.add(other.getSeat());
       } else if (other.getSeat() != node.getSeat() || BY_JOIN_TIME.compare(other, node) < 0) {
-        // Two nodes that joined concurrently may have the same slot. The later one gives it up.
+        // Two nodes that joined concurrently may have the same slot number. The node that joined
+        // later must choose another.
         taken.add(other.getSeat());
       }
     }
@@ -38,8 +39,8 @@ final class NodeSlots {
     if (slot == 0 || taken.contains(slot)) {
       return lowest(taken);
     }
-    // A node that died shortly before this one joined is the node that it replaces, so take over
-    // that slot.
+    // If another node died shortly before this node joined, this node is its replacement. Move to
+    // the dead node's slot if that slot is lower and still free.
     return vacated.stream()
         .filter(candidate -> candidate < slot && !taken.contains(candidate))
         .findFirst()

@@ -67,7 +67,8 @@ public final class PrincipalStore {
         PrincipalRecord.newBuilder()
             .setDisplayName(principal.getDisplayName())
             .setAdmin(principal.getAdmin());
-    // The built-in administrator keeps generation 0: maintenance jobs refer to it by that id.
+    // A new user with a reused name gets the next generation, and thus a new ID. The built-in
+    // administrator always has generation 0, because maintenance jobs refer to its ID.
     if (found != null) {
       record.setGeneration(
           RecordParser.parse(found.value(), PrincipalRecord.parser()).getGeneration());
@@ -110,7 +111,7 @@ public final class PrincipalStore {
               if (access == null || found == null) {
                 throw noPrincipal(tenant, name);
               }
-              // Fail if any token is created or role is joined between this read and the deletion.
+              // Fail if any token or role membership changes between this read and the deletion.
               ConditionalWrite deletion =
                   ConditionalWrite.of(tenant)
                       .changesAccess()

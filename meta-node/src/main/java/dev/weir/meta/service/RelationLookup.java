@@ -81,8 +81,8 @@ public final class RelationLookup {
   }
 
   /**
-   * Returns the policy for a name that is missing or invisible. It reveals only whether the
-   * principal may create it.
+   * Returns the policy to report for a table or view that does not exist or is hidden from the
+   * principal. The policy reveals only whether the principal may create an object of that name.
    */
   private static Policy createOnly(Policy policy) {
     return policy.getPrivilegesList().contains(Privilege.CREATE)

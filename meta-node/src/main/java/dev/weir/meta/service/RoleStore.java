@@ -98,7 +98,10 @@ public final class RoleStore {
     return record.build();
   }
 
-  /** Keeps grants bound to their objects when a client reads a role and writes it back. */
+  /**
+   * Preserves the marker that makes a grant follow its object through renames and drops. Otherwise
+   * a client that reads a role and writes it back would remove the marker.
+   */
   private static RoleRecord keepBindings(RoleRecord before, RoleRecord desired) {
     Set<String> bound =
         before.getGrantsList().stream()

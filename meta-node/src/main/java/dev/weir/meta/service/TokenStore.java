@@ -92,9 +92,9 @@ public final class TokenStore {
   }
 
   /**
-   * Limits a new token to the lifetime of the token that requests it. Tokens that a permanent token
-   * issues to other users are exempt, so that the administrator's token can be replaced without
-   * locking them out.
+   * Links a new token to the token that requested it (its parent), so that it expires no later than
+   * the parent and is revoked with it. A token that a non-expiring parent issues to another user is
+   * not linked. The administrator's token can thus be replaced without locking out other users.
    */
   private TokenRecord withParent(
       TokenRecord token, CreateTokenRequest request, ConditionalWrite write) {
@@ -194,10 +194,10 @@ public final class TokenStore {
   }
 
   /**
-   * Revokes a token and its descendants.
+   * Revokes a token and all tokens that were issued with it, directly or indirectly.
    *
-   * @param callerTokenId the caller's token, which is spared if it is a descendant, so that a token
-   *     can replace its parent
+   * @param callerTokenId the caller's own token; it stays valid even if it was issued with the
+   *     revoked token, so that a new token can replace its parent
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public void revokeToken(String tenant, String tokenId, String callerTokenId) {
@@ -213,7 +213,8 @@ public final class TokenStore {
                                 ErrorCode.RESOURCE_NOT_FOUND,
                                 "token '" + tokenId + "' does not exist");
                           }
-                          // Fail if a child token is created between this read and the write.
+                          // Make the revocation fail if another token is issued between this read
+                          // and the write, because that token could escape the revocation.
                           byte[] version = StateKeys.accessVersion(tenant);
                           ConditionalWrite write =
                               WriteConflictException.requireUnchanged(
@@ -233,7 +234,7 @@ public final class TokenStore {
                     .commit(log));
   }
 
-  /** Adds the revocation of a user's tokens and their descendants to a write. */
+  /** Extends {@code write} to revoke a user's tokens and all tokens that were issued with them. */
   static void revokeAll(StateView view, String tenant, String principal, ConditionalWrite write) {
     revoke(view, tenant, token -> token.record().getPrincipal().equals(principal), write, "", "");
   }

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class WriteConflictException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** The limit can be high, because each failed attempt means that another write succeeded. */
+  /**
+   * Maximum number of attempts. It can be high, because each failed attempt means that another
+   * write succeeded, so the system as a whole makes progress.
+   */
   private static final int ATTEMPTS_MAX = 200;
 
   WriteConflictException() {
@@ -29,7 +32,7 @@ final class WriteConflictException extends RuntimeException {
       try {
         return attempt.get();
       } catch (WriteConflictException expected) {
-        // Read the record again.
+        // A concurrent write changed the record. The next attempt reads it again.
       }
     }
     throw new WeirException(

@@ -38,7 +38,8 @@ public final class StateKeys {
   }
 
   /**
-   * Returns the key that every catalog write updates. Its change index is the catalog's version.
+   * Returns the key that every catalog write updates. The index of the log entry that last changed
+   * this key serves as the catalog's version.
    */
   public static byte[] catalogVersion(String tenant) {
     return key(tenant, CATALOG);
@@ -216,8 +217,9 @@ public final class StateKeys {
   }
 
   /**
-   * Returns whether a key is included in a backup: tenant data, token hashes and the applied
-   * position are, but other global keys such as nodes, drains and requests are not.
+   * Returns whether a key is included in a backup. Tenant data, token hashes and the applied log
+   * position are included. Other global keys, such as compute node leases, draining nodes and
+   * request IDs, are not.
    */
   public static boolean isBackedUp(byte[] key) {
     return key[0] != 0 || key[1] == APPLIED[1] || key[1] == 'h';

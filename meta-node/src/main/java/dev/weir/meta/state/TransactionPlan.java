@@ -19,14 +19,18 @@ import org.jspecify.annotations.Nullable;
  * @param changes the writes in order; empty unless the outcome is COMMITTED
  */
 record TransactionPlan(Outcome outcome, List<Change> changes) {
-  /** How long request IDs are retained for deduplication, measured by the proposers' clocks. */
+  /**
+   * How long request IDs are retained for deduplication. Time is measured by the timestamps in the
+   * transactions, so that every node computes the same result.
+   */
   static final long REQUEST_LIFETIME_MILLIS = 30 * 60_000;
 
   /** Maximum number of log entries for which a request ID is retained. */
   static final long REQUEST_WINDOW_ENTRIES = 100_000;
 
   /**
-   * Old request IDs evicted per transaction. More than one, so that eviction outpaces insertion.
+   * Maximum number of old request IDs that each transaction deletes. It is more than one, so that
+   * IDs are deleted faster than they are added.
    */
   private static final int EVICTIONS_PER_TRANSACTION = 4;
 
@@ -81,7 +85,8 @@ record TransactionPlan(Outcome outcome, List<Change> changes) {
         yield found != null && found.changedAt() == condition.getChangedAt();
       }
       case PREFIX_ABSENT -> state.scan(key, FROM_FIRST, 1).isEmpty();
-      // An unknown condition from a later release cannot be evaluated, so it fails.
+      // A precondition of an unknown type comes from a later release and cannot be evaluated, so
+      // treat it as not met.
       case CHECK_NOT_SET -> false;
     };
   }

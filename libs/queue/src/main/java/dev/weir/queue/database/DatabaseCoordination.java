@@ -12,8 +12,9 @@ import dev.weir.queue.Topics;
 /** Implements jobs, locks and messages on the metadata DB. Closing it leaves the database open. */
 public final class DatabaseCoordination implements Coordination {
   /**
-   * Lock lease as a multiple of the claim lease. A longer lease needs fewer writes, and the work
-   * under a lock can tolerate slower takeover.
+   * Duration of a lock's lease, as a multiple of the lease of a job claim. A longer lease needs
+   * fewer renewal writes, and it is acceptable that another process takes over an abandoned lock
+   * later.
    */
   private static final int LOCK_LEASES = 3;
 
@@ -26,7 +27,7 @@ public final class DatabaseCoordination implements Coordination {
   }
 
   /**
-   * Creates the coordination.
+   * Creates the job queue, locks and topics on the given database.
    *
    * @param listeners the subscribers in this process
    */

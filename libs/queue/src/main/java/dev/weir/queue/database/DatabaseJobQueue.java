@@ -44,7 +44,10 @@ final class DatabaseJobQueue implements JobQueue, AutoCloseable {
   /** Topic that announces new jobs, so that workers need not poll frequently. */
   private static final String TOPIC = "jobs";
 
-  /** Polling interval, for jobs that become due and jobs whose workers were lost. */
+  /**
+   * Interval at which waiting workers poll. Polling finds the jobs that no message announces:
+   * delayed jobs that become due, and jobs whose workers were lost.
+   */
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
@@ -147,8 +150,9 @@ final class DatabaseJobQueue implements JobQueue, AutoCloseable {
   }
 
   /**
-   * Returns a new job's round-robin position: after the principal's last queued job, and not before
-   * the first due job. A principal with a thousand jobs and one with two therefore alternate.
+   * Returns a new job's position in the round-robin order across users. The job goes after the same
+   * user's last queued job, but never before the first job that is due. The jobs of two users
+   * therefore alternate, even if one user has queued a thousand and the other only two.
    */
   private static long turn(Connection connection, NewJob job, long now) throws SQLException {
     long first =

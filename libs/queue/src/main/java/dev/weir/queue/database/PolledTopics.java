@@ -28,7 +28,9 @@ final class PolledTopics implements Topics, AutoCloseable {
   /** One in this many messages triggers the deletion of expired messages. */
   private static final int SWEEP_EVERY = 100;
 
-  /** The key of an advisory lock: "weir" in ASCII. */
+  /**
+   * Key of the PostgreSQL advisory lock that serializes publishers. The value is "weir" in ASCII.
+   */
   private static final long PUBLISH_LOCK = 0x77656972L;
 
   private final MetadataDatabase database;
@@ -55,11 +57,12 @@ final class PolledTopics implements Topics, AutoCloseable {
 
   private static long insert(Connection connection, String topic, String message)
       throws SQLException {
-    // Messages need not survive a crash, and a synchronous commit would flush while holding the
-    // lock.
+    // Commit asynchronously. Messages need not survive a crash, and a synchronous commit would hold
+    // the publish lock during the disk flush.
     JdbcStatements.update(connection, "SET LOCAL synchronous_commit = off");
     long now = JdbcStatements.now(connection);
-    // Ids must become visible in order, or a reader would skip a message that commits late.
+    // Serialize publishers, so that message IDs become visible in order. Otherwise a reader could
+    // skip a message with a lower ID that commits late.
     JdbcStatements.list(connection, "SELECT pg_advisory_xact_lock(?)", row -> true, PUBLISH_LOCK);
     long id =
         JdbcStatements.find(
@@ -88,7 +91,8 @@ final class PolledTopics implements Topics, AutoCloseable {
     while (!isClosedWithin(delivered == BATCH_MAX ? 0 : POLL_MILLIS)) {
       try {
         if (failed) {
-          // After a crash or failover the newest ids may be gone, and be assigned again.
+          // Move the read position back if necessary: after a database crash or failover, the
+          // newest messages may be lost and their IDs reused.
           position = Math.min(position, database.transact(PolledTopics::lastId));
         }
         delivered = deliver();

@@ -78,7 +78,7 @@ final class PostgresTopics implements Topics, AutoCloseable {
         while (closed.getCount() > 0) {
           deliver(postgres.getNotifications(WAIT_MILLIS));
         }
-        // The connection returns to the pool and will be reused.
+        // Stop listening, because the connection returns to the pool and will be reused.
         statement.execute("UNLISTEN " + CHANNEL);
       } catch (SQLException | WeirException e) {
         if (!failing) {

@@ -63,14 +63,17 @@ final class RedisClients {
                       .useClusterServers()
                       .addNodeAddress(nodes)
                       .setScanInterval(TOPOLOGY_SCAN_MILLIS)
-                      // All keys of a warehouse are in one slot.
+                      // Do not require all Redis Cluster hash slots to be available, because all
+                      // keys of a warehouse are in one hash slot.
                       .setCheckSlotsCoverage(false));
         };
     connections.setConnectTimeout(TIMEOUT_MILLIS);
     connections.setTimeout(TIMEOUT_MILLIS);
-    // Only a failed ping closes a connection whose peer drops packets; the default is 30 s.
+    // Ping more often than the default of every 30 s. If the server silently drops packets, only a
+    // failed ping closes the connection.
     connections.setPingConnectionInterval(TIMEOUT_MILLIS);
-    // A command that is sent twice could run twice: the caller decides whether to repeat it.
+    // Disable automatic retries, because a resent command could run twice. The caller decides
+    // whether to repeat a command.
     connections.setRetryAttempts(0);
     return client;
   }

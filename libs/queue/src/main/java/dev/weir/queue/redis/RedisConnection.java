@@ -21,8 +21,8 @@ final class RedisConnection implements AutoCloseable {
   private static final long RECONNECT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * Overall response timeout, longer than all of Redisson's own. Redisson sometimes never completes
-   * a command whose cluster node has just died.
+   * Overall timeout of a response, longer than any of Redisson's own timeouts. It is needed because
+   * Redisson sometimes never completes a command whose cluster node has just died.
    */
   private static final long RESPONSE_SECONDS_MAX = 8;
 
@@ -88,9 +88,9 @@ final class RedisConnection implements AutoCloseable {
   }
 
   /**
-   * Connects, and discards the client if its first connection fails. Redisson would otherwise keep
-   * the master that Sentinel named at that time, and not watch for a failover until it has reached
-   * that master.
+   * Connects to Redis, and discards the client if its first connection fails. Otherwise Redisson
+   * would keep trying the master that Sentinel reported at that time, because it watches for
+   * failovers only after a successful connection.
    */
   private synchronized RedissonClient connect() {
     RedissonClient connected = client;

@@ -25,8 +25,8 @@ public final class RedisCoordination implements Coordination {
   private static final Logger LOG = LoggerFactory.getLogger(RedisCoordination.class);
 
   /**
-   * Lock lease as a multiple of the claim lease. The work under a lock can tolerate slower
-   * takeover.
+   * Duration of a lock's lease, as a multiple of the lease of a job claim. It is acceptable that
+   * another process takes over an abandoned lock later than an abandoned job.
    */
   private static final int LOCK_LEASES = 3;
 
@@ -65,7 +65,8 @@ public final class RedisCoordination implements Coordination {
   private boolean checkHealth() {
     BackendStatus now;
     boolean acceptsJobs = false;
-    // Subscribe first: messages also work on a Redis that is full.
+    // Subscribe before the health check, because messaging still works when the check fails on a
+    // Redis that is out of memory.
     WeirException notSubscribed = subscribe();
     try {
       now = health.check();

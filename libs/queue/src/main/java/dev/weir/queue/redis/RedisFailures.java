@@ -16,7 +16,10 @@ final class RedisFailures {
   static final String CLUSTER_NODE =
       "is a node of a Redis Cluster: use a redis+cluster:// URL, so that Weir follows its slots";
 
-  /** Redisson appends this, and then the command with its arguments, to the server's reply. */
+  /**
+   * Marks the end of the server's reply in a Redisson error message. The command and its arguments
+   * follow this marker.
+   */
   private static final String REPLY_END = ". channel: ";
 
   private RedisFailures() {}

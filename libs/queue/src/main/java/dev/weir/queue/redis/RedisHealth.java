@@ -54,7 +54,9 @@ final class RedisHealth {
     }
     Map<String, String> info = fields(probe.get(1));
     if (config.servers().topology() == Topology.SINGLE && "1".equals(info.get("cluster_enabled"))) {
-      // This node happens to own the slot, but only until the next failover or resharding.
+      // The URL names a single server, but the server is a Redis Cluster node. The probe succeeded
+      // only because the node currently owns the hash slot of Weir's keys, which a failover or
+      // resharding can change.
       return unhealthy(RedisFailures.CLUSTER_NODE);
     }
     String problems = info.isEmpty() ? "" : RedisSettings.problems(info, findAppendFsync());
@@ -85,8 +87,8 @@ final class RedisHealth {
   }
 
   /**
-   * Returns the master to run CONFIG on, which scripts cannot do. In a cluster any master will do,
-   * since nodes share their settings.
+   * Returns a master on which to run the CONFIG command, which Lua scripts are not allowed to call.
+   * In a Redis Cluster any master will do, because all nodes have the same settings.
    */
   private RedisNodeAsync master(RedissonClient client) {
     return switch (config.servers().topology()) {

@@ -40,7 +40,10 @@ final class RedisJobQueue implements JobQueue, AutoCloseable {
   /** Topic on which the script announces new jobs. */
   private static final String TOPIC = "jobs";
 
-  /** Polling interval, for jobs that become due and jobs whose workers were lost. */
+  /**
+   * Interval at which waiting workers poll. Polling finds the jobs that no message announces:
+   * delayed jobs that become due, and jobs whose workers were lost.
+   */
   private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** On average, one in this many submissions deletes expired jobs. */
@@ -73,8 +76,9 @@ final class RedisJobQueue implements JobQueue, AutoCloseable {
   }
 
   /**
-   * Runs a worker's call and records outages. These calls succeed even at maxmemory, so a failure
-   * means that claims cannot be renewed.
+   * Runs a script operation for a worker, and records a failure as a Redis outage. These operations
+   * succeed even when Redis has reached maxmemory, so a failure means that workers cannot renew
+   * their claims either.
    */
   private List<String> callObserved(String name, Object... arguments) {
     return grace.observe(() -> call(name, arguments));
@@ -112,7 +116,7 @@ final class RedisJobQueue implements JobQueue, AutoCloseable {
         limits.requireCapacity(
             job.principal(), Long.parseLong(reply.get(1)), Long.parseLong(reply.get(2)));
         throw new IllegalStateException(
-            "the script reported a full queue, but no limit is exceeded");
+            "the Redis job script reported a full queue, but no queue limit is exceeded");
       }
       default -> StoredJob.read(reply.get(1));
     };

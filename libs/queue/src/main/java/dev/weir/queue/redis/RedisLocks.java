@@ -6,7 +6,8 @@ import java.util.UUID;
 
 /** Implements locks as Redis keys with an expiry. Thread-safe. */
 final class RedisLocks implements Locks {
-  // The initial DEL lets the script run at maxmemory, as in jobs.lua.
+  // The script first deletes a nonexistent key, so that it also runs when Redis has reached
+  // maxmemory. Redis then rejects a script only if its first write can allocate memory.
   private static final String TAKE =
       "redis.call('DEL', KEYS[1] .. 'none')"
           + " return {redis.call('SET', KEYS[1] .. 'lock:' .. ARGV[1], ARGV[2], 'NX', 'PX', ARGV[3])"

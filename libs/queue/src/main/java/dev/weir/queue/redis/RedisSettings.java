@@ -31,7 +31,8 @@ final class RedisSettings {
                 + "appendfsync to always if that matters.");
       }
     }
-    // The volatile policies evict only keys that expire, and jobs do not.
+    // The volatile-* eviction policies are safe: they evict only keys with an expiry, and job keys
+    // have none.
     String policy = info.getOrDefault("maxmemory_policy", "");
     if (policy.startsWith("allkeys")) {
       problems.add(
