@@ -33,8 +33,8 @@ class ExamplesTest {
     for (Path file : files) {
       String text = Files.readString(file);
       if (!WEIR.matcher(text).find()) {
-        // A third-party resource, such as Flux's. ExamplesIT in the operator module validates it
-        // against that tool's schema.
+        // Skip third-party resources, such as those of Flux. ExamplesIT in the operator module
+        // validates them against their own schemas.
         continue;
       }
       for (ParsedResource parsed :

@@ -29,7 +29,7 @@ class KillNineIT {
   }
 
   private void killAndRead(int kills) throws Exception {
-    // Given a process that commits, killed with SIGKILL
+    // Given a process that commits continuously and is killed with SIGKILL
     TreeSet<Integer> acknowledged = new TreeSet<>();
     for (int kill = 1; kill <= kills; kill++) {
       int first = acknowledged.isEmpty() ? 1 : acknowledged.last() + 1000;

@@ -83,7 +83,8 @@ class CronScheduleTest {
   void shouldRunOnceAtATimeRepeatedByDaylightSaving() {
     assertThat(times("30 2 * * *", "2026-10-25T00:00+02:00", 2))
         .containsExactly("2026-10-25T02:30+02:00", "2026-10-26T02:30+01:00");
-    // Also when starting from the second occurrence of the hour
+    // The same holds when the search starts in the second occurrence of the hour that daylight
+    // saving time repeats
     assertThat(times("30 2 * * *", "2026-10-25T02:10+01:00", 1))
         .containsExactly("2026-10-26T02:30+01:00");
     assertThat(times("0 * * * *", "2026-10-25T01:00+02:00", 3))

@@ -93,8 +93,8 @@ class SchemaShapeTest {
   }
 
   /**
-   * The API server fills in defaults. If a constructor used different defaults, every apply would
-   * cause a write.
+   * The API server fills in the schema's defaults. If a spec's Java constructor used different
+   * defaults, the resource would appear changed and be written on every apply.
    */
   @Test
   void shouldApplyTheSameDefaultsAsTheSchema() throws IOException {

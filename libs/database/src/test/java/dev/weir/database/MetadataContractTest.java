@@ -151,7 +151,7 @@ abstract class MetadataContractTest {
     TableUse first = use(1, Origin.of(Origin.Kind.CONSOLE), List.of("s.a"), List.of());
     TableUse second = use(2, board, List.of("s.a", "s.b"), List.of());
 
-    // When the same log is added twice, as by two web servers
+    // When the same table usage log is added twice, as if two web servers had collected it
     uses.add(new TableUseLog("log", List.of(first)), 0);
     uses.add(new TableUseLog("log", List.of(first)), 0);
     uses.add(new TableUseLog("log", List.of(second)), 1);
@@ -215,7 +215,8 @@ abstract class MetadataContractTest {
                     List.of(Derivation.renamed("s.next", "s.b"))))),
         4);
 
-    // Then the table has the other table's sources, and the view still depends on it
+    // Then the table name has the lineage sources of the renamed table, and the view still depends
+    // on that name
     assertThat(derivations.listSources("default", List.of("s.b", "s.next"), 10))
         .extracting(StoredDerivation::source)
         .containsExactly("s.d");
@@ -445,7 +446,7 @@ abstract class MetadataContractTest {
     assertThat(documents.findProgress("default", "late"))
         .contains(new NotebookDocumentRepository.Progress("one", 2, false));
 
-    // When the notebook is changed outside the document
+    // When the stored notebook is changed directly, not through its collaborative document
     contents().replace(notebook(key, 3), "eve");
     assertThat(documents.findProgress("default", "late").orElseThrow().changed()).isTrue();
     assertThat(documents.mergeExternalChange(written, 3, "eve", new byte[] {4}, new byte[] {5}))

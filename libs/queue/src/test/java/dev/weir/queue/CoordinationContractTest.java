@@ -305,7 +305,8 @@ public abstract class CoordinationContractTest {
     List<String> done = new ArrayList<>();
     concurrently(workers).forEach(done::addAll);
 
-    // Then no job ran twice; a worker that lost the race for all candidates may have stopped early
+    // Then no job ran twice. Some jobs may remain queued, because a worker stops early if other
+    // workers claimed all the jobs that it tried.
     processes.getFirst().list(new JobFilter("default", "ada", JobState.QUEUED, 100));
     for (Optional<Claim> c = claimNow(processes.getFirst());
         c.isPresent();

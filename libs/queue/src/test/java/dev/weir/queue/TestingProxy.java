@@ -14,7 +14,11 @@ public final class TestingProxy implements AutoCloseable {
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final int target;
 
-  /** Odd while traffic is dropped. A connection works only in the epoch in which it was made. */
+  /**
+   * Counts the switches between forwarding and dropping traffic, so it is odd while traffic is
+   * dropped. A connection works only while this counter has the value that it had when the
+   * connection was opened.
+   */
   private volatile int epoch;
 
   public TestingProxy(int target) throws IOException {
@@ -67,8 +71,8 @@ public final class TestingProxy implements AutoCloseable {
   }
 
   /**
-   * Copies one direction of a connection. The server sees a black-holed connection close, so that
-   * it releases its locks as if it had restarted.
+   * Copies one direction of a connection. When traffic is dropped, the server's side of the
+   * connection is closed, so that the server releases its locks as if it had restarted.
    */
   private void copy(Socket from, Socket to, int connectionEpoch, boolean toServer) {
     byte[] buffer = new byte[8192];

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests commits whose response is lost together with the leader. The write is resent and found to
- * be already applied, so its files are in use and must not be deleted.
+ * Tests commits whose response is lost because the Raft leader fails. The write is resent and found
+ * to be already applied, so its files are in use and must not be deleted.
  */
 class LostCommitResponseIT {
   private static final Namespace NAMESPACE = Namespace.of("default");
@@ -102,7 +102,10 @@ class LostCommitResponseIT {
     };
   }
 
-  /** Returns a log that accepts a write although the state's disk has failed. */
+  /**
+   * Returns a Raft log that accepts a write but cannot apply it, as if the disk of the state store
+   * had failed.
+   */
   private MetaLog withoutState() {
     return new MetaLog() {
       @Override

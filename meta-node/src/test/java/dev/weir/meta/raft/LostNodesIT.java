@@ -28,7 +28,7 @@ class LostNodesIT {
   void shouldNeitherLoseNorDuplicateCommitsWhenNodesFail() throws Exception {
     try (TestingGroup group = TestingGroup.start(folder, SNAPSHOT_EVERY_ENTRIES, TIMEOUT_MILLIS);
         RacingWriters writers = new RacingWriters(group, WRITERS, POINTERS)) {
-      // Given writers that race for the same pointers
+      // Given writers that compete to update the same keys
       writers.awaitMore(2_500);
 
       // When the leader stops and restarts
@@ -43,7 +43,8 @@ class LostNodesIT {
       group.stop(follower);
       group.wipe(follower);
       writers.awaitMore(500);
-      // The follower needs a snapshot only once no other node has the whole log.
+      // Wait until the other nodes have purged the start of their logs, so that the follower must
+      // recover from a snapshot.
       TestingGroup.await(() -> othersHavePurged(group, follower));
       group.start(follower);
       writers.awaitMore(2_000);
@@ -80,8 +81,9 @@ class LostNodesIT {
   }
 
   /**
-   * Returns the first index of a node's log, which is above 0 if it received a snapshot. Empty
-   * while the node has no log, as just after a snapshot, or while segment files are being replaced.
+   * Returns the first index of a node's log, which is above 0 if the node received a snapshot.
+   * Returns empty if the node has no log yet, as just after a snapshot, or if its segment files are
+   * being replaced.
    */
   private static OptionalLong firstLogEntry(Path dataFolder) {
     try (Stream<Path> walk = Files.walk(dataFolder)) {

@@ -87,7 +87,10 @@ class MembershipChangerIT {
                 .allMatch(i -> group.node(i).orElseThrow().status().peerIds().size() == size));
   }
 
-  /** Requests the change on a departing node, to show that any node accepts it. */
+  /**
+   * Shrinks the group. The request is sent to a node that is being removed, to show that any node
+   * accepts a membership change.
+   */
   private static void shrink(TestingGroup group, int size) {
     int before = group.node(0).orElseThrow().status().peerIds().size();
     group.node(size).orElseThrow().changeMembers(group.first(before), TIMEOUT_MILLIS);
@@ -147,7 +150,8 @@ class MembershipChangerIT {
   @Test
   void shouldAddANewNodeAtTheAddressOfALostMember() {
     try (TestingGroup group = TestingGroup.startOne(folder, 3, SNAPSHOT_EVERY_ENTRIES, 3_000)) {
-      // Given a new node that gets the heartbeats for a lost member
+      // Given a new node at the address of a lost member, to which the leader still sends that
+      // member's heartbeats
       grow(group, 3);
       group.replace(2);
       RaftNode replacement = group.node(2).orElseThrow();

@@ -25,9 +25,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Writers that race to advance a few pointers through any available node until they are stopped.
- * Each commit updates the pointer conditionally and records its writer, so that every acknowledged
- * version can be verified afterwards.
+ * Concurrent writers that compete to increment a few version counters (pointers), through any
+ * available node, until they are stopped. Each commit is a compare-and-set that also records its
+ * writer, so that every acknowledged version can be verified afterwards.
  */
 final class RacingWriters implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -54,7 +54,10 @@ final class RacingWriters implements AutoCloseable {
     }
   }
 
-  /** Waits for {@code more} additional versions, for as long as any progress is made. */
+  /**
+   * Waits until {@code more} additional versions are committed. Keeps waiting as long as the
+   * writers make progress.
+   */
   void awaitMore(int more) {
     int desired = acknowledged.get() + more;
     for (int seen = acknowledged.get(); seen < desired; seen = acknowledged.get()) {
@@ -159,7 +162,8 @@ final class RacingWriters implements AutoCloseable {
   }
 
   /**
-   * Asserts that each version has one winner, and that every acknowledged version is on every node.
+   * Asserts that no version was acknowledged to two writers, and that every acknowledged version is
+   * stored on every node.
    */
   void assertNothingLostOrDoubled() {
     assertThat(doubled).isEmpty();

@@ -82,7 +82,7 @@ class RaftGroupIT {
     write(node, "value");
     long term = node.status().term();
 
-    // One attempt is enough, unless the machine is busy.
+    // Retry the leadership transfer, because the first attempt can time out on a busy machine.
     TestingGroup.await(node::transferLeadership);
 
     assertThat(node.status().term()).isGreaterThan(term);

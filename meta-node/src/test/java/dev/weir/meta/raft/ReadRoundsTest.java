@@ -14,7 +14,7 @@ class ReadRoundsTest {
 
   @Test
   void shouldShareOnlyARoundThatBeginsLater() {
-    // Given a first round in progress
+    // Given that a first round of polling for the read index is in progress
     AtomicLong begun = new AtomicLong();
     Semaphore started = new Semaphore(0);
     Semaphore responded = new Semaphore(0);
@@ -34,7 +34,7 @@ class ReadRoundsTest {
     CompletableFuture<OptionalLong> third = rounds.join();
     responded.release(3);
 
-    // Then they share the next round
+    // Then both reads share the next polling round
     assertThat(first.join()).hasValue(1);
     assertThat(second.join()).hasValue(2);
     assertThat(third.join()).hasValue(2);

@@ -178,8 +178,8 @@ class ComputeNodeStoreIT {
     renew("b", "new", 10_000);
 
     assertThat(writes).hasValue(21);
-    // Turning the clock back reveals the leases that are still stored: only those that were not
-    // swept.
+    // Turn the clock back, so that every lease that is still stored is listed again. This shows
+    // which expired leases were deleted.
     advanceClock(-1_000);
     assertThat(ids("a")).isEmpty();
     assertThat(ids("b")).containsExactly("new");

@@ -239,7 +239,7 @@ class MetaServiceIT {
     assertThat(before.getRelations(1).getPolicy().getPrivilegesList()).isEmpty();
     assertThat(before.getRelations(1).getPolicy().getHash()).isNotEmpty();
 
-    // And the hash changes with the policy, and the version with the write
+    // And the policy hash changes when the policy does, and the version changes with the write
     putRole("us-" + ada, select("default", ""));
     ResolveResponse after = resolve("orders", "none");
     assertThat(after.getRelations(0).getPolicy().getRowFiltersList()).isEmpty();

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 class TroubleshootingPageTest {
   private static final Path PAGE = Path.of("../../docs/operating/troubleshooting.md");
 
-  /** A row with a code, an HTTP status, a cause and an action. */
+  /**
+   * Matches a row of the troubleshooting page's table: an error code, an HTTP status, a cause and
+   * an action.
+   */
   private static final Pattern ROW =
       Pattern.compile("\\| `([A-Z_]+)` \\| (\\d+) \\| [^|]+ \\| [^|]+ \\|");
 

@@ -34,8 +34,8 @@ class SqlScriptTest {
   }
 
   /**
-   * The console's tests read the same file, so that the console and the CLI split scripts
-   * identically.
+   * Loads the test cases from a file that the web console's tests also read, so that the console
+   * and the CLI split scripts identically.
    */
   static String[] singleStatements() throws IOException {
     Path file = Path.of("../../web/ui/src/features/console/singleStatements.json");

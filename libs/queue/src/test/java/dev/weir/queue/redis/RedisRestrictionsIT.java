@@ -60,7 +60,7 @@ class RedisRestrictionsIT extends RedisDeploymentTest {
   @Test
   @Tag("long")
   void shouldRunJobsButReportAUserWithoutChannels() throws Exception {
-    // Given a Redis 7 user, which has no channels by default
+    // Given a Redis 7 ACL user, who by default may not use any pub/sub channel
     TestingRedis server = startInstalled();
     server.require("ACL SETUSER weir on >PASSWORD ~* +@all");
     Coordination coordination = open(server.config().withOverrides("weir", "PASSWORD", null, ""));
@@ -72,7 +72,7 @@ class RedisRestrictionsIT extends RedisDeploymentTest {
     assertThat(claim(coordination.jobs()).job().id()).isEqualTo(id);
     awaitUnhealthy(coordination, "&{weir}:*");
 
-    // And it recovers when the channels are granted
+    // And the client recovers when the user is granted access to the channels
     server.require("ACL SETUSER weir &{weir}:*");
     assertWorks(coordination);
   }

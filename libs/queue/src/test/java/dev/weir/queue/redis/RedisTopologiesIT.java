@@ -55,7 +55,8 @@ class RedisTopologiesIT extends RedisDeploymentTest {
       node.require(RedisAclIT.documentedRules() + " +cluster|nodes");
     }
 
-    // Then the seed need not own the slot, and the documented ACL suffices
+    // Then the node in the URL need not own the hash slot of Weir's keys, and the documented ACL
+    // rules suffice
     assertWorks(open(RedisConfig.parse("redis+cluster://weir:PASSWORD@127.0.0.1:" + other.port())));
     awaitUnhealthy(open(other.config()), "use a redis+cluster:// URL");
     awaitUnhealthy(open(owner.config()), "use a redis+cluster:// URL");
@@ -64,7 +65,8 @@ class RedisTopologiesIT extends RedisDeploymentTest {
   @Test
   @Tag("long")
   void shouldFollowAClusterFailover() throws Exception {
-    // Given three masters, which is the smallest quorum, and a replica of the slot's owner
+    // Given three masters, the minimum for a failover vote, and a replica of the master that holds
+    // Weir's keys
     TestingRedis owner = startNode();
     TestingRedis other = startNode();
     TestingRedis third = startNode();
@@ -84,7 +86,7 @@ class RedisTopologiesIT extends RedisDeploymentTest {
       Coordination coordination, TestingRedis master, TestingRedis replica) throws Exception {
     assertWorks(coordination);
     String id = coordination.jobs().submit(job()).id();
-    // Replication is asynchronous.
+    // Wait until the replica has all of the master's keys, because replication is asynchronous.
     String keys = master.send("DBSIZE");
     until("the replica has the job", () -> replica.send("DBSIZE").equals(keys));
 
@@ -112,8 +114,8 @@ class RedisTopologiesIT extends RedisDeploymentTest {
   }
 
   /**
-   * Forms a cluster. The first node owns only the warehouse's slot; a third node gets slot 0, and a
-   * fourth none.
+   * Forms a Redis Cluster. The first node owns only the hash slot that holds the warehouse's keys.
+   * A third node, if given, owns hash slot 0, and a fourth node owns no slots.
    */
   private static void formCluster(TestingRedis... nodes) {
     int slot = Integer.parseInt(nodes[0].send("CLUSTER KEYSLOT weir").substring(1));
