@@ -14,9 +14,9 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * An in-memory cache of parsed content of one kind. Changes made by this process are visible
- * immediately. Changes made by other web servers are visible after {@code recheckMillis}, when the
- * stored version is checked again. Thread-safe.
+ * An in-memory cache of parsed dashboards, notebooks or reports; each instance holds one kind.
+ * Changes made by this process are visible immediately. Changes made by other web servers are
+ * visible after {@code recheckMillis}, when the stored version is checked again. Thread-safe.
  *
  * @param <T> the parsed form of the resource
  */
@@ -90,7 +90,7 @@ public final class ContentCache<T> {
     return loaded;
   }
 
-  /** Invalidates an object that this process has just changed. */
+  /** Removes a dashboard, notebook or report from the cache after this process has changed it. */
   public void invalidate(ContentKey key) {
     objects.invalidate(key);
     lists.invalidate(key.tenant());

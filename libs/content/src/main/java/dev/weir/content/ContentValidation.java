@@ -37,7 +37,7 @@ public record ContentValidation(
             .toList());
   }
 
-  /** Creates a result for an object that all users may view. */
+  /** Creates a validation result for a resource that all users may view. */
   public ContentValidation(
       String title,
       @Nullable String folder,

@@ -27,7 +27,8 @@ import java.util.OptionalLong;
  */
 public final class ContentWriter {
   /**
-   * Maximum number of attempts for an unconditional write that conflicts with concurrent writes.
+   * Maximum number of attempts for a write that specifies no expected version. Such a write is
+   * retried when it conflicts with a concurrent write.
    */
   private static final int ATTEMPTS_MAX = 20;
 
@@ -95,7 +96,7 @@ public final class ContentWriter {
   }
 
   /**
-   * Deletes an object.
+   * Deletes a dashboard, notebook or report.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -119,7 +120,8 @@ public final class ContentWriter {
           ErrorCode.PERMISSION_DENIED,
           "The " + summary.key().kind().label() + " is not shared with you.",
           recreated
-              ? "It was shared with an earlier role of the same name as yours. Ask "
+              ? "It was shared with a deleted role that had the same name as your role. "
+                  + "Ask "
                   + summary.owner()
                   + " to remove the role and add it again."
               : "Ask its owner, " + summary.owner() + ", or an administrator for access.");

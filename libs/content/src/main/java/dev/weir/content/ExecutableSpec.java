@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /**
- * Compares the fields of a resource that determine what it executes, when, and for whom. Only
- * changing these fields makes a user the author: an owner who renames or unshares a notebook must
- * not thereby grant it their privileges. Pure functions.
+ * Compares the executable fields of two versions of a resource: the fields that determine what it
+ * runs, when, and for whom. Pure functions.
+ *
+ * <p>A scheduled notebook or report runs with the privileges of its author, and a user becomes the
+ * author only by changing an executable field. Otherwise an owner who merely renames a notebook
+ * would make another user's SQL run with the owner's privileges.
  */
 final class ExecutableSpec {
   private static final List<String> PRESENTATION =
@@ -22,7 +25,8 @@ final class ExecutableSpec {
   }
 
   private static JsonNode of(ObjectNode document) {
-    // Parse again because equal numbers of different Java types do not compare as equal.
+    // Serialize and reparse the spec to normalize its numbers: Jackson treats an int node and a
+    // long node with the same value as unequal.
     ObjectNode spec = ResourceDocument.read(document.path("spec").toString()).remove(PRESENTATION);
     if (spec.remove("cells") instanceof ArrayNode cells) {
       ArrayNode statements = spec.putArray("cells");

@@ -7,7 +7,7 @@ public final class ObjectLabel {
   private ObjectLabel() {}
 
   /**
-   * Returns the label of an object.
+   * Returns the name under which a dashboard, notebook or report appears in the audit log.
    *
    * @param slug the slug of an existing object
    */

@@ -35,12 +35,15 @@ public record Slug(String namespace, String name) {
     return slug;
   }
 
-  /** Returns the form used in URLs. */
+  /** Returns the slug as it appears in URLs. */
   public String text() {
     return namespace.equals(ApiGroup.DEFAULT_NAMESPACE) ? name : namespace + SEPARATOR + name;
   }
 
-  /** Returns the form used in messages and query origins, {@code namespace/name}. */
+  /**
+   * Returns the slug as {@code namespace/name}, the form used in messages and to identify the
+   * origin of a query.
+   */
   public String label() {
     return namespace + "/" + name;
   }

@@ -1,4 +1,7 @@
-/** Reads, caches and stores dashboards, notebooks and reports, for web and worker. */
+/**
+ * Reads, caches and stores dashboards, notebooks and reports. Shared by the web and worker
+ * components.
+ */
 @NullMarked
 package dev.weir.content;
 

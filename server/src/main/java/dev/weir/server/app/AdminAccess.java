@@ -25,8 +25,8 @@ final class AdminAccess {
   private AdminAccess() {}
 
   /**
-   * Returns a valid administrator's token: the stored token if meta accepts it, otherwise a new one
-   * that replaces it.
+   * Returns a valid administrator token. This is the token stored in the data directory if the meta
+   * service accepts it; otherwise a new token is created and stored in its place.
    */
   static String ensure(
       DataDirectory folder, MetaServiceBlockingStub meta, Caller admin, String token) {

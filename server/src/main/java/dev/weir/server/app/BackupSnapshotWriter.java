@@ -76,7 +76,7 @@ final class BackupSnapshotWriter {
       zip.putNextEntry(new ZipEntry(relative(folder, file)));
       in.transferTo(zip);
     } catch (NoSuchFileException removed) {
-      // The resource was deleted concurrently.
+      // The file was deleted after the directory was listed, so leave it out of the backup.
       return;
     }
   }

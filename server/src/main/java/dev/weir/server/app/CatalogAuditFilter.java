@@ -14,12 +14,13 @@ import jakarta.ws.rs.ext.Provider;
 import java.util.List;
 
 /**
- * Records the changes that clients make through Iceberg REST in the audit log. Commits of Weir's
- * own components are left out: they are audited as the statements of their users.
+ * Records in the audit log the changes that clients make through the Iceberg REST API. Commits by
+ * Weir's own components are skipped, because the SQL statements that caused them are already
+ * audited.
  */
 @Provider
 public class CatalogAuditFilter implements ContainerResponseFilter {
-  // Filters are created before the components start.
+  // Resolved lazily because JAX-RS filters are created before Weir's components start.
   private final Instance<AuditLog> audit;
   private final Instance<ServerSettings> settings;
 
@@ -39,7 +40,8 @@ public class CatalogAuditFilter implements ContainerResponseFilter {
     for (Object each : changes) {
       CatalogChange change = (CatalogChange) each;
       if (change.action().equals(CatalogChange.WRITE)) {
-        // A streaming writer must not push other entries out of the log.
+        // Deduplicate the entry, so that the frequent commits of a streaming writer do not push
+        // other entries out of the audit log.
         audit.get().recordOnce(caller, change.action(), change.object(), AuditLog.OK);
       } else {
         audit.get().record(caller, change.action(), change.object(), AuditLog.OK);

@@ -38,18 +38,19 @@ public class ComponentHealth {
     this.components = components;
     this.web = web;
     if (web != null) {
-      // The container disposes of beans in no defined order.
+      // Close the web component before the metadata DB that it uses. The CDI container disposes of
+      // beans in no defined order.
       components.metadata().addDependent(web);
     }
   }
 
   /**
-   * Forces creation of this bean, and thus the components, before HTTP opens. Otherwise the first
-   * probe would create them on an event loop, blocking it on the metadata DB. A component failure
-   * aborts startup.
+   * Makes CDI create this bean, and thereby start the components, before the HTTP port opens.
+   * Otherwise the first health probe would start them on an event loop thread and block it while
+   * the metadata DB opens. If a component fails to start, startup is aborted.
    */
   void onStart(@Observes StartupEvent event) {
-    // The constructor does the work.
+    // Intentionally empty: observing the event is enough to create the bean.
   }
 
   /**

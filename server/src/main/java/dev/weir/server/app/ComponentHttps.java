@@ -12,8 +12,8 @@ import java.util.Map;
  */
 final class ComponentHttps {
   /**
-   * The certificate reload interval. A new CA signs nothing for ten minutes, which leaves enough
-   * time to reload.
+   * How often the TLS certificate is reloaded. After a CA rotation, the new CA issues no
+   * certificates for ten minutes, so this interval loads it well before it is used.
    */
   private static final String RELOAD = "60s";
 

@@ -23,8 +23,8 @@ final class EarlyComputeStarter {
 
   /** Starts the node on the calling thread. A failure is reported by {@link #await}. */
   static void begin() {
-    // Quarkus buffers records logged before it is configured and later writes them regardless of
-    // their level.
+    // Set the log level now. Quarkus buffers records that are logged before it is configured and
+    // later writes them all, including debug records.
     Logger.getLogger("").setLevel(Level.INFO);
     POD.run();
   }
@@ -44,7 +44,7 @@ final class EarlyComputeStarter {
       throw new IllegalStateException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while starting", e);
+      throw new IllegalStateException("interrupted while waiting for the compute node to start", e);
     }
   }
 }

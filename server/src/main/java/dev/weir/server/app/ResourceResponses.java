@@ -12,16 +12,20 @@ public final class ResourceResponses {
   private ResourceResponses() {}
 
   /**
-   * @param items the applied resources, in document order
+   * The response to applying resources.
+   *
+   * @param items the applied resources, in the order of the request's documents
    */
   public record AppliedResources(List<AppliedResource> items) {}
 
   /**
+   * The outcome of applying one resource.
+   *
    * @param kind the kind as written in YAML
    * @param namespace the namespace; {@code default} if the document specifies none
    * @param name the name, unique within the kind and namespace
    * @param outcome whether the resource was created, changed or unchanged
-   * @param warnings one warning for each field that this version does not implement
+   * @param warnings one warning for each field that this Weir version does not implement
    */
   public record AppliedResource(
       String kind,
@@ -70,7 +74,10 @@ public final class ResourceResponses {
       StoredResource.Phase phase) {}
 
   /**
-   * @param message describes what happened to the resource and the objects that it created
+   * The response to deleting a resource.
+   *
+   * @param message describes what happened to the resource and to the objects that were created
+   *     from it
    */
   public record DeletedResource(String message) {}
 }

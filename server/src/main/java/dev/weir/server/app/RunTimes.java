@@ -9,8 +9,8 @@ import dev.weir.web.report.ReportService;
 import jakarta.inject.Singleton;
 
 /**
- * Adds the last and next run times to Notebook and Report resources. These times change without a
- * change to the resource.
+ * Adds the last and next run times to the status of Notebook and Report resources. The times are
+ * looked up on each read, because they change even when the resource does not.
  */
 @Singleton
 public class RunTimes {
@@ -23,8 +23,8 @@ public class RunTimes {
   }
 
   /**
-   * Returns a ready Notebook or Report with its current run times, and any other resource
-   * unchanged.
+   * Returns the resource with its current run times if it is a ready Notebook or Report. Returns
+   * any other resource unchanged.
    */
   StoredResource addTo(StoredResource resource, Caller caller) {
     boolean report = resource.key().kind().equals("Report");

@@ -33,7 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The standalone mode assembly: meta, the gateway and compute in one process, on a data directory.
+ * Runs the meta service, the query gateway and the compute engine in one process for standalone
+ * mode, with their state in a data directory.
  */
 public final class StandaloneNode implements ProcessComponents {
   private static final Logger LOG = LoggerFactory.getLogger(StandaloneNode.class);
@@ -61,8 +62,8 @@ public final class StandaloneNode implements ProcessComponents {
     folder.prepare();
     lifecycle.add(DataDirectoryLock.acquire(folder));
     try {
-      // Remove the stale record of a killed process, so that any record from now on belongs to the
-      // lock holder.
+      // Remove any process record left by a killed server. A record that appears after this point
+      // belongs to this process, which holds the data directory's lock.
       ProcessRecord.remove(folder);
       String token = folder.ensureAdminToken();
       this.store =
@@ -73,8 +74,8 @@ public final class StandaloneNode implements ProcessComponents {
                   settings,
                   DatabaseConfig.onDisk(Files.createDirectories(folder.database())),
                   metrics));
-      // Open the database in parallel, since it takes as long as starting meta. A failure is
-      // reported on first use.
+      // Open the metadata DB in the background, because that takes as long as starting the meta
+      // service. If opening fails, the first use of the database reports the error.
       Thread.ofPlatform().daemon().name("open-database").start(metadata::checkDatabase);
       this.meta =
           lifecycle.add(
@@ -86,7 +87,9 @@ public final class StandaloneNode implements ProcessComponents {
                   new MovedPositionDeletes(store, folder.scratch().resolve("moved")));
       if (moved > 0) {
         LOG.info(
-            "relocated {} tables and views that were written under another data directory", moved);
+            "updated the locations of {} tables and views because the data directory "
+                + "was moved or copied",
+            moved);
       }
       this.adminToken = AdminAccess.ensure(folder, meta.service(), SERVICE, token);
       this.gateway =

@@ -38,8 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Completes standalone startup once the components and the HTTP server are up. Starts resource
- * reconciliation, which calls the REST API, or the training run.
+ * Completes startup in standalone mode once the components and the HTTP server are up. Normally it
+ * starts resource reconciliation, which needs the REST API. In a process that only creates the
+ * JVM's AOT cache, it runs the training workload instead.
  */
 @Singleton
 public class StandaloneStartup {
@@ -68,7 +69,8 @@ public class StandaloneStartup {
 
   void onHttp(@ObservesAsync HttpServerStart event) {
     if (settings.role() != Role.ALL) {
-      // A pod is discovered through its Service, and its resources are stored in the API server.
+      // The remaining steps apply only to standalone mode. On Kubernetes, clients find a pod
+      // through its Service, and the API server stores the resources.
       return;
     }
     StandaloneNode node = standaloneNode.get();
@@ -107,7 +109,7 @@ public class StandaloneStartup {
       }
       return true;
     } catch (IOException | RuntimeException e) {
-      LOG.warn("the training run of the pod components did not complete", e);
+      LOG.warn("the AOT cache training run of the pod components did not complete", e);
       return false;
     }
   }

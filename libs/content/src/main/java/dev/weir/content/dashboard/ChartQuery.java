@@ -62,9 +62,9 @@ public final class ChartQuery {
   }
 
   /**
-   * Returns the number of rows to fetch for rendering, as in the web UI. The chart code applies
-   * {@code limit} itself, because it counts bar categories and pie slices, which need the
-   * additional rows.
+   * Returns the number of rows to fetch to render a chart, as in the web UI. This may exceed the
+   * chart's {@code limit}: for bar and pie charts that limit counts categories, not rows, so the
+   * rendering code applies it after the fetch.
    */
   static int rowsToRender(Chart chart) {
     return Math.max(ROWS_DEFAULT, chart.limit() == null ? 0 : chart.limit());

@@ -49,7 +49,8 @@ public final class DashboardChartSource implements ChartSource {
 
   /**
    * Returns the charts of a dashboard with the given filter values; other filters use their
-   * defaults. Relative dates are resolved once, so that the queries, the note and the link agree.
+   * defaults. Relative dates such as {@code today} are resolved once, so that the queries, the
+   * report's filter summary and its link to the dashboard all use the same dates.
    */
   public static ReportCharts charts(
       Caller caller,
@@ -73,7 +74,8 @@ public final class DashboardChartSource implements ChartSource {
         notes.add(
             Objects.requireNonNullElse(filter.title(), filter.name()) + ": " + text(filter, value));
       } else if (requested.containsKey(filter.name())) {
-        // An empty value overrides the filter's default with no restriction.
+        // Put an empty value in the link. Without it, the dashboard page would apply the filter's
+        // default instead of no restriction.
         parts = List.of("");
       }
       parts.forEach(

@@ -141,7 +141,8 @@ public final class FilterValues {
     }
     try {
       BigDecimal number = new BigDecimal(scalar.toString().trim());
-      // No column can hold such a number, and expanding it could produce megabytes of SQL.
+      // Reject numbers with an extreme scale or precision. No column can hold them, and writing out
+      // all their digits could produce megabytes of SQL.
       if (Math.abs((long) number.scale()) > 400 || number.precision() > 400) {
         throw invalidValue(filter, "accepts numbers with a precision and scale of at most 400");
       }

@@ -33,7 +33,8 @@ public record LoadedDashboard(
     Map<String, Filter> filters,
     Map<String, String> statements) {
 
-  // Ignore unknown fields: the dashboard was already validated, possibly by a newer version.
+  // Ignore unknown fields, which a newer Weir version may have stored. The dashboard was validated
+  // when it was stored.
   private static final ObjectMapper MAPPER = JsonMappers.LENIENT;
 
   /** Parses a stored resource. */

@@ -1,4 +1,7 @@
-/** Stored dashboards and the queries of their charts under filters. */
+/**
+ * Loads stored dashboards and builds the queries of their charts with the selected filter values
+ * applied.
+ */
 @NullMarked
 package dev.weir.content.dashboard;
 

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * effects.
  */
 public final class NotebookChartSource implements ChartSource {
-  // Ignore unknown fields, which a newer version may have stored.
+  // Ignore unknown fields, which a newer Weir version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private static final String QUERY = "SELECT";
@@ -93,8 +93,8 @@ public final class NotebookChartSource implements ChartSource {
   }
 
   /**
-   * Builds the notebook link. It includes parameter defaults, which may be edited after the report
-   * is sent.
+   * Builds the report's link to the notebook. The link includes the current parameter defaults, so
+   * that it opens with the same values even if the defaults are edited later.
    */
   private static String link(String slug, NotebookSpec spec) {
     String query =
@@ -109,7 +109,10 @@ public final class NotebookChartSource implements ChartSource {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** Adds a chart for each cell with output, and returns the queries by chart name. */
+  /**
+   * Adds a chart to {@code charts} for each cell that appears in the report, and returns the
+   * queries of those charts by chart name.
+   */
   private static Map<String, QueryRequest> addCharts(
       NotebookSpec spec, Map<String, QueryRequest> statements, ArrayNode charts) {
     List<String> chartedCells =
@@ -179,8 +182,8 @@ public final class NotebookChartSource implements ChartSource {
   }
 
   /**
-   * Returns whether the statement is a query. An invalid statement counts as one, so that the
-   * report shows its error.
+   * Returns whether the statement is a query. An invalid statement is treated as a query, so that
+   * the report shows its error instead of skipping the cell.
    */
   private boolean isQuery(QueryRequest request) {
     try {

@@ -13,11 +13,17 @@ import dev.weir.database.StoredContent;
 import dev.weir.report.rows.ReportReader;
 import java.time.InstantSource;
 
-/** Creates the {@link ReportReader} of a worker, which runs without the web component. */
+/**
+ * Creates the {@link ReportReader} for a worker process, which cannot use the web component's
+ * reader.
+ */
 public final class ReportReaders {
   private ReportReaders() {}
 
-  /** Returns a reader that checks the stored version of a dashboard or notebook on every run. */
+  /**
+   * Returns a report reader that checks on every run whether the stored dashboard or notebook has
+   * changed.
+   */
   public static ReportReader create(QueryGateway gateway, MetadataDatabase database) {
     ContentRepository repository = new ContentRepository(database);
     InstantSource clock = InstantSource.system();

@@ -77,7 +77,10 @@ public final class DocumentWriter {
         + "</html>";
   }
 
-  /** Builds the chart script's JSON input, which is declared in the web UI's {@code pages.ts}. */
+  /**
+   * Builds the JSON input of the chart rendering script. The web UI's {@code pages.ts} declares its
+   * format.
+   */
   private static String renderInput(ReportRows report, boolean paged) {
     ObjectNode input = JSON.createObjectNode();
     input.put("title", report.title());

@@ -28,14 +28,18 @@ import java.util.concurrent.Future;
  * Thread-safe.
  */
 final class TabularDocumentWriter {
-  /** Limits the file size because a document is held in memory until it is sent. */
+  /**
+   * Maximum size of a generated file. The size is limited because the file is held in memory until
+   * it is sent.
+   */
   private static final long FILE_BYTES_MAX = 128_000_000;
 
   /** Maximum number of files written concurrently. Each writer has its own DuckDB instance. */
   private static final int WRITERS_MAX = 2;
 
   /**
-   * Uses platform threads because native code would pin the carrier of a request's virtual thread.
+   * Runs the file writers on platform threads. On a request's virtual thread, DuckDB's native code
+   * would pin the carrier thread.
    */
   private final ExecutorService writers =
       Executors.newFixedThreadPool(
@@ -95,7 +99,9 @@ final class TabularDocumentWriter {
 
   private static QueryHandle result(ChartRows chart) {
     return Objects.requireNonNull(
-        chart.result(), "chart has no stored result because it was read for rendering");
+        chart.result(),
+        "chart has no stored result because its rows were read for rendering, not for a"
+            + " CSV or Excel file");
   }
 
   private static byte[] read(ResultFile file) throws IOException {

@@ -68,13 +68,15 @@ final class ArrowStreamScanner {
       engine.registerArrowStream(TABLE, stream);
       scan.run(statement, columns);
     } catch (SQLException | IOException e) {
-      // The pipe is already closed, so the sender thread will exit.
+      // The pipe is already closed, so the thread that sends the rows exits and this wait cannot
+      // hang.
       if (await(sending) instanceof WeirException failure) {
         throw failure;
       }
       throw new IOException(e.getMessage(), e);
     }
-    // The reader cannot distinguish an aborted stream from a complete one, so check the sender.
+    // The Arrow reader cannot distinguish an aborted stream from a complete one, so check whether
+    // the sending thread failed.
     switch (await(sending)) {
       case null -> {}
       case WeirException failure -> throw failure;
@@ -89,7 +91,7 @@ final class ArrowStreamScanner {
     return true;
   }
 
-  /** Waits for the sender and returns its failure, if any. */
+  /** Waits for the thread that sends the rows, and returns its failure, or null if it succeeded. */
   private static @Nullable Throwable await(FutureTask<Boolean> sending) {
     try {
       boolean unused = sending.get();

@@ -79,12 +79,12 @@ public final class ResultFile implements AutoCloseable {
   }
 
   /**
-   * Writes a workbook with one sheet per result.
+   * Writes an Excel workbook with one sheet per query result.
    *
    * @param results results by sheet name, in sheet order
-   * @param notes notes for a final sheet, followed there by the writer's own notes
-   * @return the writer's own notes about truncated cells, shortened sheet names and continuation
-   *     sheets
+   * @param notes the caller's notes, which are written to a final sheet before the generated notes
+   * @return the generated notes, which report truncated cells, shortened sheet names and results
+   *     that span several sheets
    * @throws WeirException VALUE_ERROR if a string exceeds the cell limit and truncation is disabled
    */
   public List<String> writeWorkbook(Map<String, ArrowResultSource> results, List<String> notes)
@@ -140,7 +140,10 @@ public final class ResultFile implements AutoCloseable {
     }
   }
 
-  /** Columns are selected by position, because their names need not be unique. */
+  /**
+   * Builds the SELECT statement over the result. It refers to columns by position, because their
+   * names need not be unique.
+   */
   private static String select(
       List<Field> columns, BiFunction<Field, String, String> value, UnaryOperator<String> name) {
     List<String> aliases = new ArrayList<>();

@@ -15,9 +15,10 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Patches the opening XML elements of each sheet, which fastexcel cannot configure. It always
- * declares the dimension {@code A1}, so streaming readers such as openpyxl return a single cell. It
- * also omits {@code xml:space}, so Excel strips whitespace around inline strings.
+ * Patches the opening XML elements of each Excel sheet to work around two defects of the fastexcel
+ * library. First, fastexcel always declares the dimension {@code A1}, so streaming readers such as
+ * openpyxl return a single cell. Second, it omits {@code xml:space}, so Excel strips whitespace
+ * around inline strings.
  */
 final class SheetHeaders {
   private static final Pattern SHEET = Pattern.compile("xl/worksheets/sheet(\\d+)\\.xml");
@@ -49,8 +50,8 @@ final class SheetHeaders {
   }
 
   /**
-   * Patches the header as Latin-1, which preserves every byte even if the buffer ends inside a
-   * UTF-8 sequence.
+   * Patches the first bytes of a sheet's XML. They are decoded as Latin-1, which preserves every
+   * byte even if the buffer ends inside a UTF-8 sequence.
    */
   private static byte[] header(byte[] original, String range) {
     return new String(original, StandardCharsets.ISO_8859_1)

@@ -47,14 +47,17 @@ final class WorkbookWriter implements AutoCloseable {
   private static final int FLUSHED_ROWS = 1_000;
   private static final String TIMESTAMP = "yyyy-mm-dd hh:mm:ss";
 
-  /** First date that Excel represents correctly, because it treats 1900 as a leap year. */
+  /**
+   * First date that Excel represents correctly. Earlier dates are off because Excel wrongly treats
+   * 1900 as a leap year.
+   */
   private static final LocalDate FIRST_DAY = LocalDate.of(1900, 3, 1);
 
   private static final LocalDate LAST_DAY = LocalDate.of(9999, 12, 31);
 
   /**
-   * Matches characters that XML cannot represent, and text that resembles their escape, {@code
-   * _x0001_}.
+   * Matches characters that XML cannot represent, which are escaped in the form {@code _x0001_}.
+   * Also matches literal text that looks like such an escape.
    */
   private static final Pattern ESCAPED =
       Pattern.compile("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]|_(?=x\\p{XDigit}{4}_)");
@@ -125,7 +128,7 @@ final class WorkbookWriter implements AutoCloseable {
   /**
    * Adds a sheet with the notes, if there are any, and writes the workbook to {@code target}.
    *
-   * @return the writer's own notes
+   * @return the notes that this writer generated, such as those about truncated cells
    */
   List<String> finish(List<String> callerNotes, Path target) throws IOException {
     List<String> all = new ArrayList<>(callerNotes);
@@ -188,8 +191,9 @@ final class WorkbookWriter implements AutoCloseable {
   }
 
   /**
-   * Returns the cell format, which includes the zone name because Excel has no time zones.
-   * fastexcel does not XML-escape formats.
+   * Returns the Excel number format for a timestamp column. Excel has no time zones, so the format
+   * shows the zone name as literal text. The format must be valid XML, because fastexcel does not
+   * escape it.
    */
   private String timestampFormat(Field column) {
     return isZoned(column) ? TIMESTAMP + " &quot;" + zoneName() + "&quot;" : TIMESTAMP;

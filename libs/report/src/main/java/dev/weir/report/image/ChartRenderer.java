@@ -45,21 +45,24 @@ public final class ChartRenderer {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int PIXEL_RATIO = 2;
 
-  /** Twice the size shown in the dashboard list, for high-DPI screens. */
+  /**
+   * Thumbnail width in pixels: twice the width shown in the dashboard list, for high-DPI screens.
+   */
   private static final int THUMBNAIL_WIDTH = 320;
 
   private static final int THUMBNAIL_HEIGHT = 200;
 
   /**
-   * This style is rewritten before rendering because AWT treats the semibold weight as a separate
-   * font family.
+   * The SVG style of semibold text. It is replaced before rendering, because AWT treats the
+   * semibold weight as a separate font family.
    */
   private static final String SEMI_BOLD =
       "font-family:Inter, system-ui, sans-serif;font-weight:600;";
 
   /**
-   * JSVG's default of 2,000 elements guards against foreign SVG, and is less than one scatter chart
-   * has. The row limits of the charts bound the size of these pages.
+   * The SVG parser's limits, without a limit on the element count. JSVG's default of 2,000 elements
+   * protects against untrusted SVG, but a single scatter chart can exceed it. The charts' row
+   * limits already bound the size of a page.
    */
   private static final DocumentLimits LIMITS =
       new DocumentLimits(
@@ -133,7 +136,8 @@ public final class ChartRenderer {
     graphics.fillRect(0, 0, width, height);
     double scale = (double) width / page.width();
     graphics.scale(scale, scale);
-    // The output works on a copy of the graphics, which later hints do not reach.
+    // Set rendering hints before creating JSVG's Output: it copies the Graphics2D object and would
+    // miss hints set later.
     graphics.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
     render(svg, page, graphics, Output.createForGraphics(graphics));
     graphics.dispose();

@@ -28,14 +28,15 @@ final class ChartScript {
   private static final String SCRIPT = "pictures.js";
 
   /**
-   * Enough for any realistic chart. A script that exceeds this is assumed to be in an infinite
-   * loop.
+   * Memory limit of the script engine, enough for any realistic chart. A script that exceeds it is
+   * assumed to be in an infinite loop.
    */
   private static final long MEMORY_BYTES_MAX = 512L << 20;
 
   /**
-   * Half of a Java thread's default stack, which QuickJS shares. With its own default limit, deep
-   * recursion on nested Markdown crashes the process instead of throwing in the script.
+   * Stack limit of QuickJS: half of a Java thread's default stack, on which QuickJS runs. With the
+   * QuickJS default, deeply nested Markdown overflows the thread's stack and crashes the process
+   * instead of raising a script error.
    */
   private static final long STACK_BYTES_MAX = 512L << 10;
 

@@ -105,8 +105,8 @@ final class Fonts {
   private record Run(String text, Font font) {}
 
   /**
-   * Shapes text with fallback fonts and the bidirectional algorithm. A character missing from every
-   * font is shown as its code.
+   * Lays out text with fallback fonts and the Unicode bidirectional algorithm. A character that no
+   * font contains is shown as its code point, such as {@code [U+0007]}.
    */
   TextLayout layout(String text, double size, boolean bold) {
     List<Run> runs = new ArrayList<>();

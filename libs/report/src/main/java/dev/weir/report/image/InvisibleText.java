@@ -24,13 +24,18 @@ import org.apache.pdfbox.pdmodel.font.PDType3Font;
 import org.apache.pdfbox.util.Matrix;
 
 /**
- * Writes the searchable text layer of a PDF. Characters that Inter cannot render use Type 3 fonts
- * with empty glyphs, so that text extraction returns the original character. An embedded CJK font
- * would not: it shares glyphs between Han characters and radicals, and PDFBox maps those to the
- * radicals. Not thread-safe.
+ * Writes the invisible text layer that makes a PDF searchable. Not thread-safe.
+ *
+ * <p>Characters that the Inter font lacks are written in Type 3 fonts with empty glyphs, so that
+ * text extraction returns the original character. Embedding a CJK font would break extraction: such
+ * a font uses one glyph for both a Han character and its radical, and PDFBox maps that glyph to the
+ * radical.
  */
 final class InvisibleText {
-  /** A Type 3 font has one-byte codes, and a block of its Unicode map holds at most 100 entries. */
+  /**
+   * Maximum number of characters per Type 3 font. The font has one-byte codes, and one block of its
+   * ToUnicode map holds at most 100 entries.
+   */
   private static final int FONT_CHARACTERS_MAX = 100;
 
   private static final int UNITS_PER_EM = 1_000;
@@ -51,8 +56,8 @@ final class InvisibleText {
 
   /** Writes a line at the current text position. */
   void show(PDPageContentStream content, String line, float size) throws IOException {
-    // Java renders whitespace and format characters in any font, but PDFBox rejects those that the
-    // font lacks.
+    // Replace whitespace with spaces and remove format characters. Java renders them in any font,
+    // but PDFBox rejects characters that the font lacks.
     String text = line.replaceAll("[\\s\\p{Zl}\\p{Zp}]", " ").replaceAll("\\p{Cf}", "");
     if (fonts.isSimple(text)) {
       content.setFont(inter, size);
@@ -148,7 +153,9 @@ final class InvisibleText {
     return stream;
   }
 
-  /** A font whose code for a character is its position in {@code characters}. */
+  /**
+   * A Type 3 font with empty glyphs. It encodes each character as its index in {@code characters}.
+   */
   private static final class EmptyFont extends PDType3Font {
     private final List<Integer> characters = new ArrayList<>();
 

@@ -8,7 +8,7 @@ import java.util.List;
  * @param width width in CSS pixels
  * @param height height in CSS pixels
  * @param svg the page content
- * @param notices on the first page only, descriptions of data that the whole document omits or
- *     combines
+ * @param notices sentences that tell the reader which data the document omits or combines; only the
+ *     first page carries them
  */
 public record Page(int width, int height, String svg, List<String> notices) {}

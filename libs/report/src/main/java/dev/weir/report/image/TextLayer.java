@@ -15,9 +15,9 @@ import org.apache.pdfbox.pdmodel.graphics.state.RenderingMode;
 import org.apache.pdfbox.util.Matrix;
 
 /**
- * A {@link Graphics2DOutput} that also records the text that it renders as shapes. A PDF overlays
- * the recorded text invisibly at the same positions, for search, copying and screen readers. Not
- * thread-safe.
+ * A {@link Graphics2DOutput} that renders text as shapes and also records its characters and
+ * positions. The recorded text is written invisibly over the shapes in a PDF, for search, copying
+ * and screen readers. Not thread-safe.
  */
 final class TextLayer extends Graphics2DOutput {
   private final TextCollector collector;
@@ -56,8 +56,8 @@ final class TextLayer extends Graphics2DOutput {
   private record Line(AffineTransform at, float size, StringBuilder text) {}
 
   /**
-   * Collects characters before their shapes are rendered. Their position on the page is known only
-   * at rendering time.
+   * Collects the characters of a text element before they are rendered as shapes. Their position on
+   * the page is added later, during rendering.
    */
   private static final class TextCollector implements TextOutput {
     private final List<Line> placed = new ArrayList<>();

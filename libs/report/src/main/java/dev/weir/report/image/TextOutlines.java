@@ -11,11 +11,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces SVG text elements that need fallback fonts or shaping with their outlines. JSVG renders
- * text in a single font, one character at a time, from left to right.
+ * Replaces SVG text elements that need fallback fonts or shaping with paths of their glyph
+ * outlines. This is needed because the JSVG renderer draws text only in a single font, one
+ * character at a time, from left to right.
  */
 final class TextOutlines {
-  /** Matches a text element. The chart script never gives them child elements. */
+  /**
+   * Matches an SVG text element. The chart script never writes text elements with child elements.
+   */
   private static final Pattern TEXT = Pattern.compile("<text( [^>]*)>([^<]+)</text>");
 
   private static final Pattern ATTRIBUTE = Pattern.compile("([\\w:-]+)=\"([^\"]*)\"");
@@ -29,8 +32,11 @@ final class TextOutlines {
   private TextOutlines() {}
 
   /**
-   * @param searchable whether an invisible copy of each text remains for {@link TextLayer}; JSVG
-   *     skips one of opacity 0. In a bitmap, the copy of an emoji would overwrite other characters.
+   * Replaces each text element that the Inter font cannot render on its own with glyph outlines.
+   *
+   * @param searchable whether to add a nearly transparent copy of the text for {@link TextLayer} to
+   *     record; JSVG would skip a fully transparent copy. Must be false for bitmaps, where the copy
+   *     of an emoji would overwrite other characters
    */
   static String replace(String svg, Fonts fonts, boolean searchable) {
     return TEXT.matcher(svg)
@@ -73,7 +79,8 @@ final class TextOutlines {
   private static void append(StringBuilder path, Shape shape) {
     double[] points = new double[6];
     for (PathIterator at = shape.getPathIterator(null); !at.isDone(); at.next()) {
-      // Indexed by PathIterator's SEG_MOVETO, SEG_LINETO, SEG_QUADTO, SEG_CUBICTO and SEG_CLOSE.
+      // The segment type is used as an index, in the order SEG_MOVETO, SEG_LINETO, SEG_QUADTO,
+      // SEG_CUBICTO, SEG_CLOSE.
       int segment = at.currentSegment(points);
       path.append("MLQCZ".charAt(segment));
       int coordinates = segment == PathIterator.SEG_CLOSE ? 0 : 2 * Math.max(1, segment);

@@ -47,7 +47,10 @@ public final class ReportReader {
   /** Row limit for a SQL report in a rendered format such as PDF. */
   private static final int RENDERED_ROWS = 1_000;
 
-  /** Row limit for the body of a Json webhook. The accompanying file is complete. */
+  /**
+   * Maximum number of rows in the message body of a generic JSON webhook. The limit does not apply
+   * to the file that is sent with the message.
+   */
   private static final int WEBHOOK_ROWS = 100_000;
 
   /** Row limit for a chat message. */
@@ -56,8 +59,8 @@ public final class ReportReader {
   private static final String CHART = "rows";
 
   /**
-   * Transient errors. They fail the whole report so that it is retried instead of sent without the
-   * chart.
+   * Error codes of transient failures. If a chart fails with one of them, the whole report fails
+   * and is retried, instead of being sent without that chart.
    */
   private static final Set<String> TRANSIENT_ERRORS =
       Set.of(
@@ -116,7 +119,7 @@ public final class ReportReader {
         .orElse(0);
   }
 
-  /** Runs the queries of already loaded charts for rendering. */
+  /** Runs the queries of the given charts and returns the rows needed to render them. */
   public ReportRows read(ReportCharts charts, ZonedDateTime asOf) throws InterruptedException {
     return read(
         charts, asOf, (request, result) -> ResultRows.forRendering(gateway, request, result));
@@ -179,7 +182,10 @@ public final class ReportReader {
         access);
   }
 
-  /** Returns a note that names the other users whose permissions may have removed rows. */
+  /**
+   * Returns a note for the report that says it shows only rows that certain other users can also
+   * read. Returns an empty string if no such restriction applies.
+   */
   private static String limits(ReportCharts charts) {
     String users =
         charts.queries().values().stream()

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts the rows of a query whose result was truncated, for "first N of M rows". Thread-safe. */
 public final class RowCounter {
-  /** Short because the chart waits for the count, which is optional. */
+  /** Timeout of the count query. It is short because the count is optional and delays the chart. */
   private static final long TIMEOUT_MILLIS = 5_000;
 
   private RowCounter() {}
