@@ -264,7 +264,7 @@ public final class WebNode implements AutoCloseable {
     return readers;
   }
 
-  /** Returns the service that drops tables and columns. */
+  /** Returns the service that drops tables and columns after checking for dependents. */
   public RemovalService removals() {
     return removals;
   }

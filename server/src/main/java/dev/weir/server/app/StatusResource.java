@@ -28,7 +28,7 @@ public final class StatusResource {
    */
   public record StatusResponse(boolean ready, List<ComponentStatus> parts) {}
 
-  /** Checks every component. */
+  /** Checks the health of every component of this process and returns the results. */
   @GET
   @Operation(operationId = "getStatus", summary = "Returns the health of each Weir component")
   public StatusResponse status() {

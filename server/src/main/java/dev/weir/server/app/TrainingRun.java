@@ -16,8 +16,8 @@ final class TrainingRun {
   private static final Logger LOG = LoggerFactory.getLogger(TrainingRun.class);
 
   /**
-   * The number of repetitions of important code paths; the cache also records which methods are
-   * hot.
+   * How often the important code paths are repeated. Repetition matters because the AOT cache also
+   * records which methods are hot.
    */
   private static final int ROUNDS = 20;
 
@@ -93,7 +93,7 @@ final class TrainingRun {
       execute(AFTER);
       return true;
     } catch (RuntimeException e) {
-      LOG.warn("the training run did not complete", e);
+      LOG.warn("the AOT cache training run did not complete", e);
       return false;
     }
   }

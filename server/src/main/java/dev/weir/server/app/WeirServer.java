@@ -17,8 +17,8 @@ public final class WeirServer {
 
   /** Starts the server, passing the arguments to Quarkus. */
   public static void main(String... args) {
-    // The Quarkus configuration is not available yet. An invalid role is reported later, when it is
-    // loaded.
+    // Read the role directly, because the Quarkus configuration is not loaded yet. An invalid role
+    // is reported when the configuration is loaded.
     String role =
         System.getProperty("weir.role", System.getenv().getOrDefault(PodEnvironment.ROLE, "all"));
     ComponentHttps.configure(role, System.getenv());

@@ -13,8 +13,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the worker and the scheduler: in standalone mode, in worker pods, and in web pods unless
- * the Warehouse has worker pods.
+ * Starts the job worker and the scheduler. They run in standalone mode and in worker pods. They
+ * also run in web pods if the Warehouse has no worker pods.
  */
 @Singleton
 public class WorkerStartup {

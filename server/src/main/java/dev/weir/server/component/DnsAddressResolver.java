@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  */
 final class DnsAddressResolver implements Supplier<List<String>> {
   /**
-   * The age after which a result is not used. Lookups run on demand, so the last result may be
-   * hours old.
+   * The age after which the last DNS result is stale and callers wait for a new lookup. Lookups run
+   * only on demand, so the last result may be hours old.
    */
   private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -43,7 +43,9 @@ final class DnsAddressResolver implements Supplier<List<String>> {
   }
 
   /**
-   * @param target {@code host:port}
+   * Creates a resolver for the host of an address.
+   *
+   * @param target the address as {@code host:port}
    */
   static DnsAddressResolver of(String target) {
     return new DnsAddressResolver(target);

@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The gateway: the engine, commands and writes, uploads, and the Flight SQL endpoint. */
+/**
+ * The query gateway component. It consists of the query engine, the execution of SQL commands and
+ * writes, file uploads, and the Flight SQL endpoint.
+ */
 public final class GatewayComponent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayComponent.class);
 
@@ -49,7 +52,8 @@ public final class GatewayComponent implements AutoCloseable {
   private @Nullable DataStatementExecutor writes;
 
   /**
-   * The transports and adapters of a gateway. The caller closes them.
+   * The dependencies of a gateway that differ between standalone mode and a pod. The caller closes
+   * them.
    *
    * @param engine starts the engine, with compute in this process or on remote nodes
    * @param flightHost the interface that Flight SQL listens on
@@ -130,7 +134,7 @@ public final class GatewayComponent implements AutoCloseable {
                   uploadFolder));
       int swept = data.sweepOrphans(ProcessComponents.SERVICE);
       if (swept > 0) {
-        LOG.info("removed {} data files of interrupted writes", swept);
+        LOG.info("removed {} data files left by interrupted writes", swept);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -17,14 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The endpoints that a gateway has only in a cluster: gRPC for web and workers, and KEDA's scaler.
+ * The endpoints that a gateway serves only on Kubernetes: the gRPC API for web servers and workers,
+ * and the external scaler that KEDA calls.
  */
 final class GatewayEndpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayEndpoints.class);
 
   /**
-   * The idle time required before shutdown. Web servers fetch a result immediately, but users
-   * request further pages later.
+   * How long the gateway must receive no requests before it shuts down. The wait gives users time
+   * to request further pages of a finished query's result.
    */
   private static final Duration QUIET = Duration.ofSeconds(10);
 
@@ -64,8 +65,8 @@ final class GatewayEndpoints implements AutoCloseable {
   }
 
   /**
-   * Returns a supplier of the other gateways' scaler endpoints, which is empty if their address is
-   * not configured.
+   * Returns a supplier of the KEDA scaler addresses of the other gateways. It supplies an empty
+   * list if no address is configured for them.
    */
   private static Supplier<List<String>> otherScalers(ServerConfig config) {
     Optional<String> all = config.gateway().allTarget();

@@ -8,15 +8,16 @@ import dev.weir.meta.MetaNode;
 import dev.weir.meta.raft.RaftStatus;
 import dev.weir.storage.ObjectStore;
 
-/** A member of the meta group, and the in-process client of its service. */
+/** Runs one member of the meta service's Raft group, and provides an in-process client for it. */
 public final class MetaComponent implements AutoCloseable {
   private final MetaNode node;
   private final MetaServiceBlockingStub service;
 
   /**
-   * Starts the member.
+   * Starts the Raft member.
    *
-   * @param config configures either a single-member group without listeners or a networked member
+   * @param config describes either the only member of a group, which opens no ports, or a member
+   *     that communicates over the network
    */
   public MetaComponent(MetaConfig config, ObjectStore store) {
     this.node = MetaNode.start(config, store);
@@ -33,7 +34,7 @@ public final class MetaComponent implements AutoCloseable {
     return service;
   }
 
-  /** Reports readiness. A member that the group has not admitted yet is alive but not ready. */
+  /** Reports whether this member is ready. It is not ready until the Raft group has admitted it. */
   public ComponentStatus check() {
     RaftStatus status = node.status();
     if (!status.peerIds().contains(status.nodeId())) {

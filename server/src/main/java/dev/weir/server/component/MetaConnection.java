@@ -37,7 +37,8 @@ public final class MetaConnection implements AutoCloseable {
   private static final long RECONNECT_MILLIS = 1_000;
 
   /**
-   * High enough that the call deadline ends the retries first; the backoff is at most one second.
+   * Maximum number of attempts for a read call. It is so high that the call's deadline ends the
+   * retries first. The backoff between attempts is at most one second.
    */
   private static final int ATTEMPTS_MAX = 40;
 
@@ -77,7 +78,7 @@ public final class MetaConnection implements AutoCloseable {
   }
 
   /**
-   * Creates a link that connects lazily.
+   * Creates a connection to the meta service, which is established on first use.
    *
    * @param target the gRPC target string
    * @param tls null for plaintext
@@ -87,6 +88,8 @@ public final class MetaConnection implements AutoCloseable {
   }
 
   /**
+   * Creates a connection to the meta service with a custom retry policy.
+   *
    * @param retryPolicy the policy for calls that have no deadline of their own
    */
   static MetaConnection to(
@@ -124,12 +127,12 @@ public final class MetaConnection implements AutoCloseable {
     return stub;
   }
 
-  /** Reports whether the group is reachable and has a leader. */
+  /** Reports whether the meta service's Raft group is reachable and has a leader. */
   ComponentStatus state() {
     return state(stub);
   }
 
-  /** Reports whether the group behind a stub is reachable and has a leader. */
+  /** Reports whether the Raft group that the given stub calls is reachable and has a leader. */
   public static ComponentStatus state(MetaServiceBlockingStub meta) {
     try {
       MetaStatus status =
@@ -141,7 +144,10 @@ public final class MetaConnection implements AutoCloseable {
     }
   }
 
-  /** Returns the status of a group with the given leader. The ID is empty if there is no leader. */
+  /**
+   * Builds the health status of the meta service's Raft group. {@code leaderId} is empty if the
+   * group has no leader.
+   */
   static ComponentStatus state(String leaderId, long appliedIndex) {
     boolean hasLeader = !leaderId.isEmpty();
     return new ComponentStatus(

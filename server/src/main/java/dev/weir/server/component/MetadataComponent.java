@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata DB and the services over it that the components of a process share. The database is
- * opened on first use, so the gateway and meta start and serve while it is unavailable.
- * Thread-safe.
+ * Holds the metadata DB and the services built on it, which all components of a process share. The
+ * database is opened on first use, so the gateway and the meta service can start and serve requests
+ * while it is unavailable. Thread-safe.
  */
 public final class MetadataComponent implements AutoCloseable {
   private static final long DISK_RESERVE_BYTES = 32L << 20;
@@ -46,8 +46,8 @@ public final class MetadataComponent implements AutoCloseable {
   }
 
   /**
-   * Fails if the disk is almost full, so that log entries stay buffered in memory. H2 shuts down
-   * when a write hits a full disk.
+   * Fails if the disk is almost full, because the embedded H2 database shuts down when a write hits
+   * a full disk. Query history and audit entries then stay buffered in memory.
    */
   private static MetadataDatabase requireSpace(MetadataDatabase database, Path data) {
     if (database.kind() == DatabaseKind.H2 && data.toFile().getUsableSpace() < DISK_RESERVE_BYTES) {
@@ -89,7 +89,8 @@ public final class MetadataComponent implements AutoCloseable {
   }
 
   /**
-   * Registers a dependent to be closed before these services, even if another owner also closes it.
+   * Registers an object that uses the metadata DB and must be closed before it. The object's owner
+   * may close it too.
    */
   public void addDependent(AutoCloseable dependent) {
     lifecycle.add(dependent);

@@ -63,7 +63,9 @@ public final class PodProcess implements ProcessComponents {
     pod.checks.add(pod::checkMeta);
     try {
       switch (settings.role()) {
-        case ALL -> throw new IllegalArgumentException("standalone mode is not a pod");
+        case ALL ->
+            throw new IllegalArgumentException(
+                "the role 'all' is not a pod role; it is only for standalone mode");
         case META -> pod.startMeta();
         case GATEWAY -> pod.startGateway(metrics, version);
         case COMPUTE -> pod.startCompute(metrics);
@@ -81,8 +83,9 @@ public final class PodProcess implements ProcessComponents {
   }
 
   /**
-   * Starts the meta member. It bootstraps the group if the operator names it as the founder, and
-   * otherwise waits to be admitted. An existing Raft log takes precedence over both.
+   * Starts this pod's member of the meta service. If the member has a Raft log, it resumes from
+   * that log. Otherwise it bootstraps the Raft group if the operator names it as the founder, or
+   * else waits to be admitted.
    */
   private void startMeta() {
     Path folder = settings.data().resolve("meta");
@@ -157,7 +160,8 @@ public final class PodProcess implements ProcessComponents {
     ServerConfig config = settings.config();
     ObjectStore store = transports.awaitStore();
 
-    // A restarted container is a new node: the queries of the previous one are gone.
+    // Add a random suffix so that a restarted container registers as a new compute node: it has
+    // none of the previous container's queries.
     String id = config.pod().orElseThrow() + "-" + UUID.randomUUID().toString().substring(0, 8);
     ComputeNode node =
         lifecycle.add(
@@ -199,7 +203,9 @@ public final class PodProcess implements ProcessComponents {
 
   @Override
   public IcebergRestRouter icebergRest() {
-    return Objects.requireNonNull(member, "only meta serves Iceberg REST").node().icebergRest();
+    return Objects.requireNonNull(member, "only the meta component serves the Iceberg REST API")
+        .node()
+        .icebergRest();
   }
 
   @Override

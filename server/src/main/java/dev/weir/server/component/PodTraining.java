@@ -26,14 +26,14 @@ import org.apache.iceberg.catalog.Catalog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster part of the AOT training run for the image: starts every component as a pod would and
- * runs queries through them. The components bind the fixed pod ports, so only one training run can
- * use a network namespace at a time.
+ * Starts every component as a pod would and runs queries through them, so that the container
+ * image's AOT cache covers the code that pods use. The components bind the fixed pod ports, so only
+ * one such training run can use a network namespace at a time.
  */
 public final class PodTraining {
   /**
-   * The number of repetitions of important code paths; the cache also records which methods are
-   * hot.
+   * How often the important code paths are repeated. Repetition matters because the AOT cache also
+   * records which methods are hot.
    */
   private static final int ROUNDS = 20;
 

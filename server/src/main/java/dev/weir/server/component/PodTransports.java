@@ -57,8 +57,8 @@ final class PodTransports implements AutoCloseable {
   }
 
   /**
-   * Falls back to an embedded database. Manifests from earlier releases configure the metadata DB
-   * only for web and worker pods.
+   * Returns the configuration of an embedded database, the fallback for a pod that has no metadata
+   * DB URL. Manifests from earlier releases set that URL only for web and worker pods.
    */
   private DatabaseConfig embeddedDatabase() {
     LOG.warn(
@@ -93,8 +93,8 @@ final class PodTransports implements AutoCloseable {
   }
 
   /**
-   * Returns a listener configuration for other components: all interfaces, with the component token
-   * and TLS.
+   * Returns the configuration of a port that other components call. It listens on all interfaces,
+   * requires the component token, and uses the pod's TLS settings.
    */
   MetaConfig.Listen listen(int port) {
     return new MetaConfig.Listen(ALL_INTERFACES, port, token, tls);

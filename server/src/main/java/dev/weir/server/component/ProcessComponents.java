@@ -43,8 +43,8 @@ public interface ProcessComponents extends AutoCloseable {
   MetadataComponent metadata();
 
   /**
-   * Returns whether this process stays ready while meta is unavailable. Clients then get an error
-   * that names the cause, which they would not get if load balancers removed the process.
+   * Returns whether this process reports ready while the meta service is unavailable. Staying ready
+   * keeps it behind the load balancer, so that clients get an error that names the cause.
    */
   default boolean servesWithoutMeta() {
     return false;

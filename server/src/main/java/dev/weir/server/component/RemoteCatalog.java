@@ -18,8 +18,9 @@ final class RemoteCatalog {
   private static final String CONNECT_TIMEOUT_MILLIS = "3000";
 
   /**
-   * The response timeout, longer than meta's own timeout for its Raft group. Without it, a call to
-   * a host that has lost power would block for 15 minutes.
+   * The timeout for responses from the Iceberg REST catalog. It is longer than the meta service's
+   * own timeout for Raft operations. Without it, a call to a host that has lost power would block
+   * for 15 minutes.
    */
   private static final String RESPONSE_TIMEOUT_MILLIS =
       Long.toString(MetaConfig.TIMEOUT_MILLIS_DEFAULT + 5_000);
@@ -27,10 +28,11 @@ final class RemoteCatalog {
   private RemoteCatalog() {}
 
   /**
-   * Opens the catalog, which requests its configuration once.
+   * Opens the catalog. This sends one request to the meta service, to fetch the catalog
+   * configuration.
    *
    * @param storage the location of the table files
-   * @throws org.apache.iceberg.exceptions.RESTException if meta does not respond
+   * @throws org.apache.iceberg.exceptions.RESTException if the meta service does not respond
    */
   static RESTCatalog open(ServerSettings settings, StorageConfig storage) {
     String url = settings.config().meta().url().orElseThrow();

@@ -1,6 +1,7 @@
 /**
- * One assembly for each component, and the transports of a pod. Standalone mode and pods start the
- * same assemblies and differ only in the transports and adapters that they pass in.
+ * The classes that construct and start each Weir component, and the network clients of a pod.
+ * Standalone mode and pods use the same classes and differ only in the dependencies that they pass
+ * in.
  */
 @NullMarked
 package dev.weir.server.component;

@@ -75,7 +75,7 @@ public final class ProcessResources {
     return resource instanceof Warehouse || resource instanceof ComputeCluster;
   }
 
-  /** Applies the settings of a {@linkplain #covers covered} resource and returns its status. */
+  /** Applies the settings of a Warehouse or ComputeCluster and returns its status. */
   WeirStatus apply(WeirResource<?, ?> resource, Instant now) {
     boolean effective = settings.publish().contains(resource.getMetadata().getUid());
     return resource instanceof Warehouse warehouse
@@ -83,7 +83,7 @@ public final class ProcessResources {
         : cluster((ComputeCluster) resource, effective, now);
   }
 
-  /** Withdraws the settings of a {@linkplain #covers covered} resource. */
+  /** Removes the settings of a deleted Warehouse or ComputeCluster from the meta service. */
   void delete(WeirResource<?, ?> resource) {
     settings.remove(resource);
   }
@@ -129,7 +129,7 @@ public final class ProcessResources {
         ? ""
         : disabled.stream()
             .map(DisabledComponent::name)
-            .collect(Collectors.joining(", ", "; off: ", ""));
+            .collect(Collectors.joining(", ", "; disabled components: ", ""));
   }
 
   private ComputeClusterStatus cluster(ComputeCluster cluster, boolean effective, Instant now) {
@@ -141,10 +141,12 @@ public final class ProcessResources {
                 conditions.setTrue(
                     ConditionType.READY,
                     Reason.AS_SPECIFIED,
-                    "one node, in this process; it is never suspended"
+                    "runs as a single node inside the standalone server and is never "
+                        + "suspended"
                         + (effective
                             ? "; of the specification, only limits apply in standalone mode"
-                            : "; its limits have no effect, because a cluster of this name in another namespace takes precedence")));
+                            : "; its limits have no effect, because a cluster of this name in "
+                                + "another namespace takes precedence")));
     return new ComputeClusterStatus(
         conditions.toList(),
         cluster.getMetadata().getGeneration(),

@@ -77,7 +77,7 @@ public final class ReconcileLoop implements AutoCloseable {
               .ifPresent(status -> store.putStatus(resource.key(), resource.generation(), status));
         }
       } catch (RuntimeException e) {
-        LOG.warn("cannot refresh {}", resource.key(), e);
+        LOG.warn("cannot refresh the status of {}", resource.key(), e);
       }
     }
   }

@@ -34,8 +34,8 @@ public final class ResourceStore {
   private static final int RESOURCES_MAX = 10_000;
 
   /**
-   * Fixed width, so that the strings sort by time, and precise enough to order the documents of one
-   * file.
+   * The format of creation timestamps. It has a fixed width, so that the strings sort by time.
+   * Microsecond precision preserves the order of resources that are applied from the same file.
    */
   private static final DateTimeFormatter CREATED =
       new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
@@ -60,7 +60,7 @@ public final class ResourceStore {
     }
   }
 
-  /** How a put changed what is stored. */
+  /** Whether {@link ResourceStore#put} created the resource, changed it or left it unchanged. */
   public enum Outcome {
     created,
     configured,
@@ -157,8 +157,8 @@ public final class ResourceStore {
   }
 
   /**
-   * Normalizes a tree by reparsing it. Small numbers are parsed as ints, and an int node never
-   * equals a long node.
+   * Normalizes a JSON tree by serializing and reparsing it, so that it equals the same tree read
+   * from disk. Jackson parses small numbers as ints, and an int node never equals a long node.
    */
   private JsonNode normalize(JsonNode given) {
     try {

@@ -9,7 +9,10 @@ import dev.weir.crds.table.LoadLocation;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves the source in a Table's {@code load} to a local file, downloading it if necessary. */
+/**
+ * Resolves a source in the {@code load} field of a Table resource to a local file, downloading it
+ * if necessary.
+ */
 public final class SourceFiles implements LoadFileFetcher {
   private final NpmFileCache npm;
 

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reconciles resources in standalone mode. Content resources use the same appliers as the operator,
- * and {@link InitialTableLoader} loads a table's files. A Warehouse or ComputeCluster maps to this
- * process itself.
+ * Reconciles resources in standalone mode. Resources such as tables and dashboards are applied by
+ * the same code as in the operator, and {@link InitialTableLoader} loads a table's files. A
+ * Warehouse or ComputeCluster configures this process instead of creating pods.
  */
 public final class StandaloneReconciler implements ResourceReconciler {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;

@@ -68,8 +68,9 @@ public final class StandaloneResources implements AutoCloseable {
   }
 
   /**
-   * Returns the phase to report. A failed resource is pending while another attempt is queued; a
-   * ready resource stays ready while it is reconciled again, such as after a restart.
+   * Returns the phase to show for a resource. A failed resource is shown as Pending while a retry
+   * is queued. A ready resource stays Ready while it is reconciled again, for example after a
+   * restart.
    */
   public StoredResource.Phase phase(StoredResource resource) {
     StoredResource.Phase phase = resource.phase();
@@ -110,14 +111,14 @@ public final class StandaloneResources implements AutoCloseable {
         Applied applied = apply(parsed.resource(), source);
         present.add(applied.key());
         if (applied.outcome() != ResourceStore.Outcome.unchanged) {
-          LOG.info("{} {} from {}", applied.key(), applied.outcome(), source);
+          LOG.info("resource {} {}; applied from {}", applied.key(), applied.outcome(), source);
           UnimplementedField.warnings(parsed.resource())
               .forEach(warning -> LOG.warn("{} {}", applied.key(), warning));
         }
       }
       deleteAllFrom(source, present);
     } catch (IOException e) {
-      LOG.warn("cannot read {}", source, e);
+      LOG.warn("cannot read the resource file {}", source, e);
     }
   }
 
@@ -137,7 +138,7 @@ public final class StandaloneResources implements AutoCloseable {
   private void deleteAllFrom(String source, Set<ResourceKey> retained) {
     for (StoredResource resource : store.list()) {
       if (source.equals(resource.source()) && !retained.contains(resource.key())) {
-        LOG.info("{}: it was removed from {}", delete(resource.key()), source);
+        LOG.info("{}: the resource was removed from {}", delete(resource.key()), source);
       }
     }
   }

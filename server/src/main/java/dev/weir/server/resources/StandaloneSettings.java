@@ -21,9 +21,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the settings of the applied Warehouse and ComputeClusters in meta, as the operator does. A
- * process serves one warehouse: among several Warehouses, or ComputeClusters with the same name,
- * the first in key order takes effect. Thread-safe.
+ * Stores the settings of the applied Warehouse and ComputeClusters in the meta service, as the
+ * operator does. If several Warehouses exist, only the first by namespace and name takes effect.
+ * The same rule applies to ComputeClusters that have the same name. Thread-safe.
  */
 final class StandaloneSettings {
   private static final String DEFAULT_CLUSTER = "default";
@@ -77,7 +77,7 @@ final class StandaloneSettings {
     return effective;
   }
 
-  /** Stores the settings without a resource that is about to be deleted. */
+  /** Stores the settings again, leaving out those of a resource that is about to be deleted. */
   synchronized void remove(WeirResource<?, ?> resource) {
     deleted.add(uid(resource));
     try {
@@ -89,8 +89,9 @@ final class StandaloneSettings {
   }
 
   /**
-   * Prefers a cluster named "default" if the Warehouse specifies none: resources stored by earlier
-   * releases have no creation time and ran on that cluster.
+   * Builds the warehouse settings. If the Warehouse specifies no default cluster, a cluster named
+   * "default" is chosen. Earlier releases ran queries on that cluster, and the resources that they
+   * stored have no creation time by which to choose one.
    */
   private static WarehouseSettings settings(
       @Nullable Warehouse warehouse, Map<String, ComputeCluster> clusters) {

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the cell name
  * @param sql the cell's SQL at the time of the run
- * @param reads SQL of the referenced cells, by cell name; null if an older version recorded the run
- * @param values values of the referenced parameters, by name; null if an older version recorded the
- *     run
+ * @param reads SQL of the other cells that this cell references, by cell name; null if an older
+ *     Weir version recorded the run
+ * @param values values of the referenced parameters, by name; null if an older Weir version
+ *     recorded the run
  * @param status the query status, including when it ran and which snapshots it read
  * @param rows at most 2,000 result rows; null if the query failed or the rows were too large to
  *     store

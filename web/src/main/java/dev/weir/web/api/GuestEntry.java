@@ -9,7 +9,8 @@ import java.util.List;
  * @param role the role whose privileges apply to the guest
  * @param sites origins that may embed the dashboard
  * @param createdBy name of the user who created the token
- * @param active false if the creator may no longer share this role's view of the dashboard
+ * @param active false if the token's creator is no longer allowed to embed the dashboard with this
+ *     role
  */
 public record GuestEntry(
     String id,

@@ -49,12 +49,18 @@ public record JobResponse(
 
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
-  /** Converts a job without exposing its error, for example one that was just submitted. */
+  /**
+   * Converts a job to a response that omits the job's error. Suitable for a job that was just
+   * submitted.
+   */
   public static JobResponse of(Job job) {
     return of(job, null);
   }
 
-  /** Converts a job, using an error that has already been filtered for the viewer. */
+  /**
+   * Converts a job to a response. {@code error} must already be redacted for the user who receives
+   * the response.
+   */
   public static JobResponse of(Job job, ErrorBody.@Nullable Detail error) {
     return new JobResponse(
         job.id(),
@@ -66,7 +72,8 @@ public record JobResponse(
         job.attempt(),
         job.attemptsMax(),
         job.progress().percent(),
-        // The last progress message of a finished job would read as if it had stopped early.
+        // Omit the last progress message of a successful job: it would suggest that the job stopped
+        // early.
         job.state() == JobState.SUCCEEDED ? "" : job.progress().message(),
         file(job),
         error,

@@ -19,9 +19,9 @@ public record NewTokenResponse(
     long createdEpochMillis,
     long expiresEpochMillis,
     List<String> warnings) {
-  /** Redacts the token. */
+  /** Returns a string without the secret token, so that it is safe to log. */
   @Override
   public String toString() {
-    return "NewTokenAnswer[id=" + id + ", user=" + user + ", token=…]";
+    return "NewTokenResponse[id=" + id + ", user=" + user + ", token=…]";
   }
 }

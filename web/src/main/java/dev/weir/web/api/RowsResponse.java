@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The rows of a chart or table sample. The server writes this JSON directly; the record only
  * defines its schema.
  *
- * @param rows values in column order; integers beyond 2^53 and decimals are strings, and dates and
- *     timestamps are ISO 8601
+ * @param rows values in column order. All decimals are strings, and so are integers beyond 2^53.
+ *     Dates and timestamps are ISO 8601 strings
  * @param truncated whether there are more rows than the limit
  * @param totalRows total row count of a truncated chart; null if complete or not counted
  * @param stats execution statistics

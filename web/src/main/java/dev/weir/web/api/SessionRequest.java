@@ -6,7 +6,7 @@ package dev.weir.web.api;
  * @param token an API token, without the {@code Bearer} prefix
  */
 public record SessionRequest(String token) {
-  /** Redacts the token. */
+  /** Returns a string without the secret token, so that it is safe to log. */
   @Override
   public String toString() {
     return "SessionRequest[token=…]";

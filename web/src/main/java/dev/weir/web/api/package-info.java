@@ -1,6 +1,7 @@
 /**
- * JSON request and response types of the web REST API. The OpenAPI document, and from it the
- * browser's client, is generated from these records. A component is required unless it is nullable.
+ * JSON request and response types of the web REST API. The OpenAPI document is generated from these
+ * records, and the browser's client is generated from that document. A record component is a
+ * required JSON field unless it is nullable.
  */
 @NullMarked
 package dev.weir.web.api;
