@@ -162,7 +162,8 @@ public final class ExportService {
         JSON.treeToValue(
             JSON.readTree(job.result()).get(ExportedFile.ACCESS_FIELD), OutputAccess.class);
     if (access == null && !caller.admin()) {
-      // Exports from older versions have no recorded permissions, so authorize the query again.
+      // Exports created by older Weir versions do not record the permissions needed to read them,
+      // so authorize their query again.
       BackgroundQuery query = JSON.readValue(job.arguments(), BackgroundExport.class).query();
       var unused =
           gateway.describe(

@@ -22,7 +22,10 @@ final class JobQuery implements QueryHandle {
   private static final Logger LOG = LoggerFactory.getLogger(JobQuery.class);
   private static final long POLL_MILLIS = 250;
 
-  /** Maximum interval between status updates, because proxies close idle connections. */
+  /**
+   * Maximum interval between status updates. An unchanged status is sent again because proxies
+   * close idle connections.
+   */
   private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final JobQueue jobs;
@@ -93,7 +96,7 @@ final class JobQuery implements QueryHandle {
       LOG.atWarn()
           .addKeyValue("job", id())
           .setCause(e)
-          .log("stopped following the job after an error");
+          .log("stopped following the status of a background query's job after an error");
     }
   }
 

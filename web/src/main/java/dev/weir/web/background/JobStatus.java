@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Converts a background query's job to a query status. Pure functions. */
 final class JobStatus {
-  // Ignore unknown fields, which a newer version may have stored.
+  // Ignore unknown fields, which a newer Weir version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private static final int SQL_CHARS_MAX = 10_000;

@@ -15,7 +15,7 @@ import org.apache.iceberg.util.ByteBuffers;
 
 /** Formats a column's lower or upper bound for display. */
 final class BoundFormatter {
-  /** Longer strings are truncated. */
+  /** Maximum number of characters shown for a string bound. Longer strings are truncated. */
   static final int TEXT_MAX = 200;
 
   private BoundFormatter() {}

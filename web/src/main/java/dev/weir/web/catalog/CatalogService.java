@@ -70,8 +70,8 @@ public final class CatalogService {
   }
 
   /**
-   * Returns the metadata locations of those tables that are visible to the caller. A location
-   * changes with every commit.
+   * Returns the Iceberg metadata file location of each given table that is visible to the caller. A
+   * table's location changes with every commit.
    */
   public List<String> listMetadataLocations(Caller caller, List<String> tables) {
     VisibleCatalog visible = visible(caller);

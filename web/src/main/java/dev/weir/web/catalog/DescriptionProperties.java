@@ -16,12 +16,16 @@ final class DescriptionProperties {
   /** Property that holds the comma-separated tags. */
   static final String TAGS = "weir.tags";
 
-  /** Denotes the table itself in {@link #isDocManaged}. Column IDs start at 1. */
+  /**
+   * The ID to pass to {@link #isDocManaged} for the table's own description. It cannot collide with
+   * a column, because column IDs start at 1.
+   */
   static final int TABLE = 0;
 
   /**
-   * Property that is present if a Table resource manages the table. It holds a marker word and the
-   * field IDs whose descriptions the resource also sets.
+   * Iceberg property that is present if a Table resource manages the table. Its value is a
+   * comma-separated list: a marker that keeps it non-empty, and the IDs of the fields whose
+   * descriptions the resource sets.
    */
   private static final String MANAGED = "weir.managed";
 

@@ -196,7 +196,7 @@ final class DescriptionWriter {
                   + unavailable.getMessage(),
               "Try again.",
               unavailable);
-      // An in-process catalog wraps errors such as a full disk.
+      // An in-process catalog wraps Weir's own errors, such as a full disk, so unwrap them.
       default -> failure.getCause() instanceof WeirException known ? known : failure;
     };
   }

@@ -18,7 +18,7 @@ public final class MetaServiceInvoker {
   }
 
   /**
-   * Makes one call.
+   * Calls the meta service and returns its response.
    *
    * @throws WeirException with the meta service's error, or UNAVAILABLE if it does not respond
    */

@@ -16,8 +16,8 @@ import org.apache.iceberg.view.View;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the API description of a relation from its metadata, omitting statistics that the caller's
- * policy hides.
+ * Builds the API description of a table or view from its metadata. Statistics are omitted where
+ * they would reveal data that a row filter or column mask hides from the caller.
  */
 final class TableDescription {
   private static final String DIALECT = "duckdb";

@@ -68,7 +68,10 @@ public final class TableService {
     return toResponse(caller, loaded);
   }
 
-  /** Like {@link #read}, but records neither a visit nor an audit entry. Used by reconcilers. */
+  /**
+   * Like {@link #read}, but does not add the table to the caller's recent visits or to the audit
+   * log. Used by reconcilers.
+   */
   public TableResponse readWithoutVisit(Caller caller, String namespace, String name) {
     return toResponse(caller, catalog.load(caller, namespace, name));
   }

@@ -84,8 +84,8 @@ record VisibleRelation(
   }
 
   /**
-   * Returns whether the column's statistics may be shown. They would leak values hidden by a row
-   * filter or mask.
+   * Returns whether the column's statistics may be shown to the principal. They must be hidden if a
+   * row filter or column mask applies, because they would leak hidden values.
    */
   boolean showsBounds(String column) {
     return policy.getRowFiltersCount() == 0 && !policy.containsColumnMasks(column);

@@ -71,7 +71,10 @@ public final class EncodingChecks {
     }
   }
 
-  /** Checks column types. Chart types that are not listed also accept numeric strings. */
+  /**
+   * Checks that the chart's columns have suitable types. Chart types without a case below are not
+   * checked, because they also accept numeric strings.
+   */
   private void checkColumnTypes(ChartType type, Encoding encoding) {
     switch (type) {
       case POINT_MAP -> {

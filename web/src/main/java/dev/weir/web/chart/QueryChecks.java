@@ -49,10 +49,12 @@ public final class QueryChecks {
   }
 
   /**
-   * Describes a statement. If it is invalid, returns empty and records a problem at {@code path},
-   * once per distinct statement.
+   * Returns the description of a statement, including its result columns. If the statement is
+   * invalid, returns empty and records a problem at {@code path}. A statement that occurs several
+   * times is reported only once.
    *
-   * @param owner human-readable owner of the statement, such as {@code chart "late"}
+   * @param owner human-readable name of the chart or cell that contains the statement, such as
+   *     {@code chart "late"}
    * @throws WeirException if the gateway fails for a reason unrelated to the resource
    */
   public Optional<StatementDescription> describe(String path, String owner, String sql) {

@@ -21,8 +21,9 @@ final class CollaborationMessages {
   private CollaborationMessages() {}
 
   /**
-   * Confirms a join. The document follows in {@code parts} binary messages, which is zero if no
-   * document exists yet.
+   * Builds the message that confirms that a participant has joined a notebook. {@code parts} is the
+   * number of binary messages that follow with the Yjs document; it is zero if no document exists
+   * yet.
    */
   static String joined(String document, boolean editable, int parts) {
     return of("joined")
@@ -43,7 +44,7 @@ final class CollaborationMessages {
   }
 
   /**
-   * Reports the outcome of saving the notebook.
+   * Builds the message that reports whether the notebook was saved.
    *
    * @param failure the error, or null on success
    */

@@ -37,14 +37,14 @@ public final class CollaborationService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CollaborationService.class);
 
   /**
-   * Polling interval that catches missed notifications, for example when the message broker is
-   * unavailable or was replaced.
+   * How often the metadata DB is polled for edits. Polling finds edits whose notification was lost,
+   * for example while the message broker was unavailable or being replaced.
    */
   private static final long POLL_MILLIS = 3_000;
 
   /**
-   * Maximum number of in-flight messages to other web servers. Excess messages are dropped because
-   * those servers also poll.
+   * Maximum number of in-flight messages to other web servers. Further messages are dropped, which
+   * loses no edits because those servers also poll the metadata DB.
    */
   private static final int MESSAGES_MAX = 32;
 
@@ -55,8 +55,8 @@ public final class CollaborationService implements AutoCloseable {
   private final NotebookScript script = new NotebookScript();
 
   /**
-   * A separate script instance for validating edits, so that they do not wait while a large
-   * notebook is read.
+   * A second instance of the notebook script, used only to validate edits, so that validation does
+   * not wait while the first instance reads a large notebook.
    */
   private final NotebookScript checks = new NotebookScript();
 
@@ -67,8 +67,8 @@ public final class CollaborationService implements AutoCloseable {
           Thread.ofPlatform().daemon().name("notebook-timer").factory());
 
   /**
-   * Number of consecutive polls that found a notebook unsaved at the same edit. Used only by the
-   * timer task.
+   * For each notebook with unsaved edits, the number of consecutive polls that found the same last
+   * edit still unsaved. Used only by the timer task.
    */
   private Map<UnsavedNotebook, Integer> unsaved = Map.of();
 
@@ -167,7 +167,10 @@ public final class CollaborationService implements AutoCloseable {
     return checks;
   }
 
-  /** Starts loading the scripts in anticipation of edits. */
+  /**
+   * Starts loading the notebook scripts in the background, so that they are ready for the first
+   * edit.
+   */
   void prepare() {
     checks.prepare();
     script.prepare();
@@ -177,7 +180,7 @@ public final class CollaborationService implements AutoCloseable {
     return events.subscribe(tenant, slug, listener);
   }
 
-  /** Asynchronously sends a message to the notebook's rooms on other web servers. */
+  /** Asynchronously sends a message to the other web servers on which the notebook is open. */
   void publish(String tenant, String slug, String message) {
     if (!messages.tryAcquire()) {
       return;
@@ -239,15 +242,16 @@ public final class CollaborationService implements AutoCloseable {
   }
 
   /**
-   * Saves edits left by a web server that has stopped. A running server saves its edits before the
-   * second poll.
+   * Saves notebook edits that a stopped web server left unsaved. Edits count as abandoned when two
+   * consecutive polls find them unsaved; a running server would have saved them by then.
    */
   private void saveAbandonedEdits() {
     Map<UnsavedNotebook, Integer> now = new HashMap<>();
     for (UnsavedNotebook each : repository.listUnsaved()) {
       int times = unsaved.getOrDefault(each, 0) + 1;
       now.put(each, times);
-      // Try only once: a failed save cannot succeed until the document changes again.
+      // Save on the second poll only. If that save fails, retrying cannot succeed until the
+      // document changes again.
       if (times == 2) {
         users.find(each.tenant(), each.editor()).ifPresent(editor -> save(editor, each.slug()));
       }

@@ -43,7 +43,9 @@ final class NotebookRoom {
 
   private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
-  /** This and the following fields are guarded by this. */
+  /**
+   * Whether the room has been closed. This field and those below it are guarded by {@code this}.
+   */
   private boolean closed;
 
   private String document = "";
@@ -87,7 +89,8 @@ final class NotebookRoom {
       participant.send(CollaborationMessages.stored(saveFailure));
     }
     participants.add(participant);
-    // Opening the document may have turned an external change into an edit.
+    // If the notebook was changed outside of collaborative editing, opening its document has
+    // recorded that change as an edit. Send any such edit to the participants.
     poll(null, 0);
     if (found.isPresent() && editable && found.get().lastEdit() > found.get().savedEdit()) {
       // Save edits left unsaved by a server that crashed.
@@ -183,7 +186,8 @@ final class NotebookRoom {
     participants.forEach(this::checkAccess);
     Optional<Progress> found = service.repository().findProgress(tenant, slug);
     if (!found.map(Progress::document).orElse("").equals(document)) {
-      // The notebook was deleted, or its document was newly created.
+      // The notebook was deleted, or its Yjs document has just been created. Make all participants
+      // rejoin to get the current state.
       participants.forEach(Participant::restart);
       return;
     }
@@ -207,8 +211,8 @@ final class NotebookRoom {
   }
 
   /**
-   * Disconnects a participant who may no longer view the notebook. The client reconnects, and the
-   * rejection of that request shows the reason.
+   * Disconnects a participant who may no longer view the notebook. The client learns the reason
+   * when it reconnects and is rejected.
    *
    * @throws WeirException UNAVAILABLE if permissions cannot be checked, in which case nothing may
    *     be sent
@@ -235,7 +239,10 @@ final class NotebookRoom {
     }
   }
 
-  /** Applies an external change of the stored notebook to the document and distributes it. */
+  /**
+   * Applies a change that was made to the stored notebook outside of collaborative editing to the
+   * Yjs document, and sends the resulting edit to the participants.
+   */
   private void applyExternalChange(Caller reader) {
     try {
       Optional<NotebookDocument> unused = service.documents().open(reader, slug, false);
@@ -250,7 +257,10 @@ final class NotebookRoom {
     service.publish(tenant, slug, "");
   }
 
-  /** Sends the whole document, because some of the missing edits have been compacted. */
+  /**
+   * Sends the whole Yjs document to the participants. This is needed when edits that they have not
+   * received were compacted and no longer exist individually.
+   */
   private void sendFullState() {
     service
         .repository()
@@ -283,7 +293,8 @@ final class NotebookRoom {
     WeirException failure;
     saveLock.lock();
     try {
-      // Edits from this point on schedule another save.
+      // Clear the flag before saving, so that edits that arrive during the save schedule another
+      // save.
       saveScheduled.set(false);
       failure = service.save(caller, slug);
     } finally {

@@ -41,8 +41,8 @@ final class NotebookScript implements AutoCloseable {
   private static final String SCRIPT = "notebook.js";
 
   /**
-   * Holds the engine, which is shared so that the script is parsed only once. Must be initialized
-   * on a {@link #thread}.
+   * Holds the JavaScript engine, which all instances share so that the script is parsed only once.
+   * Must be initialized on a thread created by {@link #thread}.
    */
   private static final class Shared {
     static final Engine ENGINE =
@@ -55,8 +55,8 @@ final class NotebookScript implements AutoCloseable {
   private final ExecutorService runner = Executors.newSingleThreadExecutor(NotebookScript::thread);
 
   /**
-   * The last applied edit number of each document cached in the script, in least-recently-used
-   * order.
+   * Maps the ID of each document that the script has cached to the number of the last edit applied
+   * to it, in least-recently-used order.
    */
   private final Map<String, Long> cached = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -72,7 +72,7 @@ final class NotebookScript implements AutoCloseable {
   record Contents(String spec, byte @Nullable [] resolvingEdit) {}
 
   /**
-   * An external change applied to a document.
+   * The result of applying a change made outside of collaborative editing to a Yjs document.
    *
    * @param edit the resulting edit; null if the document already matches
    * @param state the document's state including the edit

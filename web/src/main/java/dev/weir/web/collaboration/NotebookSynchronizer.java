@@ -36,12 +36,16 @@ import java.util.UUID;
 final class NotebookSynchronizer {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
-  /** Number of individually stored edits above which they are compacted. */
+  /**
+   * Maximum number of edits that are stored individually. Above it, the edits are compacted into
+   * the document's state.
+   */
   private static final int EDITS_MAX = 200;
 
   /**
-   * Maximum length of a spec that is saved, because reading a longer one after every edit would be
-   * too slow. This is twice the size of 1,000 cells of 500 characters.
+   * Maximum length in characters of a notebook spec that collaborative editing saves. Reading a
+   * longer spec after every edit would be too slow. The limit is twice the size of a notebook with
+   * 1,000 cells of 500 characters.
    */
   static final int SPEC_LENGTH_MAX = 1_000_000;
 
@@ -96,7 +100,8 @@ final class NotebookSynchronizer {
    */
   Optional<NotebookDocument> open(Caller caller, String slug, boolean createIfMissing) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-      // Read the document first, so that its version is never newer than the notebook's.
+      // Read the Yjs document before the stored notebook, so that the version recorded in the
+      // document is never newer than the notebook's version.
       Optional<NotebookDocument> document = documents.find(caller.tenant(), slug);
       StoredContent stored = load(caller, slug);
       if (document.isPresent() && document.get().version() == stored.version()) {
@@ -119,7 +124,10 @@ final class NotebookSynchronizer {
     throw contention(slug);
   }
 
-  /** Applies an external change of the stored notebook to the document as an edit. */
+  /**
+   * Records a change that was made to the stored notebook outside of collaborative editing as an
+   * edit of the Yjs document.
+   */
   private void applyExternalChange(NotebookDocument document, StoredContent stored) {
     Change change = script.change(document.savedUpdates(), spec(stored));
     boolean unused =

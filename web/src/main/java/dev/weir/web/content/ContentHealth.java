@@ -24,7 +24,10 @@ public final class ContentHealth {
   private static final long OBJECTS_MAX = 10_000;
   private static final Duration RETENTION = Duration.ofHours(24);
 
-  /** Errors caused by the object itself, regardless of the caller or the time. */
+  /**
+   * Error codes that indicate a defect in the dashboard or notebook itself, which would recur for
+   * any user at any time.
+   */
   private static final Set<ErrorCode> CONTENT_ERRORS =
       EnumSet.of(
           ErrorCode.SYNTAX_ERROR,
@@ -55,7 +58,10 @@ public final class ContentHealth {
     }
   }
 
-  /** Records the failure of a chart or cell if the object itself caused it. */
+  /**
+   * Records the failure of a chart or cell, but only if the error indicates a defect in the
+   * dashboard or notebook itself.
+   */
   public void failed(Caller caller, ContentKey key, String part, WeirException failure) {
     if (CONTENT_ERRORS.contains(failure.code())) {
       failures
@@ -69,20 +75,20 @@ public final class ContentHealth {
     }
   }
 
-  /** Clears the failures of a changed or deleted object. */
+  /** Clears the recorded failures of a dashboard or notebook that was changed or deleted. */
   public void clear(ContentKey key) {
     failures.invalidate(key);
   }
 
-  /** Returns whether any chart or cell of the object is failing. */
+  /** Returns whether any chart of the dashboard, or any cell of the notebook, is failing. */
   public boolean isFailing(ContentKey key) {
     Map<String, Failure> failing = failures.getIfPresent(key);
     return failing != null && !failing.isEmpty();
   }
 
   /**
-   * Describes the object's first failure. Includes only the error code if the caller may not see
-   * the message.
+   * Describes the first recorded failure of a dashboard or notebook. If the caller may not see the
+   * error message, the description contains only the error code.
    */
   public Optional<String> findProblem(Caller caller, ContentKey key) {
     Map<String, Failure> failing = failures.getIfPresent(key);

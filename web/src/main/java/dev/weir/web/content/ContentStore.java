@@ -91,7 +91,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
   }
 
   /**
-   * Returns an object and records the visit.
+   * Returns a stored resource and adds it to the caller's recent visits.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -101,7 +101,10 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
     return stored;
   }
 
-  /** Like {@link #read}, but records neither a visit nor an audit entry. */
+  /**
+   * Like {@link #read}, but does not add the resource to the caller's recent visits or to the audit
+   * log.
+   */
   public StoredContent readWithoutVisit(Caller caller, String slug) {
     StoredContent stored =
         cache
@@ -175,7 +178,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
   }
 
   /**
-   * Deletes an object with its stars and visits.
+   * Deletes a stored resource, and removes it from all users' favorites and recent visits.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
@@ -207,7 +210,8 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
     if (!versions.isEmpty()) {
       return versions;
     }
-    // The object was stored by a release without version history for this kind.
+    // There is no version history if an older Weir release stored the resource, so list only its
+    // current version.
     ContentSummary now =
         find(caller, slug).orElseThrow(() -> ContentWriter.notFound(key)).summary();
     return List.of(new VersionResponse(now.version(), now.owner(), now.updatedEpochMillis()));
@@ -259,8 +263,8 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
   }
 
   /**
-   * Returns whether the caller may edit the object here. An object managed by a file, Git or the
-   * Kubernetes API must be changed at its source.
+   * Returns whether the caller may edit the resource in the web UI. A resource that is managed by a
+   * file, Git or the Kubernetes API must be changed at its source.
    */
   public boolean isEditable(Caller caller, StoredContent stored, JsonNode document) {
     return !document.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)

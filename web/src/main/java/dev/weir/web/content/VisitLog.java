@@ -56,8 +56,8 @@ public final class VisitLog {
   }
 
   /**
-   * Resets deduplication for a deleted object, so that visits to a new object of the same name are
-   * recorded immediately.
+   * Forgets the recent visits to a deleted object. Otherwise the once-a-minute limit could suppress
+   * the first visit to a new object of the same name.
    */
   public void invalidate(String tenant, ContentKind kind, String slug) {
     recentVisits

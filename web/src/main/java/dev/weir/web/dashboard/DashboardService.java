@@ -43,7 +43,10 @@ public final class DashboardService {
     return toResponse(caller, stored);
   }
 
-  /** Like {@link #read}, but records neither a visit nor an audit entry. Used by reconcilers. */
+  /**
+   * Like {@link #read}, but does not add the dashboard to the caller's recent visits or to the
+   * audit log. Used by reconcilers.
+   */
   public DashboardResponse readWithoutVisit(Caller caller, String slug) {
     return toResponse(caller, store.readWithoutVisit(caller, slug));
   }

@@ -82,8 +82,8 @@ final class FilterChecks {
   }
 
   /**
-   * Checks that the chart's cross-filter field has a type that its filter accepts. For example, a
-   * date range needs a date or timestamp, not a month name.
+   * Checks that the column whose value a click on the chart assigns to a filter has a type that the
+   * filter accepts. For example, a date range filter needs a date or timestamp, not a month name.
    *
    * @param path field path of the chart
    * @param columns columns of the chart's query result

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class SpecChecks {
   private SpecChecks() {}
 
-  /** Returns all layout and filter default problems. */
+  /** Returns all problems in the dashboard's layout and in the default values of its filters. */
   static List<Problem> check(DashboardSpec spec) {
     List<Problem> problems = new ArrayList<>();
     layout(spec, problems);

@@ -42,8 +42,8 @@ public final class ThumbnailService implements AutoCloseable {
   private static final int WAITING_MAX = 200;
 
   /**
-   * Minimum age before a data change triggers rendering, so that frequently updated tables do not
-   * cause constant rendering.
+   * Minimum age of a thumbnail before a data change causes it to be rendered again, so that
+   * frequently updated tables do not cause constant rendering.
    */
   private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(10);
 
@@ -95,7 +95,9 @@ public final class ThumbnailService implements AutoCloseable {
    * @param access the permissions with which it was rendered
    * @param png the image; empty if rendering failed
    */
-  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+  @SuppressWarnings(
+      "ArrayRecordComponent") // Instances are never compared, so it does not matter that arrays
+                              // compare by identity.
   private record Thumbnail(
       long version,
       List<String> tables,
@@ -123,7 +125,8 @@ public final class ThumbnailService implements AutoCloseable {
       return Optional.empty();
     }
     if (!guard.forViewer(caller).allows(cached.access())) {
-      // Render again: a table was replaced, or the image shows another user's view of the catalog.
+      // The caller may not see the cached image, so render a new one. This happens if a table was
+      // replaced, or if the image lists catalog objects as another user sees them.
       scheduleRender(caller, dashboard);
       return Optional.empty();
     }
