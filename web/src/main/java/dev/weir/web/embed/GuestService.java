@@ -44,8 +44,8 @@ public final class GuestService {
   private static final Duration LIFETIME_MAX = Duration.ofDays(365);
 
   /**
-   * Matches a Content-Security-Policy origin, excluding characters that could terminate the
-   * directive.
+   * Matches a site origin that is safe to put in a Content-Security-Policy header. It excludes
+   * characters that could terminate the directive.
    */
   private static final Pattern SITE =
       Pattern.compile(
@@ -215,8 +215,8 @@ public final class GuestService {
   }
 
   /**
-   * Returns the guest identity of a token, provided that its creator could still create the same
-   * token.
+   * Returns the identity under which a guest token's requests run. Returns empty if the token's
+   * creator is no longer allowed to embed the dashboard with that role.
    */
   private Optional<Caller> findGuest(GuestToken token) {
     return users

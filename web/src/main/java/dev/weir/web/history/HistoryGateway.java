@@ -24,7 +24,10 @@ public final class HistoryGateway extends ForwardingQueryGateway {
     this.history = history;
   }
 
-  /** Searches the gateways first because only they hold query results. */
+  /**
+   * Finds a query in the gateways' memory, or else in the stored history. The gateways come first
+   * because only they hold query results.
+   */
   @Override
   public Optional<QueryHandle> find(String queryId, Caller caller) {
     return super.find(queryId, caller).or(() -> history.find(queryId, caller).map(PastQuery::new));

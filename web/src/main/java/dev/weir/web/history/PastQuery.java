@@ -31,7 +31,7 @@ record PastQuery(QueryStatus status) implements QueryHandle {
 
   @Override
   public void cancel() {
-    // The query has already finished.
+    // Nothing to do: the query has already finished.
   }
 
   @Override

@@ -108,7 +108,7 @@ public final class HomeService {
                 });
       }
     }
-    // Fill the remaining slots with the most recently changed objects.
+    // Fill the rest of the recent list with the most recently changed objects.
     all.stream()
         .filter(summary -> !shown.contains(summary.key().kind() + summary.key().slug()))
         .sorted(Comparator.comparingLong(ContentSummary::updatedEpochMillis).reversed())

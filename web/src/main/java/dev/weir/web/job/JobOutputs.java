@@ -13,7 +13,9 @@ public final class JobOutputs {
   /** Returns the job's error, redacted if necessary, or null if there is none. */
   public static ErrorBody.@Nullable Detail error(Job job, OutputGuard.Check check) {
     ErrorBody.Detail error = job.error();
-    // Older versions recorded no permissions. Of their jobs, only reports ran as other users.
+    // Jobs from older Weir versions do not record the permissions needed to see their error. Show
+    // such an error unredacted, except for a report, which may have run with another user's
+    // privileges.
     boolean own = job.errorAccess() == null && !job.kind().equals(ContentKind.REPORT.label());
     return error == null || own ? error : check.redact(error, job.errorAccess());
   }

@@ -28,7 +28,8 @@ final class DependencyFinder {
       List.of(ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.REPORT);
 
   /**
-   * Maximum number of statements analyzed per search. Remaining statements count as possible uses.
+   * Maximum number of statements analyzed per search. Any further statement is assumed to possibly
+   * use the table or column.
    */
   private static final int STATEMENTS_MAX = 2_000;
 
@@ -84,8 +85,8 @@ final class DependencyFinder {
     void inspect(ContentSummary summary) {
       boolean reads = summary.relations().contains(table);
       Use use = reads && column == null ? Use.CERTAIN : Use.NONE;
-      // A notebook's recorded relations may be incomplete because notebooks can be saved with
-      // invalid cells.
+      // Analyze a notebook even if its recorded relations omit the table. That list may be
+      // incomplete, because notebooks can be saved with invalid cells.
       if (use == Use.NONE && (reads || summary.key().kind() == ContentKind.NOTEBOOK)) {
         use = content.find(summary.key()).map(stored -> analyze(stored, reads)).orElse(Use.NONE);
       }
@@ -114,7 +115,8 @@ final class DependencyFinder {
     }
 
     /**
-     * Returns whether a dashboard filter targets the column, which its statements would not reveal.
+     * Returns whether a dashboard filter targets the column. Such a use does not appear in the
+     * dashboard's SQL.
      */
     private boolean filtersOnColumn(StoredContent stored) {
       return stored.key().kind() == ContentKind.DASHBOARD
@@ -159,8 +161,8 @@ final class DependencyFinder {
     }
 
     /**
-     * Treats an invalid or unauthorized statement as a possible use. Server and authentication
-     * errors are rethrown.
+     * Classifies a statement that could not be analyzed. An invalid or unauthorized statement is
+     * assumed to possibly use the table or column. Server and authentication errors are rethrown.
      */
     private static Use classifyFailure(WeirException e) {
       if (e.code().httpStatus() >= 500 || e.code() == ErrorCode.UNAUTHENTICATED) {

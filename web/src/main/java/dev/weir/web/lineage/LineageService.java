@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class LineageService {
   private static final int DEPTH_MAX = 10;
 
-  /** Maximum number of edges in each direction. */
+  /** Maximum number of lineage edges returned in each direction, upstream and downstream. */
   private static final int STEPS_MAX = 200;
 
   private final CatalogService catalog;
@@ -60,7 +60,7 @@ public final class LineageService {
     return new LineageResponse(table, up.steps, down.steps, up.complete && down.complete);
   }
 
-  /** A breadth-first traversal in one direction. */
+  /** A breadth-first traversal of the lineage graph, either upstream or downstream. */
   private final class Walk {
     private final Caller caller;
     private final Set<String> visible;

@@ -36,8 +36,8 @@ public final class TableReaderService {
   private static final int QUERIES_MAX = 10;
 
   /**
-   * Number of per-user statement records from which the top queries are computed. Several users may
-   * have run the same SQL.
+   * Maximum number of usage records read to compute a table's most frequent queries. There is one
+   * record per user and statement, so several records may have the same SQL.
    */
   private static final int STATEMENTS_MAX = 200;
 
@@ -150,7 +150,10 @@ public final class TableReaderService {
     return objects;
   }
 
-  /** Finds saved queries that read the table, filtering by name before analyzing their SQL. */
+  /**
+   * Finds the saved queries that read the table. Only queries whose text contains the table's name
+   * are analyzed.
+   */
   private List<StoredQuery> savedQueries(Caller caller, String table) {
     String name = table.substring(table.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     return console.listQueries(caller).stream()

@@ -65,8 +65,8 @@ public final class LiveClient implements AutoCloseable {
   }
 
   /**
-   * Queues the handling of a large message. Returns false if the queue is full or already holds
-   * more than {@code bytesMax} bytes.
+   * Queues a task that handles a large message. Returns false if the queue is full, or if the
+   * queued messages already exceed {@code bytesMax} bytes.
    *
    * @param bytes size of the message
    */

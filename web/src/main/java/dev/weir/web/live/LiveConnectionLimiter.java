@@ -41,9 +41,9 @@ public final class LiveConnectionLimiter {
   }
 
   /**
-   * Acquires a slot for a connection.
+   * Counts a new connection against the per-user and per-server limits.
    *
-   * @throws WeirException QUEUE_FULL
+   * @throws WeirException QUEUE_FULL if a limit has been reached
    */
   public synchronized void acquire(String socket, Caller caller) {
     check(caller);
@@ -51,7 +51,7 @@ public final class LiveConnectionLimiter {
     byUser.merge(User.of(caller), 1, Integer::sum);
   }
 
-  /** Releases the connection's slot if it has one. */
+  /** Stops counting a connection against the limits. Does nothing if it was not counted. */
   public synchronized void release(String socket) {
     User user = bySocket.remove(socket);
     if (user != null) {
@@ -63,7 +63,7 @@ public final class LiveConnectionLimiter {
     return count == 1 ? null : count - 1;
   }
 
-  /** Returns the number of slots in use. */
+  /** Returns the number of open connections. */
   public synchronized int openCount() {
     return bySocket.size();
   }

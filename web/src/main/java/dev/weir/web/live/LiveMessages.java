@@ -52,7 +52,7 @@ public final class LiveMessages {
   public record Join(String notebook) implements Request {}
 
   /**
-   * The client's position in its notebook.
+   * A message that tells other participants where this user is in the joined notebook.
    *
    * @param state opaque data relayed to other clients
    */

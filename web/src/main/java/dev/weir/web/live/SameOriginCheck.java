@@ -6,9 +6,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents cross-site WebSocket hijacking. Browsers send cookies with a handshake from any page and
- * let that page read the messages, but they report the page's origin reliably in {@code Origin}.
- * Pure functions.
+ * Prevents cross-site WebSocket hijacking by checking the {@code Origin} header of the handshake.
+ * Browsers send cookies with a handshake from any site, so a malicious page could otherwise connect
+ * as the user and read the messages. A page cannot forge that header. Pure functions.
  */
 public final class SameOriginCheck {
   private SameOriginCheck() {}

@@ -34,7 +34,10 @@ final class BackgroundCells {
   private static final List<JobState> LISTED_STATES =
       List.of(JobState.QUEUED, JobState.RUNNING, JobState.FAILED);
 
-  /** Maximum number of a user's jobs examined per state. */
+  /**
+   * Maximum number of a user's jobs that are examined in each job state when listing background
+   * cells.
+   */
   private static final int JOBS_MAX = 100;
 
   private final QueryGateway gateway;

@@ -12,8 +12,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Briefly caches statement descriptions from the gateway. A notebook is autosaved after every pause
- * in typing, when few of its cells have changed. Thread-safe.
+ * Briefly caches the gateway's descriptions of SQL statements. A notebook is autosaved and
+ * validated after every pause in typing, and the cache avoids describing its unchanged cells again.
+ * Thread-safe.
  */
 final class CachingDescriber implements Function<QueryRequest, StatementDescription> {
   private static final Duration TIME_TO_LIVE = Duration.ofSeconds(30);

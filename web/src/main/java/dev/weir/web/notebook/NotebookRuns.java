@@ -29,7 +29,7 @@ import java.util.Optional;
 
 /** Reads the stored results of background notebook runs and of individual cells. Thread-safe. */
 final class NotebookRuns {
-  // Ignore unknown fields, which a newer version may have stored.
+  // Ignore unknown fields, which a newer Weir version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private final NotebookRunRepository runs;
@@ -140,7 +140,7 @@ final class NotebookRuns {
             .next(clock.instant())
             .ifPresent(next -> status.put("nextRunTime", text(next)));
       } catch (WeirException e) {
-        // Older releases did not validate schedules.
+        // A stored schedule can be invalid, because older releases did not validate schedules.
         status.put(
             "lastError",
             "The notebook will not run because its schedule is invalid: " + e.getMessage());

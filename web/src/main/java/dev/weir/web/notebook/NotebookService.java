@@ -81,7 +81,10 @@ public final class NotebookService {
     return toResponse(caller, store.read(caller, slug));
   }
 
-  /** Like {@link #read}, but records neither a visit nor an audit entry. Used by reconcilers. */
+  /**
+   * Like {@link #read}, but does not add the notebook to the caller's recent visits or to the audit
+   * log. Used by reconcilers.
+   */
   public NotebookResponse readWithoutVisit(Caller caller, String slug) {
     return toResponse(caller, store.readWithoutVisit(caller, slug));
   }
@@ -205,19 +208,24 @@ public final class NotebookService {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "Running a cell in the background requires permission to edit the notebook, "
-              + "which stores the result.",
+              + "because the result is stored with the notebook.",
           "Run the cell in the foreground, or save a copy of the notebook.");
     }
     return backgroundCells.start(caller, name, notebook.getSpec(), cell);
   }
 
-  /** Adds the last and next run to the status of a notebook resource that is stored elsewhere. */
+  /**
+   * Adds the last and next run to the status of the given Notebook resource, which the caller has
+   * read from another store.
+   */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
     runs.addTo(
         caller, new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()), resource);
   }
 
-  /** Returns the update that moves comments to renamed cells. */
+  /**
+   * Returns the database write that moves the comments of renamed cells to their new cell names.
+   */
   private AdditionalWrite renamed(StoredContent old, Notebook next) {
     return NotebookCommentRepository.renamed(
         old.key(),

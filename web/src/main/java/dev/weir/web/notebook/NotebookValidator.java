@@ -25,8 +25,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Validates a notebook. An invalid statement is reported in the status instead of as a problem,
- * because a notebook may contain unfinished work. Thread-safe.
+ * Validates a notebook. An invalid SQL statement is only reported in the notebook's status and does
+ * not prevent saving, because a notebook may contain unfinished work. Thread-safe.
  */
 final class NotebookValidator {
   private final Function<QueryRequest, StatementDescription> describer;

@@ -48,7 +48,10 @@ record GuardedQuery(QueryHandle query, OutputGuard guard, Caller viewer) impleme
     return redact(query.await(max));
   }
 
-  /** The final status is checked on its own thread, because a listener must not block. */
+  /**
+   * Subscribes to status updates, redacted for the viewer. The permission check for the final
+   * status runs on a separate thread, because it may block and status listeners must not.
+   */
   @Override
   public Subscription follow(Consumer<QueryStatus> listener) {
     return query.follow(

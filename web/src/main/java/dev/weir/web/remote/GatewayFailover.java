@@ -14,8 +14,9 @@ import java.time.Duration;
 
 /**
  * Sends a query or upload to the first gateway that accepts it. If a gateway is shutting down or
- * refuses the connection, the call had no effect and the next gateway is tried, in rounds until the
- * timeout. A call that may have been accepted is never retried. Thread-safe.
+ * refuses the connection, the call had no effect, so the next gateway is tried. The list of
+ * gateways is retried until the timeout. A call that may have been accepted is never retried.
+ * Thread-safe.
  */
 final class GatewayFailover {
   private static final Duration RETRY_DELAY = Duration.ofMillis(200);

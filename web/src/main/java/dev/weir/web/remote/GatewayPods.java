@@ -48,7 +48,10 @@ public final class GatewayPods implements AutoCloseable {
     this.token = token;
   }
 
-  /** Returns the ready gateways in the caller's order of preference. May be empty. */
+  /**
+   * Returns the ready gateways in the order in which the caller's queries should try them. May be
+   * empty.
+   */
   synchronized List<QueryDoorBlockingV2Stub> inOrder(Caller caller) {
     refresh();
     return GatewayRouting.inOrder(caller.tenant(), caller.principal(), ready).stream()

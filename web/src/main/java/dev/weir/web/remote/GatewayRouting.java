@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Routes a principal's queries to the same gateway from every web server, because only the
- * accepting gateway knows a query, its result and its uploads. Uses rendezvous hashing (Thaler and
- * Ravishankar, 1998), so adding or removing a gateway moves only that gateway's share. Pure
- * functions.
+ * Chooses the gateway for a principal's queries. Every web server must choose the same one, because
+ * only the gateway that accepted a query holds its state, result and uploads. Uses rendezvous
+ * hashing (Thaler and Ravishankar, 1998), so adding or removing a gateway reroutes only the
+ * principals assigned to that gateway. Pure functions.
  */
 final class GatewayRouting {
   private GatewayRouting() {}

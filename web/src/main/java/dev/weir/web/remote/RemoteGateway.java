@@ -79,8 +79,8 @@ public final class RemoteGateway implements QueryGateway {
   }
 
   /**
-   * Searches all gateways, because the query may predate a routing change or belong to another
-   * user.
+   * Finds a query on any gateway. The caller's usual gateway may not have it, because the query may
+   * belong to another user or have started before gateways were added or removed.
    */
   @Override
   public Optional<QueryHandle> find(String queryId, Caller caller) {
@@ -147,7 +147,10 @@ public final class RemoteGateway implements QueryGateway {
         .toList();
   }
 
-  /** Collects usage from all reachable gateways, skipping older versions that lack this call. */
+  /**
+   * Collects the records of table reads and writes from all reachable gateways. Gateways of older
+   * Weir versions that lack this call are skipped.
+   */
   @Override
   public List<TableUseLog> listTableUses(Map<String, Long> known) {
     UsesRequest request = UsesRequest.newBuilder().putAllKnown(known).build();

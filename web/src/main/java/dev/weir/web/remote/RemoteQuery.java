@@ -25,7 +25,10 @@ import org.slf4j.LoggerFactory;
 final class RemoteQuery implements QueryHandle {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteQuery.class);
 
-  /** How long a fetched status is reused, which saves a second call right after a lookup. */
+  /**
+   * How long a fetched query status is reused. This saves a second gateway call when the status is
+   * read right after the query was looked up.
+   */
   private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final QueryDoorBlockingV2Stub gateway;
@@ -133,7 +136,7 @@ final class RemoteQuery implements QueryHandle {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (WeirException e) {
-      LOG.warn("query.follow query=" + id, e);
+      LOG.warn("failed to process a status update from the gateway: query=" + id, e);
       listener.accept(LostQuery.of(last.status(), e));
     }
   }

@@ -52,8 +52,8 @@ public final class RemoteUploads implements FileUploads {
   }
 
   /**
-   * Opens the upload call and waits for the gateway to accept it, so that the body remains unread
-   * for a retry.
+   * Opens the upload call and waits for the gateway to accept it. The file is not read before that,
+   * so a refused upload can be retried on another gateway.
    */
   private static BlockingClientCall<LoadPart, LoadResponse> open(
       QueryDoorBlockingV2Stub gateway, LoadPart head) throws StatusException {

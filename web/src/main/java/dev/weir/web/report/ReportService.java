@@ -43,7 +43,7 @@ import java.util.OptionalLong;
  * and administrators, because its history reveals data values and addresses. Thread-safe.
  */
 public final class ReportService {
-  // Ignore unknown fields, which a newer version may have stored.
+  // Ignore unknown fields, which a newer Weir version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private static final int RUNS_SHOWN = 50;
@@ -146,8 +146,8 @@ public final class ReportService {
         queue.submit(
             NewJob.of(
                 caller.tenant(),
-                // Submit as the owner, who must be able to follow the job even if another user is
-                // the report's author.
+                // Submit the job as the report's owner, so that the owner can follow it even if
+                // another user last changed the report.
                 stored.summary().ownerId(),
                 ContentKind.REPORT.label(),
                 "Report " + Slug.parse(slug).label(),
@@ -173,7 +173,10 @@ public final class ReportService {
     }
   }
 
-  /** Adds the last and next run to the status of a report resource that is stored elsewhere. */
+  /**
+   * Adds the last and next run to the status of the given Report resource, which the caller has
+   * read from another store.
+   */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
     addTo(caller, new ContentKey(caller.tenant(), ContentKind.REPORT, slug.text()), resource);
   }

@@ -101,7 +101,8 @@ final class ReportValidator {
       return List.of();
     } catch (WeirException e) {
       return switch (e.code()) {
-        // Treat it like a missing table, because it may be created later.
+        // Report a missing dashboard or notebook like a missing table, because it may be created
+        // later.
         case RESOURCE_NOT_FOUND ->
             List.of(
                 Problem.of("spec.content." + field, e.getMessage(), e.hint()).withMissingTable());

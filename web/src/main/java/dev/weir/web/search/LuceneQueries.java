@@ -19,7 +19,10 @@ final class LuceneQueries {
 
   private LuceneQueries() {}
 
-  /** Matches entries that contain every word, each under any match rule. */
+  /**
+   * Builds a query for search entries that contain all the words. Each word may match under any of
+   * the rules in {@link SearchWords}.
+   */
   static Query all(List<String> words) {
     BooleanQuery.Builder all = new BooleanQuery.Builder();
     words.forEach(word -> all.add(word(word), Occur.MUST));
@@ -45,7 +48,10 @@ final class LuceneQueries {
         rule.weight());
   }
 
-  /** Matches a substring of a qualified name. Text without a dot matches nothing. */
+  /**
+   * Builds a query for qualified names, such as {@code default.flights}, that contain the text.
+   * Text without a dot matches nothing.
+   */
   static Query slug(String text) {
     String pattern = SearchWords.slugPattern(text);
     return pattern.isEmpty()

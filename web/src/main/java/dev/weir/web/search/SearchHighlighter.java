@@ -19,8 +19,8 @@ public final class SearchHighlighter {
   private static final int EXCERPT_CHARS = 90;
 
   /**
-   * Control characters that delimit a match until the text is split into segments. Normal text does
-   * not contain them.
+   * A control character that marks the start of a match until the highlighted text is split into
+   * segments. Normal text does not contain it.
    */
   private static final char BEGIN = '\u0002';
 

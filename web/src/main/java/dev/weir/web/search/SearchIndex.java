@@ -15,7 +15,10 @@ public interface SearchIndex extends AutoCloseable {
   /** Maximum number of matches retrieved before filtering by the caller's permissions. */
   int MATCHES_MAX = 500;
 
-  /** Returns the stamps of the tenant's indexed objects, by key. */
+  /**
+   * Returns the version stamp of each indexed object of the tenant, by object key; see {@link
+   * SearchObject#stamp}.
+   */
   Map<String, String> stamps(String tenant);
 
   /** Adds or replaces objects by key. They are searchable when this method returns. */

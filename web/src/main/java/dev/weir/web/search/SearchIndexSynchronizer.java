@@ -36,8 +36,8 @@ final class SearchIndexSynchronizer {
   private static final String TABLES = "table/";
 
   /**
-   * Format version included in every stamp. Increment it when the entry format changes, so that
-   * persistent indexes are rewritten.
+   * The version of the search entry format, which prefixes every object's version stamp. Increment
+   * it when the format changes, so that persistent indexes are rewritten.
    */
   private static final String FORMAT_VERSION = "1-";
 
@@ -46,13 +46,19 @@ final class SearchIndexSynchronizer {
   private final ContentIndex content;
   private final ContentRepository repository;
 
-  /** A table with its cached stamp. Comparing tables is cheaper than recomputing the stamp. */
+  /**
+   * A table with the cached version stamp of its search entries. The stamp is reused while the
+   * table is unchanged, because comparing tables is cheaper than recomputing it.
+   */
   private record StampedTable(CatalogTable table, String stamp) {}
 
-  /** Keyed by {@code namespace.table}. This and the following fields are guarded by this. */
+  /**
+   * The tables and their version stamps, by {@code namespace.table}. This field and those below it
+   * are guarded by {@code this}.
+   */
   private final Map<String, StampedTable> stampedTables = new HashMap<>();
 
-  /** The content lists that were last synchronized to the index. */
+  /** The lists of dashboards and notebooks as of the last synchronization of the index. */
   private List<List<ContentSummary>> comparedContent = List.of(List.of());
 
   private Map<String, String> comparedStamps = Map.of();
@@ -66,16 +72,18 @@ final class SearchIndexSynchronizer {
   }
 
   /**
-   * Brings the index up to date.
+   * Brings the search index up to date.
    *
-   * @param visible one user's view of the catalog; entries for tables outside it are retained
+   * @param visible one user's view of the catalog; tables that this user cannot see stay in the
+   *     index
    */
   synchronized void update(CatalogResponse visible) {
     Map<String, String> stamps = index.stamps(tenant);
     List<List<ContentSummary>> all = content.cachedLists(tenant);
     List<SearchObject> objects = tables(visible);
     List<SearchObject> changed = new ArrayList<>();
-    // The caches return the same instances until they reload, so most searches skip the comparison.
+    // Detect changes by identity. The caches return the same instances until they reload, so most
+    // searches skip comparing every object with the index.
     boolean same =
         stamps == comparedStamps
             && all.getFirst() == comparedContent.getFirst()

@@ -139,7 +139,10 @@ public final class SearchService implements AutoCloseable {
   }
 
   private record Ranked(SearchIndex.Match match, int rank) {
-    /** Combines relevance and recency to order matches whose names do not match. */
+    /**
+     * Returns a score that combines relevance and recency. It orders the results that did not match
+     * by name, and is zero for those that did.
+     */
     double weightedScore() {
       double months =
           (System.currentTimeMillis() - match.entry().updatedEpochMillis()) / MONTH_MILLIS;
@@ -156,8 +159,9 @@ public final class SearchService implements AutoCloseable {
           .thenComparing(ranked -> ranked.match().entry().slug());
 
   /**
-   * Ranks by title or slug. A column's slug counts only for qualified search text; otherwise a
-   * table name would match all its columns.
+   * Ranks a search entry by how well its title or slug matches. A column's slug is considered only
+   * if the search text is a qualified name; otherwise searching for a table would match all its
+   * columns.
    */
   private static int rank(SearchEntry entry, String lowercase) {
     int byTitle = SearchRank.of(entry.title(), lowercase);
@@ -260,8 +264,9 @@ public final class SearchService implements AutoCloseable {
     }
 
     /**
-     * Also rejects outdated entries, because a shared index may briefly contain a removed chart or
-     * cell.
+     * Returns whether a chart or cell may be shown: the caller must see its dashboard or notebook
+     * and all tables that it reads. Outdated entries are rejected too, because a shared index may
+     * briefly contain a removed chart or cell.
      */
     private boolean hasPart(@Nullable ContentSummary summary, SearchEntry entry) {
       return summary != null

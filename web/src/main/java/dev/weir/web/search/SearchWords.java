@@ -23,14 +23,18 @@ public final class SearchWords {
   public static final int FUZZY_PREFIX_LENGTH = 1;
 
   /**
-   * Tie-breaker: a word scores its best match rule plus this fraction of each other matching rule.
+   * The tie-breaker factor. A word's score is the score of its best matching rule, plus this
+   * fraction of the score of each other matching rule.
    */
   public static final float TIE_BREAKER = 0.1f;
 
   /** Weight of a substring match on a qualified name. */
   public static final float SLUG_WEIGHT = 8;
 
-  /** Splits {@link #normalize} text into lowercase words, like OpenSearch's "standard" analyzer. */
+  /**
+   * Splits text that has passed through {@link #normalize} into lowercase words, like OpenSearch's
+   * "standard" analyzer.
+   */
   static final Analyzer ANALYZER = new StandardAnalyzer();
 
   private static final int WORDS_MAX = 10;

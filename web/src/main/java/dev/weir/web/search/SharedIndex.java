@@ -65,7 +65,11 @@ public final class SharedIndex implements AutoCloseable {
     if (!now.equals(state)) {
       state = now;
       LOG.atLevel(now.available() ? Level.INFO : Level.WARN)
-          .log("search.server answers=" + now.available() + " detail=" + now.detail());
+          .log(
+              "search server health changed: answers="
+                  + now.available()
+                  + " detail="
+                  + now.detail());
     }
   }
 
@@ -91,9 +95,9 @@ public final class SharedIndex implements AutoCloseable {
   }
 
   /**
-   * See {@link SearchIndexSynchronizer#rebuild}.
+   * Rebuilds the tenant's shared index; see {@link SearchIndexSynchronizer#rebuild}.
    *
-   * @throws WeirException UNAVAILABLE
+   * @throws WeirException UNAVAILABLE if the search server cannot be reached
    */
   int rebuild(String tenant, CatalogResponse everything) {
     return index.rebuild(tenant, everything);

@@ -39,7 +39,7 @@ final class SynchronizingIndex implements AutoCloseable {
     return index.find(request.tenant(), request.owner(), request.words(), request.choose());
   }
 
-  /** See {@link SearchIndexSynchronizer#rebuild}. */
+  /** Rebuilds the tenant's index; see {@link SearchIndexSynchronizer#rebuild}. */
   int rebuild(String tenant, CatalogResponse everything) {
     return synchronizer(tenant).rebuild(everything);
   }

@@ -20,7 +20,10 @@ import org.opensearch.client.opensearch.core.bulk.BulkResponseItem;
 final class BulkIndexWriter {
   private static final int OPERATIONS_PER_REQUEST = 2_000;
 
-  /** Half of the 10 MiB that small instances of Amazon OpenSearch Service accept. */
+  /**
+   * Maximum size of a bulk request: half of the 10 MiB that small instances of Amazon OpenSearch
+   * Service accept.
+   */
   private static final int REQUEST_BYTES_MAX = 5 << 20;
 
   /**
@@ -29,7 +32,9 @@ final class BulkIndexWriter {
    */
   private static final int ACTION_BYTES = 200;
 
-  /** An ID that no object has. */
+  /**
+   * The document ID that {@link #probe} uses to test write access. No real document has this ID.
+   */
   private static final String PROBE_ID = "probe";
 
   private static final ObjectMapper JSON = JsonMappers.STRICT;
@@ -59,7 +64,7 @@ final class BulkIndexWriter {
   }
 
   /**
-   * Writes an object, or deletes it if it has no entries.
+   * Indexes an object's search entries, or deletes the object from the index if it has none.
    *
    * @param before the number of its entries currently in the index
    * @return the new number of entries
@@ -117,7 +122,8 @@ final class BulkIndexWriter {
   }
 
   private void send() {
-    // Write entries first, so that a marker document never precedes its entries.
+    // Write the search entries first. An object's marker document declares its entries complete, so
+    // it must be written after them.
     send(entries);
     send(objects);
     entries.clear();
