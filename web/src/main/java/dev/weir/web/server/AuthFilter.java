@@ -35,7 +35,7 @@ public class AuthFilter implements ContainerRequestFilter {
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
   private static final Set<String> PROBE_PATHS = Set.of("/metrics", "/healthz");
 
-  // Resolved lazily because filters are created before the components start.
+  // Resolved lazily because JAX-RS filters are created before Weir's components start.
   private final Instance<Authenticator> authenticator;
   private final Instance<SessionService> sessions;
   private final Instance<GuestService> guests;
@@ -61,7 +61,8 @@ public class AuthFilter implements ContainerRequestFilter {
     String header = request.getHeaderString(HttpHeaders.AUTHORIZATION);
     if (header != null) {
       String token = BearerToken.parse(header);
-      // Guests exist only for the web API; a meta pod has no web component to look them up.
+      // Accept guest tokens only for the web API. A meta pod also runs this filter, but has no web
+      // component that could look them up.
       return api && GuestService.isGuestToken(token)
           ? guests.get().authenticate(token, request.getMethod(), request.getUriInfo().getPath())
           : authenticator.get().authenticate(token);

@@ -31,9 +31,10 @@ public final class Callers {
   }
 
   /**
-   * Returns whether the operator or the standalone reconciler sent the request. Both authenticate
-   * as the built-in administrator. The header is ignored for all other users, including
-   * administrators, so that they cannot hide a view from the audit log.
+   * Returns whether the operator or the standalone reconciler sent the request, in which case reads
+   * are not audited. Both identify themselves with a header and authenticate as the built-in
+   * administrator. The header is ignored for all other users, including other administrators, so
+   * that they cannot hide their reads from the audit log.
    */
   static boolean isReconciler(ContainerRequestContext request) {
     Caller caller = of(request);

@@ -198,7 +198,7 @@ public class CatalogEndpoint {
   @Path("/{namespace}/{table}/readers")
   @Operation(
       operationId = "readReaders",
-      summary = "Returns the users, objects and queries that read a table in the last 30 days")
+      summary = "Returns the users, objects and queries that have read a table in the last 30 days")
   public TableReadersResponse readReaders(
       @Context ContainerRequestContext request,
       @PathParam("namespace") String namespace,

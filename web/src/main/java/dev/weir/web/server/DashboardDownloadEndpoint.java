@@ -23,7 +23,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Charts and dashboards as files. The annotations of the class apply to every download. */
+/**
+ * REST endpoint for downloading charts and dashboards as files. The class-level annotations apply
+ * to every download method.
+ */
 @Path("/api/v1/dashboards")
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.WILDCARD)
@@ -74,7 +77,10 @@ public class DashboardDownloadEndpoint {
         files.chart(Callers.of(request), slug, chart, ReportFormat.CSV, body));
   }
 
-  /** Downloads the dashboard with the request's filters, as the PDF of a report. */
+  /**
+   * Downloads the dashboard as a PDF with the request's filters applied. The file is the same as a
+   * report would send.
+   */
   @POST
   @Path("/{slug}/pdf")
   @Operation(

@@ -249,7 +249,9 @@ public class DashboardEndpoint {
   @Path("/{slug}/charts/{chart}/data")
   @Operation(
       operationId = "readChartData",
-      summary = "Returns the rows of a chart; the X-Weir-Cache header is hit or miss")
+      summary =
+          "Returns the rows of a chart; the X-Weir-Cache header reports a result cache hit "
+              + "or miss")
   @APIResponse(
       responseCode = "200",
       description = "The chart's rows",

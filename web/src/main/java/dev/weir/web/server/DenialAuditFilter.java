@@ -16,7 +16,7 @@ import jakarta.ws.rs.ext.Provider;
  */
 @Provider
 public class DenialAuditFilter implements ContainerResponseFilter {
-  // Resolved lazily because filters are created before the components start.
+  // Resolved lazily because JAX-RS filters are created before Weir's components start.
   private final Instance<AuditLog> audit;
 
   public DenialAuditFilter(Instance<AuditLog> audit) {

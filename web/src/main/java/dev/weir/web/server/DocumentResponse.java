@@ -10,7 +10,10 @@ import java.nio.charset.StandardCharsets;
 final class DocumentResponse {
   private DocumentResponse() {}
 
-  /** Sends the file name in ASCII, and also in UTF-8 if ASCII loses characters (RFC 6266). */
+  /**
+   * Builds the download response. Content-Disposition carries the file name in ASCII, and also in
+   * UTF-8 if the ASCII form loses characters (RFC 6266).
+   */
   static Response of(Document document) {
     String ascii = document.name().replaceAll("[^\\w.-]", "_");
     String unicode =

@@ -51,10 +51,12 @@ public class HomeEndpoint {
     return home.read(Callers.of(request));
   }
 
-  /** Stars an object. */
+  /** Adds a dashboard, notebook or table to the caller's favorites. */
   @PUT
   @Path("/favourites/{kind}/{slug}")
-  @Operation(operationId = "addFavourite", summary = "Stars an object")
+  @Operation(
+      operationId = "addFavourite",
+      summary = "Adds a dashboard, notebook or table to your favorites")
   public void addFavourite(
       @Context ContainerRequestContext request,
       @Parameter(schema = @Schema(implementation = ContentKind.class)) @PathParam("kind")
@@ -63,10 +65,15 @@ public class HomeEndpoint {
     home.addFavourite(Callers.of(request), kind, slug);
   }
 
-  /** Unstars an object. Does nothing if it is not starred. */
+  /**
+   * Removes a dashboard, notebook or table from the caller's favorites. Does nothing if it is not a
+   * favorite.
+   */
   @DELETE
   @Path("/favourites/{kind}/{slug}")
-  @Operation(operationId = "removeFavourite", summary = "Unstars an object")
+  @Operation(
+      operationId = "removeFavourite",
+      summary = "Removes a dashboard, notebook or table from your favorites")
   public void removeFavourite(
       @Context ContainerRequestContext request,
       @Parameter(schema = @Schema(implementation = ContentKind.class)) @PathParam("kind")

@@ -26,7 +26,10 @@ public class LiveKeepAlive {
   /** Number of ping intervals without any message after which a connection is considered dead. */
   private static final int DEAD_AFTER_INTERVALS = 3;
 
-  /** Runs before the other shutdown observers, which wait for requests to finish. */
+  /**
+   * The observer priority that runs this class's shutdown before the other shutdown observers,
+   * which wait for requests to finish.
+   */
   private static final int FIRST = 1;
 
   private static final Buffer EMPTY_PAYLOAD = Buffer.buffer();

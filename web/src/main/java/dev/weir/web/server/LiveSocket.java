@@ -67,10 +67,12 @@ public class LiveSocket {
     enqueue(
         socket,
         () -> {
-          // Check the limits again: other connections may have opened since the handshake.
+          // Check the connection limits again: other connections may have opened since the
+          // handshake.
           limiter.acquire(socket.id(), client.caller());
           if (socket.isClosed()) {
-            // The close handler may already have run, so release the slot here.
+            // The socket closed while it was being opened. Its close handler may already have run,
+            // so remove it from the connection count here.
             limiter.release(socket.id());
           }
           return LiveMessages.hello(client.caller());
@@ -149,7 +151,8 @@ public class LiveSocket {
                 new WebSocketParticipant(socket, caller, client(socket)::recheck), join.notebook());
         socket.userData().put(SESSION, session);
         if (socket.isClosed()) {
-          // The close handler may already have run, so leave the notebook here.
+          // The socket closed while it was joining. Its close handler may already have run, so
+          // leave the notebook here.
           leave(socket);
         }
         yield null;

@@ -26,7 +26,10 @@ import java.util.function.Supplier;
  */
 @Singleton
 public class LiveUpgradeCheck implements HttpUpgradeCheck {
-  /** User data key under which the connection finds its client. */
+  /**
+   * The key under which the authenticated {@link LiveClient} is stored in the WebSocket
+   * connection's user data.
+   */
   static final TypedKey<LiveClient> CLIENT = new TypedKey<>("weir.client");
 
   // Resolved lazily because upgrade checks are created before the components start.

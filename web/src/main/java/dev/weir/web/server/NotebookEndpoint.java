@@ -92,7 +92,10 @@ public class NotebookEndpoint {
     return notebooks.readResults(Callers.of(request), slug, cell);
   }
 
-  /** Lists the caller's background cells. */
+  /**
+   * Lists the notebook cells that the caller has submitted as background jobs and that are queued,
+   * running or failed.
+   */
   @GET
   @Path("/{slug}/background")
   @Operation(

@@ -32,7 +32,10 @@ public class OpenApiShape implements OASFilter {
   private static final String SCHEME = "token";
   private static final String API = "/api/v1/";
 
-  /** Operations that accept a file and therefore all file options. */
+  /**
+   * IDs of the operations that accept a file. The file format options are added to their
+   * parameters.
+   */
   private static final Set<String> FILES = Set.of("uploadFile", "previewFile");
 
   private final IndexView index;
@@ -93,8 +96,9 @@ public class OpenApiShape implements OASFilter {
   }
 
   /**
-   * Returns whether the schema was generated from this record. Modules have records with the same
-   * name, so the components are compared too.
+   * Returns whether the schema was generated from the given record. The schema's properties are
+   * compared with the record's components, because records in different modules can have the same
+   * name.
    */
   private static boolean isOf(Schema schema, ClassInfo type) {
     return type.isRecord()

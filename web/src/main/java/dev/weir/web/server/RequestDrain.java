@@ -25,10 +25,10 @@ public class RequestDrain {
   private int running;
 
   /**
-   * Creates the drain.
+   * Creates the request drain.
    *
-   * @param timeout the drain timeout; short by default because a user who stops a standalone
-   *     process waits for it
+   * @param timeout how long shutdown waits for requests; short by default, because a user who stops
+   *     a standalone server has to wait this long
    */
   RequestDrain(@ConfigProperty(name = "weir.web.drain", defaultValue = "5S") Duration timeout) {
     this.timeout = timeout;
@@ -56,7 +56,8 @@ public class RequestDrain {
   }
 
   /**
-   * Drains requests while all services are still up. The framework stops the HTTP server afterward.
+   * Waits for in-flight requests to finish while all services are still up. Quarkus stops the HTTP
+   * server afterward.
    */
   synchronized void stop(@Observes ShutdownDelayInitiatedEvent event) {
     long deadline = System.nanoTime() + timeout.toNanos();

@@ -26,7 +26,10 @@ final class ResourceSchemas {
 
   private ResourceSchemas() {}
 
-  /** Adds {@code Dashboard} and {@code DashboardSpec}, and so on for each kind. */
+  /**
+   * Adds two schemas for each resource kind: one for the resource and one for its spec, such as
+   * {@code Dashboard} and {@code DashboardSpec}.
+   */
   static void addTo(Components components) {
     for (Kind kind : KINDS) {
       JsonNode whole = Schemas.of(kind);

@@ -21,7 +21,8 @@ final class SchemaConstraints {
   private SchemaConstraints() {}
 
   /**
-   * Constrains the schemas that are present. A build with a single component lacks some of them.
+   * Adds the constraints to the given schemas. Missing schemas are skipped, because a build that
+   * contains only one Weir component lacks some of them.
    */
   static void addTo(Map<String, Schema> schemas) {
     Schema code = find(schemas, "Detail", "code");

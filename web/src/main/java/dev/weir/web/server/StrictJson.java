@@ -20,7 +20,10 @@ public class StrictJson implements ObjectMapperCustomizer {
     mapper.addMixIn(QueryStatus.class, WithoutAccess.class);
   }
 
-  /** The permissions behind a result are stored with it, but are not part of the API. */
+  /**
+   * A Jackson mix-in that omits the {@code access} field from responses. The field records the
+   * permissions needed to see a stored result and is not part of the API.
+   */
   @JsonIgnoreProperties("access")
   private abstract static class WithoutAccess {}
 }

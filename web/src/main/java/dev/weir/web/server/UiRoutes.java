@@ -28,8 +28,8 @@ public class UiRoutes {
   private static final int ORDER_APP = -10_000;
 
   /**
-   * Allows inline styles, which Ant Design and the grid generate. Scripts may only be loaded from
-   * files.
+   * The Content-Security-Policy of UI pages. It allows inline styles, which Ant Design and the data
+   * grid generate, but no inline scripts.
    */
   private static final String PAGE_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data:"
@@ -88,7 +88,10 @@ public class UiRoutes {
     send(context, found.get());
   }
 
-  /** Allows the sites of a guest token to embed the page. The token is the last path segment. */
+  /**
+   * Allows the sites listed in a guest token to embed the page in a frame. The token is the last
+   * path segment.
+   */
   private void allowFrames(RoutingContext context) {
     String path = context.normalizedPath();
     if (!path.startsWith(EMBEDDED)) {

@@ -55,8 +55,8 @@ final class WebSocketParticipant implements Participant {
   }
 
   /**
-   * Reserves space in the send buffer, closing the connection on overflow. A single message of any
-   * size is always accepted.
+   * Reserves space in the send buffer, or closes the connection if the buffer is already over its
+   * limit. The new message does not count toward that check, so a single message may have any size.
    */
   private boolean reserve(int length) {
     if (waiting.getAndAdd(length) > WAITING_BYTES_MAX) {

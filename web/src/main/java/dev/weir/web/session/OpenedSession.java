@@ -10,7 +10,7 @@ import dev.weir.contracts.query.Caller;
  * @param lifetimeSeconds time until the session expires
  */
 public record OpenedSession(String secret, Caller caller, int lifetimeSeconds) {
-  /** Redacts the secret. */
+  /** Returns a string without the session secret, so that it is safe to log. */
   @Override
   public String toString() {
     return "OpenedSession[principal=" + caller.principal() + "]";

@@ -190,7 +190,8 @@ final class OpenSearchConnection implements AutoCloseable {
    * response.
    */
   private static int status(Throwable failure) {
-    // The client wraps its exceptions, sometimes in the same type.
+    // Search the whole cause chain: the OpenSearch client wraps its exceptions, sometimes in an
+    // exception of the same type.
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof OpenSearchException response) {
         return response.status();

@@ -17,8 +17,8 @@ import org.opensearch.client.opensearch.core.search.Hit;
 
 /**
  * A search index in OpenSearch, shared by all web servers. Each tenant has an alias that points to
- * its most recently built index. Cached stamps expire after a minute, because other servers write
- * to the index and an administrator may clear it. Thread-safe.
+ * its most recently built index. The versions of the indexed objects are cached for only a minute,
+ * because other servers write to the index and an administrator may clear it. Thread-safe.
  */
 public final class OpenSearchIndex implements SearchServer {
   private static final long CACHE_MILLIS = 60_000;
@@ -29,10 +29,10 @@ public final class OpenSearchIndex implements SearchServer {
   private final Map<String, IndexState> states = new ConcurrentHashMap<>();
 
   /**
-   * The cached contents of a tenant's index.
+   * A cached summary of what a tenant's index contains.
    *
-   * @param stamps object stamps by key
-   * @param entries number of entries by object key
+   * @param stamps the version stamp of each indexed object, by object key
+   * @param entries number of search entries, by object key
    */
   private record IndexState(
       Map<String, String> stamps, Map<String, Integer> entries, long readMillis) {}

@@ -34,7 +34,9 @@ final class TenantIndexes {
    */
   private static final long ABANDONED_MILLIS = Duration.ofDays(1).toMillis();
 
-  /** Enough for an OpenSearch cluster that spans six zones. */
+  /**
+   * Maximum number of replicas of an index, enough for an OpenSearch cluster that spans six zones.
+   */
   private static final int REPLICAS_MAX = 5;
 
   private static final int BAD_REQUEST = 400;
@@ -109,9 +111,10 @@ final class TenantIndexes {
   }
 
   /**
-   * Creates an index with the fewest replicas that OpenSearch accepts. With {@code
-   * cluster.routing.allocation.awareness.balance} the number of copies must be a multiple of the
-   * number of zones, and reading that number would need a cluster-wide permission.
+   * Creates an index with the fewest replicas that OpenSearch accepts, by trying increasing counts.
+   * With {@code cluster.routing.allocation.awareness.balance}, the number of copies must be a
+   * multiple of the number of zones. Reading the zone count directly would need a cluster-wide
+   * permission.
    */
   private void create(String index, Map<String, Alias> aliases) {
     connection.write(
