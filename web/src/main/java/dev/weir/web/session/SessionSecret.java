@@ -14,9 +14,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The random value in a session cookie. The database stores only its hash, and the API token
- * encrypted with AES-256-GCM under a key derived from it. Stored session data therefore grants no
- * access without the cookie. Immutable.
+ * The random secret in a session cookie. The database stores only a hash of the secret and the
+ * user's API token, which is encrypted with AES-256-GCM under a key derived from the secret. Stored
+ * session data therefore grants no access without the cookie. Immutable.
  */
 final class SessionSecret {
   private static final int BYTES = 32;

@@ -84,7 +84,8 @@ public final class TokenService {
     return lifetimeMillis >= Duration.ofSeconds(request.getLifetimeSeconds()).toMillis()
         ? List.of()
         : List.of(
-            "The token expires earlier than requested, together with the token that created it.");
+            "The token expires earlier than requested, because it cannot outlive the "
+                + "token that created it.");
   }
 
   private CreateTokenResponse create(CreateTokenRequest message) {
@@ -128,7 +129,8 @@ public final class TokenService {
   }
 
   /**
-   * Revokes a token, which may be the current request's, and all tokens created with it.
+   * Revokes a token and all tokens that were created with it. A caller may revoke the token of the
+   * current request.
    *
    * @throws WeirException RESOURCE_NOT_FOUND if the token does not exist, or belongs to another
    *     user and the caller is not an administrator

@@ -45,7 +45,10 @@ public final class MaintenancePlanner {
   private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
   private static final long FILE_BYTES_DEFAULT = 500_000_000;
 
-  /** Minimum number of surplus files or expired snapshots for which maintenance runs. */
+  /**
+   * A table is maintained only if it has at least this many surplus data files, or this many
+   * snapshots to expire.
+   */
   private static final long SURPLUS_MIN = 16;
 
   private final MetaServiceBlockingStub meta;
@@ -94,7 +97,8 @@ public final class MaintenancePlanner {
             .toList();
     for (Relation relation : neediestFirst) {
       Job job = submit(name(relation), now);
-      // A finished job is this hour's job, deduplicated by key and run on an earlier table version.
+      // If the job has already finished, the queue returned this hour's earlier job for the table
+      // instead of creating one. Try the next table in that case.
       if (!job.state().isFinal()) {
         last = job.id();
         submitted.put(relation.getUuid(), new Submitted(job.id(), relation.getMetadataLocation()));
@@ -123,8 +127,8 @@ public final class MaintenancePlanner {
   }
 
   /**
-   * Returns whether a successful job left this table version unchanged. Its files then cannot be
-   * merged, for example because they are in different partitions.
+   * Returns whether the last maintenance job succeeded without changing the table. In that case its
+   * files cannot be merged further, for example because they are in different partitions.
    */
   private boolean isCompacted(Relation relation) {
     Submitted before = submitted.get(relation.getUuid());

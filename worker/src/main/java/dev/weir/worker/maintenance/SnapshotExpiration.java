@@ -17,7 +17,7 @@ import org.apache.iceberg.util.PropertyUtil;
  * current within the last 24 hours is never expired, because a running query may still read it.
  */
 final class SnapshotExpiration {
-  /** Maximum duration of a query. */
+  /** How long a replaced snapshot may still be in use, which is the maximum duration of a query. */
   private static final Duration IN_USE = Duration.ofHours(24);
 
   private SnapshotExpiration() {}
@@ -40,9 +40,9 @@ final class SnapshotExpiration {
   }
 
   /**
-   * Counts the snapshots that would be expired. Iceberg computes this because tags and branches
-   * retain snapshots. Returns zero without a retention period, and with {@code gc.enabled=false},
-   * where Iceberg refuses to expire.
+   * Counts the snapshots that would be expired. The count comes from Iceberg, because tags and
+   * branches can retain old snapshots. Returns zero if the table has no retention period, or if
+   * {@code gc.enabled=false} forbids expiration.
    */
   static long count(Table table, Instant now) {
     boolean gcEnabled =
@@ -54,7 +54,10 @@ final class SnapshotExpiration {
     return table.expireSnapshots().expireOlderThan(cutoffMillis(table, now)).apply().size();
   }
 
-  /** Expires the old snapshots and deletes the table's own files that only they referenced. */
+  /**
+   * Expires the old snapshots and deletes the files that no remaining snapshot references. Only
+   * files that belong to this table are deleted.
+   */
   static void expire(Table table, Instant now) {
     Queue<String> unreferenced = new ConcurrentLinkedQueue<>();
     table

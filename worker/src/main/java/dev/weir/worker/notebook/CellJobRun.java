@@ -50,7 +50,8 @@ public final class CellJobRun implements JobRun, AutoCloseable {
   @Override
   public void progress(double percent, String message) {
     run.progress(percent, message);
-    // Omit the message: it contains row counts, which other readers of the notebook may not see.
+    // Omit the progress message: it contains row counts, which other readers of the notebook may
+    // not be authorized to see.
     publish(QueryState.RUNNING, percent, "");
   }
 

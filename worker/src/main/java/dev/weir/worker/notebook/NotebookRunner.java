@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class NotebookRunner implements JobHandler {
   private static final String BEGUN = "begun";
 
-  // Ignore unknown fields, which a newer version may have stored.
+  // Ignore unknown fields, which a newer Weir version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private final ContentRepository contents;
@@ -91,7 +91,8 @@ public final class NotebookRunner implements JobHandler {
     Predicate<String> tables = CellStatement.tables(gateway::describe, author, spec.namespace());
     RunDocument document = new RunDocument();
     QueryStatus failed = null;
-    // Unique per attempt: a manual retry runs every cell again, including those that committed.
+    // Make the execution ID unique per attempt, so that a manual retry runs every cell again,
+    // including cells whose writes have already committed.
     String execution = job.id() + "/" + started;
     for (int i = 0; i < cells.size(); i++) {
       Cell cell = cells.get(i);
@@ -136,8 +137,8 @@ public final class NotebookRunner implements JobHandler {
   }
 
   /**
-   * Resolves the author. A permission denial is stored as a failed run, so that the notebook page
-   * shows why runs have stopped.
+   * Returns the notebook's author, whose privileges the cells run with. If the author is no longer
+   * authorized, a failed run is stored, so that the notebook page shows why runs have stopped.
    */
   private Caller author(JobRun run, StoredContent notebook) {
     try {

@@ -63,8 +63,9 @@ public final class JobQueries {
   }
 
   /**
-   * Waits for the final status while reporting progress. An interrupt cancels the query only if the
-   * job was cancelled.
+   * Waits for the query's final status while reporting progress. If the thread is interrupted, the
+   * query is cancelled only if a user cancelled the job; otherwise it keeps running for the next
+   * attempt.
    */
   public static QueryStatus await(QueryHandle query, JobRun run) throws InterruptedException {
     try {

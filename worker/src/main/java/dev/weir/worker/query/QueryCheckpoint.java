@@ -8,13 +8,16 @@ import org.jspecify.annotations.Nullable;
  * The progress of a background statement, saved for the job's next attempt.
  *
  * @param queryId ID of the last execution; null if the attempt ended before one started
- * @param since when the statement was first submitted with a write ID; null if an older version
- *     submitted it without one
+ * @param since when the statement was first submitted with a write ID, which prevents it from
+ *     committing twice; null if an older Weir version submitted it without one
  */
 record QueryCheckpoint(@Nullable String queryId, @Nullable Instant since) {
   private static final String NO_QUERY = "begun";
 
-  /** Table maintenance retains every snapshot, and with it the write ID, for at least this long. */
+  /**
+   * How long a committed write ID remains detectable. The ID is stored in the table snapshot, and
+   * table maintenance retains every snapshot for at least this long.
+   */
   private static final Duration WRITE_ID_LIFETIME = Duration.ofHours(24);
 
   static @Nullable QueryCheckpoint parse(@Nullable String stored) {

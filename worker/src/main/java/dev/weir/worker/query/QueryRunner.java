@@ -92,8 +92,8 @@ public final class QueryRunner implements JobHandler {
     if (running == null) {
       run.checkpoint(begun.format());
     }
-    // An execution submitted by an older worker has no write ID, so a resubmission could not detect
-    // its commit.
+    // Whether the write ID prevents a second commit. It does not if an older Weir version started
+    // the running query, because that query has no write ID.
     boolean deduplicated = running == null || begun.isDeduplicatedAt(now);
     ResumableQuery.Outcome outcome =
         new ResumableQuery(gateway, deduplicated ? request : request.withWriteId(null))
@@ -126,7 +126,8 @@ public final class QueryRunner implements JobHandler {
     try {
       run.checkpoint(new QueryCheckpoint(query.id(), begun.since()).format());
     } catch (InterruptedException | WeirException e) {
-      // Without the checkpoint, no later attempt could find and cancel the query.
+      // Cancel the query now: its ID could not be saved, so no later attempt could find or cancel
+      // it.
       query.cancel();
       throw e;
     }

@@ -96,7 +96,8 @@ record Alert(boolean holds, String text) {
     if (shown == null) {
       return new Alert(false, "no value");
     }
-    // Do not include other columns, which recipients may not be authorized to read.
+    // Describe only the compared value. Recipients may not be authorized to read the row's other
+    // columns.
     return all.size() == 1
         ? shown
         : new Alert(
@@ -170,7 +171,8 @@ record Alert(boolean holds, String text) {
   }
 
   /**
-   * Rounds the value to four digits, unless that would change its comparison with the threshold.
+   * Rounds the value to four significant digits for display, dropping only decimals. Returns it
+   * unrounded if rounding would change its comparison with the threshold.
    */
   private static BigDecimal shortened(BigDecimal value, BigDecimal threshold) {
     int whole = value.precision() - value.scale();

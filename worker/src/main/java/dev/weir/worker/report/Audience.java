@@ -37,11 +37,12 @@ final class Audience {
   }
 
   /**
-   * Returns the caller whose privileges determine the rows for an address.
+   * Returns the identity whose privileges determine the rows that a recipient receives.
    *
-   * @param address null for a webhook or bucket
-   * @throws WeirException PERMISSION_DENIED for a deleted user or a role member without a user
-   *     account, who must not gain the author's rows by losing privileges
+   * @param address the email address; null for a webhook or bucket
+   * @throws WeirException PERMISSION_DENIED if the address belongs to a deleted user, or to a role
+   *     member without a user account. Treating it as an external address would give it all of the
+   *     author's rows
    */
   Caller reader(@Nullable String address) {
     if (isExternal(address)) {

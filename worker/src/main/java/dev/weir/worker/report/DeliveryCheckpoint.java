@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checkpoint of a report run: its data timestamp, so that retries send the same numbers, and
- * the completed deliveries. Not thread-safe.
+ * The saved progress of a report run. It lists the completed deliveries, and holds the instant at
+ * which the tables are read, so that a retry sends the same data. Not thread-safe.
  */
 final class DeliveryCheckpoint {
   private static final String SEPARATOR = " ";

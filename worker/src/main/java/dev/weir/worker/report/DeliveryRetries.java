@@ -19,12 +19,18 @@ final class DeliveryRetries {
   private static final Duration DELAY_MAX = Duration.ofMinutes(15);
   private static final Duration WINDOW = Duration.ofHours(1);
 
-  /** A delivery is not retried if the service requests a longer delay. */
+  /**
+   * The longest Retry-After delay that is honored. If the receiving service requests a longer
+   * delay, the delivery is not retried.
+   */
   private static final Duration RETRY_AFTER_MAX = Duration.ofHours(6);
 
   private DeliveryRetries() {}
 
-  /** Attached as the cause of a failure whose response included Retry-After. */
+  /**
+   * Carries the delay from a Retry-After response header. It is attached as the cause of the
+   * delivery failure.
+   */
   static final class RetryAfter extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -57,7 +57,8 @@ final class MailFailures {
           failure);
     }
     if (code / 100 == 2) {
-      // The last reply was to EHLO, so no AUTH command was sent.
+      // A success code here is the reply to EHLO: no AUTH command was sent, because the server does
+      // not offer the required login mechanism.
       return new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "The mail server " + host + " does not offer " + (oauth ? "XOAUTH2." : "password login."),
@@ -83,8 +84,8 @@ final class MailFailures {
   }
 
   /**
-   * Classifies any other failure. One without a reply code is a connection problem and therefore
-   * temporary.
+   * Classifies an SMTP failure other than a failed login. A failure without a reply code is a
+   * connection problem and therefore temporary.
    */
   static WeirException of(String host, String to, MessagingException failure) {
     for (Exception e = failure; e instanceof MessagingException one; e = one.getNextException()) {

@@ -47,7 +47,10 @@ final class MailTokens {
   private final OkHttpClient client =
       new OkHttpClient.Builder().followRedirects(false).callTimeout(TIMEOUT).build();
 
-  /** The token request defined by the secret. The following fields are reset when it changes. */
+  /**
+   * The OAuth2 token request that the mail secret currently defines. When it changes, the cached
+   * tokens in the fields below are discarded.
+   */
   private @Nullable Grant grant;
 
   private @Nullable String rotatedRefreshToken;

@@ -57,7 +57,7 @@ import org.slf4j.LoggerFactory;
 public final class ReportRunner implements JobHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ReportRunner.class);
 
-  // Ignore unknown fields, which a newer version may have stored.
+  // Ignore unknown fields, which a newer Weir version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   private final ContentRepository contents;
@@ -155,7 +155,10 @@ public final class ReportRunner implements JobHandler {
     private @Nullable Alert alert;
     private @Nullable OutputAccess alertAccess;
 
-    /** Public until the author is resolved, because no earlier error message can contain data. */
+    /**
+     * The permissions needed to see this attempt's error message. None are needed until the author
+     * is resolved, because no query has run and no error can contain table data.
+     */
     private OutputAccess access = OutputAccess.PUBLIC;
 
     private @Nullable Audience audience;
@@ -300,7 +303,10 @@ public final class ReportRunner implements JobHandler {
     }
   }
 
-  /** Sends one delivery. Returns a temporary failure and throws any other. */
+  /**
+   * Sends the report to one recipient. A temporary failure is returned so that it can be retried; a
+   * permanent failure is thrown.
+   */
   private Optional<WeirException> deliver(
       AttemptState attempt, Delivery delivery, ReportRows rows, Document file)
       throws InterruptedException {

@@ -36,7 +36,8 @@ final class WebhookAddressPolicy {
           parseNetwork("224.0.0.0/3"));
 
   /**
-   * The only public IPv6 range. The two ranges below lie within it but tunnel to IPv4 addresses.
+   * The only public IPv6 range. The ranges in {@code TUNNELS_6} lie within it, but are blocked
+   * because they tunnel to IPv4 addresses.
    */
   private static final CidrAddress PUBLIC_6 = parseNetwork("2000::/3");
 
@@ -79,7 +80,10 @@ final class WebhookAddressPolicy {
         : SPECIAL.stream().noneMatch(network -> network.matches(address));
   }
 
-  /** The JDK parses the address, so a notation means the same here as in a connection. */
+  /**
+   * Parses an IP address or CIDR range. It uses the JDK's parser, so that an address is interpreted
+   * exactly as it is when connecting.
+   */
   private static CidrAddress parseNetwork(String text) {
     int slash = text.indexOf('/');
     try {

@@ -17,8 +17,8 @@ import okhttp3.RequestBody;
 import okhttp3.Response;
 
 /**
- * Posts JSON to webhooks. Connects only to the addresses that were checked and does not follow
- * redirects, which could bypass the check. Thread-safe.
+ * Posts JSON to webhooks. It connects only to addresses that {@link WebhookAddressPolicy} allows,
+ * and does not follow redirects, which could bypass that policy. Thread-safe.
  */
 final class WebhookClient {
   private static final MediaType JSON = MediaType.get("application/json; charset=utf-8");
@@ -73,7 +73,8 @@ final class WebhookClient {
             .build();
     try {
       if (WebhookAddressPolicy.isIpLiteral(host)) {
-        // An IP literal bypasses the DNS hook, so check it here.
+        // The address policy is normally checked during DNS resolution. An IP literal is not
+        // resolved, so check it here.
         List<InetAddress> unused = addresses.check(host, List.of(InetAddress.getByName(host)));
       }
       try (Response response = client.newCall(request).execute()) {

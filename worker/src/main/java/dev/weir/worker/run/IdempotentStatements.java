@@ -26,7 +26,8 @@ public final class IdempotentStatements {
       if (e.code() == ErrorCode.UNAVAILABLE) {
         throw e;
       }
-      // A statement that cannot be described fails before it modifies data.
+      // The gateway rejected the statement during analysis. Running it would fail before modifying
+      // data, so it is safe to rerun.
       return true;
     }
   }

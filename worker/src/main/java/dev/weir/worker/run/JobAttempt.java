@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One attempt at a job, running on a thread of this worker. Another thread renews its claim.
- * Thread-safe.
+ * One attempt at a job, running on a thread of this worker. Another thread periodically renews the
+ * claim, the lease that keeps other workers from taking the job. Thread-safe.
  */
 final class JobAttempt implements JobRun {
   private static final Logger LOG = LoggerFactory.getLogger(JobAttempt.class);

@@ -48,8 +48,8 @@ public final class JobAuthorResolver {
   }
 
   /**
-   * Returns the author of a notebook or report. With several authors, only their common privileges
-   * apply.
+   * Returns the identity under which a notebook or report runs: its author, the user who last
+   * changed it. With several authors, only the privileges that they all have apply.
    *
    * @param referenced the dashboard or notebook that a report sends. If it was changed after the
    *     report, its authors count as authors of the report too

@@ -17,12 +17,12 @@ public interface JobRun {
    */
   void progress(double percent, String message);
 
-  /** Records the permissions required to see the error with which this attempt may fail. */
+  /** Records the permissions that a user needs to see the error message if this attempt fails. */
   void errorAccess(OutputAccess access);
 
   /**
-   * Returns whether a user cancelled the job. After any other interrupt, another worker continues
-   * the job.
+   * Returns whether a user cancelled the job. If the thread is interrupted for any other reason,
+   * such as a shutdown, another worker continues the job.
    */
   boolean isCancelled();
 

@@ -20,12 +20,18 @@ import org.slf4j.LoggerFactory;
 public final class ResumableQuery {
   private static final Logger LOG = LoggerFactory.getLogger(ResumableQuery.class);
 
-  /** Limits resubmission because the statement itself may be crashing the gateways. */
+  /**
+   * Maximum number of times a statement is submitted. The limit exists because the statement itself
+   * may be crashing the gateways.
+   */
   private static final int SUBMISSIONS_MAX = 4;
 
   private static final Duration RESUBMIT_DELAY = Duration.ofSeconds(1);
 
-  /** Statement kinds that record their write ID in the table. */
+  /**
+   * Statement kinds that cannot commit twice, because they record their write ID in the table and a
+   * resubmission detects it.
+   */
   private static final Set<String> DEDUPLICATED =
       Set.of("INSERT", "COPY", "UPDATE", "DELETE", "TRUNCATE", "CREATE TABLE AS");
 
@@ -85,7 +91,7 @@ public final class ResumableQuery {
       LOG.atInfo()
           .addKeyValue("origin", request.origin())
           .addKeyValue("code", code)
-          .log("statement interrupted");
+          .log("statement interrupted by a gateway failure");
       Thread.sleep(RESUBMIT_DELAY);
     }
     throw unknownOutcome();

@@ -7,7 +7,10 @@ import dev.weir.queue.JobEnd;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A job failure with which the handler overrides the queue's retry policy. */
+/**
+ * An exception that a job handler throws to fail an attempt and decide itself whether and when the
+ * job is retried, overriding the queue's retry policy.
+ */
 public final class RetryDecision extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -21,8 +24,8 @@ public final class RetryDecision extends RuntimeException {
   }
 
   /**
-   * Reruns the job after a delay without consuming an attempt. The handler must eventually stop
-   * deferring.
+   * Reruns the job after a delay without consuming an attempt. The attempt limit does not end such
+   * retries, so the handler must eventually give up.
    */
   public static RetryDecision after(Duration delay, WeirException failure) {
     return new RetryDecision(failure, delay);

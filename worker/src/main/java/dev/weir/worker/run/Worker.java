@@ -189,7 +189,8 @@ public final class Worker implements AutoCloseable {
 
   private JobEnd attempt(JobAttempt attempt) {
     if (!isDependencyAvailable()) {
-      // The outage began while this thread waited for a job.
+      // The dependency became unavailable while this thread waited for a job, so return the job to
+      // the queue.
       return new JobEnd.Released();
     }
     try {
@@ -271,7 +272,9 @@ public final class Worker implements AutoCloseable {
   private static void join(Thread thread, long end) {
     try {
       if (!thread.join(Duration.ofNanos(Math.max(1, end - System.nanoTime())))) {
-        LOG.warn("{} did not finish its job before the shutdown timeout", thread.getName());
+        LOG.warn(
+            "worker thread {} did not finish its job before the shutdown timeout",
+            thread.getName());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

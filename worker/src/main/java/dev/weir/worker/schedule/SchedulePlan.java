@@ -36,7 +36,7 @@ record SchedulePlan(
     List<String> after) {
   private static final Logger LOG = LoggerFactory.getLogger(SchedulePlan.class);
 
-  // Ignore unknown fields, which a newer version may have stored.
+  // Ignore unknown fields, which a newer Weir version may have stored.
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
   /**

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Caches the plans of all notebooks and reports, reloading those that have changed. Not
- * thread-safe.
+ * Caches the schedules and table triggers of all notebooks and reports, and reloads those that have
+ * changed. Not thread-safe.
  */
 final class SchedulePlanCache {
   private final ScheduleRepository schedules;

@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Submits the jobs that are due. A job's key includes its scheduled time, so concurrent or
- * interrupted schedulers still create only one job per time.
+ * Submits the notebook and report jobs that are due. A job's key includes its scheduled time, so
+ * each scheduled run creates only one job, even with concurrent or interrupted schedulers.
  *
- * <p>Times missed while no scheduler was running are caught up by a single job. A time that arrives
- * while the previous job is still running is skipped. Not thread-safe.
+ * <p>All runs that were missed while no scheduler was running are replaced by a single job. A run
+ * is skipped if the previous job is still running. Not thread-safe.
  */
 final class ScheduleTicker {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduleTicker.class);
@@ -70,8 +70,8 @@ final class ScheduleTicker {
             plan.key(), key -> states.find(key).orElse(new ScheduleState("", null, null, null)));
     Long next = plan.nextAfter(now);
     if (!state.definition().equals(plan.definition())) {
-      // Reset the snapshots so that table triggers fire immediately: this plan has not run on the
-      // current data.
+      // The schedule or its triggers changed. Forget the recorded table snapshots, so that table
+      // triggers fire immediately and the new definition runs on the current data.
       saveState(plan, new ScheduleState(plan.definition(), next, null, state.lastJob()));
       return;
     }
@@ -80,7 +80,8 @@ final class ScheduleTicker {
       String job = isBusy(state) ? state.lastJob() : submit(plan, "at " + due);
       saveState(plan, new ScheduleState(plan.definition(), next, state.snapshots(), job));
     } else if (due != null && next != null && next < due) {
-      // The system clock was set back.
+      // The stored due time is later than the next scheduled time, so the system clock was set
+      // back. Use the earlier time.
       saveState(
           plan, new ScheduleState(plan.definition(), next, state.snapshots(), state.lastJob()));
     } else if (checkTables && !plan.after().isEmpty() && !isBusy(state)) {
@@ -100,8 +101,9 @@ final class ScheduleTicker {
   }
 
   /**
-   * Returns whether a job delays the next run. A report that is retrying one recipient, for up to
-   * an hour, must not delay the other recipients.
+   * Returns whether the previous job prevents the next run from starting. A report that is only
+   * retrying a failed delivery does not: the retries can last an hour and must not delay the next
+   * report for the other recipients.
    */
   private static boolean blocksNextRun(Job job) {
     boolean retriesDelivery = job.kind().equals(ContentKind.REPORT.label()) && job.error() != null;

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Submits jobs when their schedules are due, without running them. Among several schedulers, one
- * holds the leader lock and the others stand by. Thread-safe.
+ * Submits jobs to the queue when their schedules are due; workers run them. Among several
+ * schedulers, one holds the leader lock and the others stand by. Thread-safe.
  */
 public final class Scheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
