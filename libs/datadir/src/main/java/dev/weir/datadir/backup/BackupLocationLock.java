@@ -29,7 +29,8 @@ public final class BackupLocationLock implements AutoCloseable {
   private static final Duration RENEW_INTERVAL = Duration.ofMinutes(1);
 
   /**
-   * The age at which a lock is abandoned. Exceeds the expected clock skew and object store outages.
+   * A lock that has not been renewed for this long is considered abandoned. The value exceeds the
+   * expected clock skew and the expected duration of an object store outage.
    */
   private static final Duration EXPIRY = Duration.ofMinutes(10);
 
