@@ -51,7 +51,7 @@ class ResourceDocumentTest {
 
   private static ObjectNode build(ObjectNode given, ObjectNode old, long version, Instant now) {
     ObjectNode status = JsonNodeFactory.instance.objectNode().put("charts", 1);
-    // Round-trip through JSON, as in production before a comparison.
+    // Serialize and reparse the document, as production code does before it compares two documents.
     return ResourceDocument.read(
         ResourceDocument.build(given, old, SLUG, status, version, now).toString());
   }

@@ -130,7 +130,8 @@ class AuditIT {
             "/api/v1/notebooks/polled",
             "/api/v1/catalog/default/polled");
 
-    // When the reconciler reads, and a user sends the same requests
+    // When the administrator and a user both send read requests that are marked as coming from the
+    // reconciler
     for (String token : List.of(admin.token(), user.token())) {
       try (RestClient api =
           RestClient.forReconciler(base, () -> token, Duration.ofMinutes(1), null)) {
@@ -142,7 +143,7 @@ class AuditIT {
     assertThat(log("hider")).filteredOn(entry -> entry.matches(".* view .*polled OK")).hasSize(3);
     assertThat(log("admin")).noneMatch(entry -> entry.matches(".* view .*polled OK"));
 
-    // When the administrator opens them
+    // When the administrator opens the same objects without the reconciler marker
     paths.forEach(path -> assertThat(admin.get(path).statusCode()).isEqualTo(200));
 
     // Then

@@ -41,7 +41,7 @@ class BackgroundQueryIT {
 
   @Test
   void shouldStoreTheResultOfAQuery() {
-    // Given more rows than fit in one result part
+    // Given a result with more rows than fit in one stored result file
     HttpResponse<String> response = submit("SELECT number AS n, 'é' AS t FROM numbers(25000)");
     assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
     String id = TestingApi.json(response).path("id").asText();
@@ -68,7 +68,7 @@ class BackgroundQueryIT {
             BodyHandlers.ofByteArray());
     assertThat(arrow.body()).hasSizeGreaterThan(25_000 * 8);
 
-    // And other users cannot see it
+    // And other users cannot see the query
     TestingApi other = admin.asNewUser("stranger", meta);
     assertThat(other.get("/api/v1/queries/" + id).statusCode()).isEqualTo(404);
     assertThat(admin.get("/api/v1/jobs").body()).contains(id);

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No user gains another user's permissions through shared work, a token or a reused name. */
+/**
+ * Checks that no user gains another user's permissions through a shared notebook or report, a
+ * token, or a reused name.
+ */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)

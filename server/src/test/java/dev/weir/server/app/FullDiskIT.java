@@ -40,7 +40,8 @@ class FullDiskIT {
     node = new TestingLocal(disk.folder().resolve("data"));
     node.run("CREATE TABLE t (id BIGINT PRIMARY KEY, s VARCHAR)");
     node.run("INSERT INTO t SELECT range, 'kept' FROM range(1000)");
-    // Otherwise the history writer changes the used space while a test measures it.
+    // Flush the query history now. Otherwise its background writer changes the used disk space
+    // while a test measures it.
     node.node().metadata().flush();
   }
 
@@ -128,7 +129,8 @@ class FullDiskIT {
 
   @Test
   void shouldNotLoseTheCatalogToAFullDisk() throws IOException {
-    // These statements write only to the Raft log, which would stop if it hit the full disk.
+    // These statements write only to the Raft log. They must be rejected beforehand, because the
+    // log would stop if a write hit the full disk.
     disk.leaveFree(0);
 
     for (int again = 0; again < 10; again++) {

@@ -28,9 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that no API distinguishes an object on which a user has no privilege from a nonexistent
- * one. Every response about {@code vault.plans}, which exists, must equal the response about {@code
- * vault.clans}, which does not.
+ * Checks that no API reveals the existence of an object on which the user has no privilege. The
+ * table {@code vault.plans} exists and {@code vault.clans} does not, yet every response about them
+ * must be the same.
  */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
@@ -242,7 +242,10 @@ class InvisibleObjectsIT {
     return text.replace(EXISTING, MISSING).replace("Plans", "Clans");
   }
 
-  /** Normalizes an error so that it can be compared with the error for the other name. */
+  /**
+   * Normalizes an error so that the errors for an existing and a nonexistent object can be
+   * compared.
+   */
   private static String withoutId(JsonNode error) {
     return other(error.toString().replace(error.path("queryId").asText(), ""));
   }

@@ -118,8 +118,8 @@ class KillIT {
     int acknowledged;
     try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
       awaitLine(output, KilledProcess.COMMITTED + 4);
-      // Not Process.destroyForcibly, which would close the output before the remaining
-      // acknowledgements are read.
+      // Kill through the process handle. Process.destroyForcibly would close the child's output
+      // before its remaining commit acknowledgements are read.
       process.toHandle().destroyForcibly();
       acknowledged = 4 + (int) output.lines().filter(KillIT::isWholeCommit).count();
     }
@@ -187,8 +187,8 @@ class KillIT {
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Darrow.flight.enable_zero_copy_read=false",
                 "-Djava.util.logging.manager=org.jboss.logmanager.LogManager",
-                // The optimizing compiler would consume a third of the process's few seconds of
-                // life.
+                // Disable the optimizing JIT compiler: the process lives only a few seconds, and
+                // compiling would take a third of that time.
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx256m",

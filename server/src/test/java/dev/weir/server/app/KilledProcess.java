@@ -47,8 +47,8 @@ public final class KilledProcess {
   }
 
   private static void reach(HaltPoint here, HaltPoint halt) {
-    // The watcher of the staging directory may lag behind, in which case the kill is already under
-    // way.
+    // With WHILE_STAGING, halt at any later stage too. The thread that watches the staging
+    // directory may lag behind, and the write must not advance before the kill arrives.
     if (here == halt || halt == HaltPoint.WHILE_STAGING) {
       halt.halt();
     }

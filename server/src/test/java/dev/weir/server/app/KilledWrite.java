@@ -15,8 +15,8 @@ enum KilledWrite {
       "60000,60000,60000");
 
   /**
-   * The target file size holds some ten thousand rows, so that every statement writes several
-   * files.
+   * Creates the test table. Its small target file size holds roughly ten thousand rows, so that
+   * every statement writes several files.
    */
   static final String TABLE =
       "CREATE TABLE t (id BIGINT PRIMARY KEY, v BIGINT, s VARCHAR)"

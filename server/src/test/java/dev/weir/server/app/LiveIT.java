@@ -214,13 +214,13 @@ class LiveIT {
         open.getLast().next();
       }
 
-      // And the total is limited too
+      // And the server's total number of connections is limited too
       assertRejected(503, "QUEUE_FULL", "6", "Authorization", "Bearer " + admin.token());
 
       // When
       open.removeLast().close();
 
-      // Then a slot is free again once the server has noticed the close
+      // Then the user can connect again once the server has noticed the closed socket
       open.add(openWhenSlotIsFree(admin));
       assertThat(open.getLast().next().path("type").asText()).isEqualTo("hello");
     } finally {
@@ -280,7 +280,7 @@ class LiveIT {
       // When the server closes the unresponsive connection
       byte[] received = readAll(dead.getInputStream());
 
-      // Then it had sent a ping first
+      // Then the server had sent a ping before closing
       String text = new String(received, StandardCharsets.ISO_8859_1);
       assertThat(text).startsWith("HTTP/1.1 101").contains("\"hello\"");
       assertThat(text).contains("\u0089\u0000").contains("ping timeout");

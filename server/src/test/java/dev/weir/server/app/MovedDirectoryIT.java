@@ -237,8 +237,9 @@ class MovedDirectoryIT {
   }
 
   /**
-   * The journal of a write with an unknown outcome lists files that were in fact committed. The
-   * snapshot that added them has expired, but later snapshots still reference them.
+   * Covers a write with an unknown outcome whose journal lists files that were in fact committed.
+   * The snapshot that added the files has expired, but later snapshots still reference them, so
+   * they must not be deleted.
    */
   @Test
   void shouldKeepFilesWhoseFirstSnapshotWasExpiredExternally() throws IOException {

@@ -44,7 +44,7 @@ class OpenApiDocumentIT {
 
   @Test
   void shouldMatchCommittedDocument() throws Exception {
-    // Given the document, which requires no token
+    // Given the OpenAPI document, which is served without a token
     HttpResponse<String> response = new TestingApi(base, null).get("/api/v1/openapi?format=json");
     String served =
         TestingApi.JSON

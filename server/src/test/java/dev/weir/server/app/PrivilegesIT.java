@@ -233,7 +233,8 @@ class PrivilegesIT {
     assertThat(entry.path("min")).isEmpty();
     assertThat(entry.path("max")).isEmpty();
 
-    // And clients that read data files directly are referred to SQL
+    // And Iceberg REST clients, which would read the data files unfiltered, are told to use SQL
+    // instead
     HttpResponse<String> loaded = user.get("/iceberg/v1/namespaces/partly/tables/orders");
     assertThat(loaded.statusCode()).isEqualTo(403);
     assertThat(loaded.body()).contains("SQL").doesNotContain("metadata-location");

@@ -67,7 +67,7 @@ class QueriesIT {
 
   @Test
   void shouldKeepRunningAfterFollowerDisconnectsAndAllowReconnect() {
-    // Given a query whose follower disconnects once it is running
+    // Given a query whose client disconnects from the status stream once the query is running
     String id = admin.submit(ENDLESS);
     List<TestingApi.Event> first =
         admin.follow(id, event -> !event.data().path("state").asText().equals("RUNNING"));
@@ -239,7 +239,7 @@ class QueriesIT {
     String done = ada.succeed("SELECT 'secret of ada'").path("id").asText();
     String running = ada.submit(ENDLESS);
 
-    // Then other users cannot distinguish it from a query that does not exist
+    // Then other users cannot distinguish these queries from queries that do not exist
     for (String id : List.of(done, running)) {
       for (String path : List.of("", "/rows", "/events")) {
         HttpResponse<String> others = bob.get("/api/v1/queries/" + id + path);

@@ -279,7 +279,7 @@ class RemoteGatewayIT {
   @Test
   void shouldRejectUploadEarly() {
     RemoteUploads uploads = new RemoteUploads(pods, TIMEOUT);
-    // An endless stream: a rejected client must not have to send the whole file.
+    // Use an endless stream to prove that an upload is rejected without reading the whole file.
     InputStream endless =
         new InputStream() {
           @Override

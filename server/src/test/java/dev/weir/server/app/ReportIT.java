@@ -440,7 +440,7 @@ class ReportIT {
 
   @Test
   void shouldRetryOnlyTheRecipientThatIsThrottled() throws Exception {
-    // Given a service that throttles its first request
+    // Given a webhook receiver that throttles the first request
     TestingApi admin = prepare();
     List<String> keys = new CopyOnWriteArrayList<>();
     HttpServer service = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);

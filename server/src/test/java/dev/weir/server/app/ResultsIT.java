@@ -220,7 +220,7 @@ class ResultsIT {
   }
 
   private void awaitAllocated(long bytes) throws InterruptedException {
-    // The server only detects the disconnect when it writes.
+    // Poll, because the server detects the client's disconnect only on its next write.
     for (int i = 0; node.engine().allocator().getAllocatedMemory() > bytes && i < 300; i++) {
       Thread.sleep(100);
     }

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Uses HTML, which has the same pages as PDF but is faster to write and search. */
+/**
+ * Tests the pages of report documents. Uses HTML, which has the same pages as PDF but is faster to
+ * write and search.
+ */
 class DocumentWriterTest {
   private static final DocumentWriter WRITER = new DocumentWriter();
 

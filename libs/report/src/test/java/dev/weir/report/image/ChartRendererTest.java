@@ -132,7 +132,7 @@ class ChartRendererTest {
     try (PDDocument document = Loader.loadPDF(RENDERER.pdf(pages, "Rows"))) {
       assertThat(document.getNumberOfPages()).isEqualTo(pages.size());
       assertThat(document.getDocumentInformation().getTitle()).isEqualTo("Rows");
-      // and is searchable in the PDF
+      // And the rows are searchable in the PDF
       assertThat(new PDFTextStripper().getText(document)).contains("Rows", "r0", "r57", "r99");
     }
   }

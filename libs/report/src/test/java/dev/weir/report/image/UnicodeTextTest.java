@@ -72,7 +72,8 @@ class UnicodeTextTest {
 
   @Test
   void shouldNotLetAnEmojiOverwriteTheCharactersBeforeIt() throws IOException {
-    // Three characters of 12 pixels, at two pixels each.
+    // Compare the 72 image pixels that the text covers: three characters, each 12 CSS pixels wide,
+    // rendered at twice that size.
     int[] plain = pixels("警報機", 72);
 
     assertThat(pixels("警報機 🚀", 72)).isEqualTo(plain);
