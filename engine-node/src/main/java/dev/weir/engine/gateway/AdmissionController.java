@@ -106,8 +106,8 @@ public final class AdmissionController {
       used = true;
       ClusterLimits cluster = limits.get();
       boolean full = queued >= cluster.queueMax();
-      // If a slot is free, every queued query is waiting for an identical query, so this does not
-      // jump the queue.
+      // Admitting immediately does not jump the queue: while a slot is free, queries are queued
+      // only to wait for an identical running query.
       if (running < runningMax() && (full || !isDuplicateRunning(resultKey))) {
         return admit(resultKey);
       }
@@ -129,7 +129,7 @@ public final class AdmissionController {
     return resultKey != null && runningKeys.contains(resultKey);
   }
 
-  /** Takes a slot. The caller must hold the lock. */
+  /** Counts a query as running and returns its permit. The caller must hold the lock. */
   private Permit admit(@Nullable Object resultKey) {
     running++;
     boolean first = resultKey != null && runningKeys.add(resultKey);
@@ -163,7 +163,10 @@ public final class AdmissionController {
     }
   }
 
-  /** Records the start of an idle period after a query leaves. The caller must hold the lock. */
+  /**
+   * Records when the cluster became idle, after a query has finished or left the queue. The caller
+   * must hold the lock.
+   */
   private void noteIdle() {
     if (running + queued == 0) {
       idleSinceNanos = System.nanoTime();

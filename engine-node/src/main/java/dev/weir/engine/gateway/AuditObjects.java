@@ -10,14 +10,17 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which commands are audited, and how the audit log names their objects: changes of
- * permissions, of the catalog and of connections, loads and TRUNCATE. Statements that may contain
- * row values are identified by the table's name, never by their text.
+ * Decides which commands are audited and which object their audit log entries name. Audited
+ * commands are loads, TRUNCATE, and changes to permissions, the catalog and connections. A
+ * statement that may contain row values is logged by table name, never by its text.
  */
 final class AuditObjects {
   private AuditObjects() {}
 
-  /** Returns the object of an audited command, or null if the command is not audited. */
+  /**
+   * Returns the name of the object that a command acts on, for the audit log, or null if the
+   * command is not audited.
+   */
   static @Nullable String of(Command command, QueryContext context) {
     return switch (command) {
       case TableCommand.CreateTableAs create -> label("Table", create.table(), context);

@@ -50,8 +50,9 @@ public final class ClusterDefinitions {
     if (find(stored, requested) != null || (!isStored(stored) && configured.test(requested))) {
       return requested;
     }
-    // The configured name is always accepted, even if no ComputeCluster has it. Map it to the
-    // default cluster so that it cannot bypass the limits.
+    // The cluster name in this process's configuration is accepted even if no such ComputeCluster
+    // exists. Map it to the default cluster, so that clients cannot use it to bypass the
+    // ComputeClusters' limits.
     if (requested.equals(defaultName) || requested.equals(config.cluster())) {
       return defaultName;
     }
@@ -105,7 +106,10 @@ public final class ClusterDefinitions {
     return settings.current().getClustersCount() > 0;
   }
 
-  /** Picks up changed settings. May call the meta service. */
+  /**
+   * Reloads the cluster definitions if the warehouse settings have changed. May call the meta
+   * service.
+   */
   public void refresh() {
     var unused = settings.load();
   }

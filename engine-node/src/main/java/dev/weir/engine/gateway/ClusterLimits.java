@@ -44,9 +44,10 @@ public record ClusterLimits(
   }
 
   /**
-   * Returns whether the ComputeCluster's timeout applies rather than the environment variable's.
-   * The Kubernetes API server fills in the field's default, so a default value must not override
-   * the variable. If both differ from the default, the shorter timeout applies.
+   * Returns whether the ComputeCluster's statement timeout applies rather than
+   * WEIR_STATEMENT_TIMEOUT. A ComputeCluster timeout equal to the default counts as unset, because
+   * the Kubernetes API server fills that default in. If both timeouts differ from the default, the
+   * shorter one applies.
    */
   private boolean isTimeoutOfCluster(ClusterDefinition cluster) {
     long field = cluster.getStatementTimeoutMillis();

@@ -19,7 +19,7 @@ public interface Clusters extends AutoCloseable {
    */
   Cluster find(@Nullable String name);
 
-  /** Returns every cluster that has been requested so far. */
+  /** Returns every cluster that has been looked up since the gateway started. */
   Collection<Cluster> all();
 
   /** Returns the admission controller for commands, which run in the gateway itself. */

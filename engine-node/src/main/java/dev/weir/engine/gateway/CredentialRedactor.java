@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps passwords out of query statuses and the history. No statement that Weir accepts contains a
- * password, but users send them in rejected statements: CREATE CONNECTION, or another database's
- * syntax.
+ * Keeps passwords out of query statuses and the query history. No valid Weir statement contains a
+ * password, but users may include one by mistake, for example in CREATE CONNECTION or in another
+ * database's syntax.
  */
 final class CredentialRedactor {
   private static final String CREATE_CONNECTION = "CREATE CONNECTION";
@@ -26,15 +26,18 @@ final class CredentialRedactor {
           "\\b(connection|attach|identified)\\b|secret|password|credential|access_key",
           Pattern.CASE_INSENSITIVE);
 
-  /** Matches the start of a value, quoted or not. The text may not be valid SQL. */
+  /**
+   * Matches the first point in a statement at which a password could begin, such as a quote, an
+   * equals sign or the word PASSWORD. The statement need not be valid SQL.
+   */
   private static final Pattern VALUE =
       Pattern.compile("['$({=]|://|(?<=password|identified)\\b", Pattern.CASE_INSENSITIVE);
 
   private CredentialRedactor() {}
 
   /**
-   * Truncates the statement at its first value if it may contain a password; otherwise returns it
-   * unchanged.
+   * If the statement may contain a password, returns only the text before its first literal or
+   * other value. Otherwise returns the statement unchanged.
    *
    * @param kind the statement kind; null if the statement has not been parsed
    */

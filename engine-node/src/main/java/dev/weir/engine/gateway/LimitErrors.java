@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The errors of statements that exceed a limit. Each names the setting to change. */
+/**
+ * Creates the errors for statements that exceed a limit. Each error names the setting that raises
+ * the limit.
+ */
 final class LimitErrors {
   private static final List<String> BINARY_SUFFIXES = List.of("", "Ki", "Mi", "Gi", "Ti", "Pi");
 
@@ -38,8 +41,8 @@ final class LimitErrors {
   }
 
   /**
-   * Adds the timeout and its origin to the failure of a statement whose deadline has passed.
-   * Returns other failures unchanged.
+   * Adds the timeout's value and the setting that defines it to the failure of a statement whose
+   * deadline has passed. Returns other failures unchanged.
    *
    * @param longestMillis the longest timeout that the request could have specified
    */

@@ -56,7 +56,8 @@ final class LimitedSink implements BatchSink {
   public void batch(VectorSchemaRoot batch) throws IOException {
     query.canceller().check();
     int count = batch.getRowCount();
-    // A request may ask for a truncated result; the cluster's limit never truncates.
+    // Exceeding the request's row limit only truncates the result, whereas exceeding the cluster's
+    // row limit fails the query.
     LimitErrors.checkRows(
         query.limits(), rowsMax > 0 ? Math.min(rows + count, rowsMax) : rows + count);
     if (rowsMax > 0 && rows + count > rowsMax) {

@@ -48,12 +48,12 @@ public final class LocalRunner implements StatementRunner {
   }
 
   /**
-   * Makes one attempt to run a task.
+   * Makes one attempt to run a query.
    *
-   * @param retry whether this is the retry after a failure that a corrupt local copy may have
-   *     caused
-   * @return false if the attempt failed for such a reason before any rows were sent, and should be
-   *     retried
+   * @param retry whether an earlier attempt failed, possibly because locally cached data was
+   *     corrupt
+   * @return false if this attempt may have failed because of corrupt cached data and has sent no
+   *     rows, so that it should be retried
    */
   private boolean run(StatementTask task, Watcher watcher, RestartableSink sink, boolean retry)
       throws IOException {
@@ -86,7 +86,10 @@ public final class LocalRunner implements StatementRunner {
         if (sink.hasOutput() || !session.invalidateLocalCopies(e) || retry) {
           throw e;
         }
-        LOG.warn("query.again retrying without the hot tier and partially cached files", e);
+        LOG.warn(
+            "locally cached data may be corrupt; retrying the query with complete data "
+                + "files only",
+            e);
         return false;
       } finally {
         watcher.canceller().leaveSession();
@@ -96,7 +99,8 @@ public final class LocalRunner implements StatementRunner {
 
   private DuckSession open(StatementTask task, QueryCanceller canceller, boolean retry) {
     try {
-      // Interruptible, because opening may have to download files.
+      // Allow a cancellation to interrupt this thread, because opening the session may have to
+      // download files.
       canceller.enterWait();
       return retry
           ? sessions.openWithFullFiles(task.context(), task.statement(), task.resolution())

@@ -38,8 +38,8 @@ final class NormalForm {
   private final Set<String> expressionAliases = new HashSet<>();
 
   /**
-   * Select items that are bare columns. Their result names are spelled as in the table, not as in
-   * the statement.
+   * SELECT list items that are plain column references. DuckDB names their result columns as the
+   * table spells them, so their case in the statement does not matter.
    */
   private final Set<JsonNode> bareColumns = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -66,8 +66,8 @@ final class NormalForm {
   }
 
   private void findAliases() {
-    // A view's columns are unknown here, so an alias might also be a column name. Normalize no
-    // aliases.
+    // The statement reads a view or another relation that is not an Iceberg table. Its columns are
+    // unknown here, so an alias might also be a column name. Leave all aliases unchanged.
     if (resolution.tables().size() < resolution.relations().size()) {
       return;
     }
@@ -95,8 +95,8 @@ final class NormalForm {
   }
 
   /**
-   * Collects the names that the statement uses, and retains only the table aliases that collide
-   * with no other name.
+   * Collects the names that the statement uses. A table alias that equals any other name is removed
+   * from the aliases to normalize.
    */
   private void collectNames(JsonNode node, boolean inColumnName) {
     if (node.isTextual()) {
@@ -128,8 +128,8 @@ final class NormalForm {
   }
 
   /**
-   * Visits a field's expressions, passing whether each expression's text becomes a result column
-   * name.
+   * Visits the expressions in one field of a syntax tree node, telling the visitor whether each
+   * expression's text becomes a result column name.
    */
   private void visitField(String field, JsonNode value, boolean inColumnName, Visitor visitor) {
     if (field.equals("select_list")) {

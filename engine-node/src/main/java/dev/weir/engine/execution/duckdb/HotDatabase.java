@@ -9,8 +9,8 @@ import java.sql.Statement;
 import org.duckdb.DuckDBConnection;
 
 /**
- * A DuckDB database file that holds one immutable hot tier table. It stays attached to DuckDB until
- * closed. Thread-safe.
+ * A DuckDB database file that holds one immutable table of the hot tier, the local cache of tables
+ * in DuckDB's native format. The file stays attached to DuckDB until closed. Thread-safe.
  */
 public final class HotDatabase implements AutoCloseable {
   /** Prefix of the names under which hot tier databases are attached. */

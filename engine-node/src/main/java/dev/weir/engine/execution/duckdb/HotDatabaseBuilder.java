@@ -25,12 +25,15 @@ public final class HotDatabaseBuilder {
   /** Selects DuckDB's latest storage format, which enables its newer compression methods. */
   private static final String STORAGE = "latest";
 
-  /** Each column occupies a whole number of blocks in the file. */
+  /** The block size of a database file. Each column occupies a whole number of blocks. */
   private static final int BLOCK_BYTES = 262_144;
 
   private static final int SMALL_BLOCK_BYTES = 16_384;
 
-  /** Input smaller than this uses the small block size, to avoid wasting space. */
+  /**
+   * If the source data is smaller than this, the database file uses the small block size to avoid
+   * wasting space.
+   */
   private static final long SMALL_BYTES = 16L << 20;
 
   private final DuckEngine engine;
@@ -45,12 +48,12 @@ public final class HotDatabaseBuilder {
   }
 
   /**
-   * The input of a hot tier file.
+   * The data to copy into a hot tier file.
    *
    * @param table the source table
    * @param columns the columns to copy
-   * @param previous an existing hot tier file with the same columns, to whose rows those of {@code
-   *     files} are appended; null for none
+   * @param previous an existing hot tier file with the same columns, whose rows the new file starts
+   *     with; null for none
    * @param planned provides the deletes that apply to the files
    * @param files the data files to copy
    */

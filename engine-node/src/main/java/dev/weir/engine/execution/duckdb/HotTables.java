@@ -7,11 +7,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hot tier as seen by sessions: tables, or subsets of their columns, cached in DuckDB's native
- * format. Thread-safe.
+ * The hot tier: a local cache of tables, or subsets of their columns, in DuckDB's native format.
+ * SQL sessions use it through this interface. Thread-safe.
  */
 public interface HotTables {
-  /** Pins a cached table until closed. Must be closed exactly once. */
+  /**
+   * Prevents a cached table from being evicted until the lease is closed. Must be closed exactly
+   * once.
+   */
   interface Lease extends AutoCloseable {
     /** Returns how to scan the cached table. */
     HotScan scan();

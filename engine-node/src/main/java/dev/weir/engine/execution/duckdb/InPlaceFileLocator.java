@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads data files in place from a store that is a local directory. The files are immutable, so
- * they need no pinning.
+ * Reads data files in place from an object store that is a local directory. The files are immutable
+ * and are not cache copies, so they need no protection from eviction.
  */
 final class InPlaceFileLocator implements DataFileLocator {
   private final ObjectStore store;
@@ -59,7 +59,7 @@ final class InPlaceFileLocator implements DataFileLocator {
         cause);
   }
 
-  /** A lease that pins nothing. */
+  /** A lease that does nothing, because files that are read in place are never evicted. */
   private final class NoOpLease implements Lease {
     @Override
     public List<String> pathsOf(String location) {

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** Facts from a file's manifest entry that are needed to read the file correctly. Stateless. */
 final class ManifestFacts {
   /**
-   * The {@code read_parquet} option for files that may contain NaN. Parquet bounds exclude NaN, but
-   * DuckDB treats NaN as the greatest value and would otherwise prune by those bounds.
+   * The {@code read_parquet} option for files that may contain NaN. Parquet min/max statistics
+   * ignore NaN, whereas DuckDB treats NaN as the greatest value. Without this option, DuckDB could
+   * skip row groups that contain matching rows.
    */
   static final String CAN_HAVE_NAN = ", can_have_nan = true";
 
@@ -37,9 +38,9 @@ final class ManifestFacts {
   }
 
   /**
-   * Returns the value that a column has in all rows of a file, as a literal for DuckDB to cast.
-   * Returns null unless the file is identity-partitioned by the column; such a file need not store
-   * the column.
+   * Returns the value of an identity partition column for a data file, as a literal for DuckDB to
+   * cast. All rows of the file have this value, so the file need not store the column. Returns null
+   * if the file is not identity-partitioned by the column.
    */
   static @Nullable String partitionValue(ResolvedTable table, DataFile file, NestedField column) {
     List<PartitionField> fields =
@@ -54,8 +55,8 @@ final class ManifestFacts {
   }
 
   /**
-   * Returns whether the partition value is the only known source of the column, because the
-   * manifest entry has no metrics for it.
+   * Returns whether the column's value must be taken from the file's partition. This is the case if
+   * the manifest entry has no metrics for the column, since the file may then not store it.
    */
   static boolean isOnlyInPartition(ResolvedTable table, DataFile file, NestedField column) {
     return !has(file.columnSizes(), column)

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Infers the SQL types of a query's parameters. DuckDB infers the type in {@code id = ?} but not in
- * {@code ? + 1}, and stops at the first parameter that it cannot type. Such a parameter is cast to
- * a type with which the query binds, and inference is repeated. Stateless.
+ * {@code ? + 1}, and stops at the first parameter whose type it cannot infer. This class guesses a
+ * type with which the query binds, casts that parameter to it, and repeats the inference.
+ * Stateless.
  */
 public final class ParameterTypes {
   private static final String TEXT = "VARCHAR";
@@ -25,8 +26,8 @@ public final class ParameterTypes {
   private static final String TIME = "TIMESTAMP";
 
   /**
-   * Limits guessing, because each guess prepares the statement several times. Remaining parameters
-   * are VARCHAR.
+   * Maximum number of parameter types to guess, because each guess prepares the statement several
+   * times. Any remaining parameters are treated as VARCHAR.
    */
   private static final int GUESSES_MAX = 50;
 

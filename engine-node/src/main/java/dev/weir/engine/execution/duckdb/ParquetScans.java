@@ -98,9 +98,10 @@ public final class ParquetScans {
   }
 
   /**
-   * Returns whether any file may lack field IDs. Engines that add such files usually set a name
-   * mapping. Without a mapping, only the first file and files without a sort order are inspected,
-   * because a file with a sort order was written for the table.
+   * Returns whether any of the data files may lack Iceberg field IDs. This is assumed if the table
+   * has a name mapping, which engines usually set when they add such files. Otherwise the first
+   * file and all files without a sort order are inspected. A file with a sort order was written by
+   * an Iceberg writer and so has IDs.
    */
   private boolean mayLackIds(ResolvedTable table, List<DataFile> files) {
     return !files.isEmpty()

@@ -48,7 +48,7 @@ final class PivotValues {
   }
 
   /**
-   * Returns the text with each unknown list replaced by its values.
+   * Returns the SQL with each placeholder for a PIVOT value list replaced by the actual values.
    *
    * @param original the text from which {@code text} was derived
    */

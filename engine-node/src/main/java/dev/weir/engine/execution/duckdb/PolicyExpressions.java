@@ -60,8 +60,8 @@ public final class PolicyExpressions {
   }
 
   /**
-   * Like {@link #parsed}, but returns null for an invalid expression. Access to its table is then
-   * denied.
+   * Returns the syntax tree of a row filter or mask expression, or null if the expression is
+   * invalid. An invalid expression denies access to its table.
    */
   public @Nullable ParsedStatement find(String expression) {
     try {

@@ -96,7 +96,8 @@ public final class PrintedValue {
     if (text.equals("-infinity")) {
       return -Long.MAX_VALUE;
     }
-    // Near the minimum timestamp, the day's midnight overflows although the full timestamp fits.
+    // Avoid an intermediate overflow: near the minimum timestamp, midnight of the day does not fit
+    // in a long although the timestamp itself does.
     long days = days(text);
     long micros =
         days < 0

@@ -14,17 +14,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Enforces {@code spec.limits.memory} and {@code spec.limits.spill}.
+ * Enforces a ComputeCluster's {@code spec.limits.memory} and {@code spec.limits.spill}.
  *
  * <p>DuckDB has hard limits only for the whole database; its {@code operator_memory_limit} merely
- * sizes the sorts and hash tables of a connection. The database's limits therefore follow the work
- * that is running: a query that runs alone gets exactly its limit, and concurrent queries share the
- * sum of theirs. Thread-safe.
+ * sizes the sorts and hash tables of a connection. This class therefore adjusts the database's
+ * limits as queries start and finish. A query that runs alone gets exactly its own limit, and
+ * concurrent queries share the sum of their limits. Thread-safe.
  */
 final class ResourceBudget {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceBudget.class);
 
-  /** Parsing and describing other statements need some memory too. */
+  /**
+   * The lower bound for DuckDB's memory limit, which leaves memory for parsing and describing other
+   * statements.
+   */
   private static final long MEMORY_BYTES_MIN = 16L << 20;
 
   private final DuckDBConnection root;
@@ -75,7 +78,7 @@ final class ResourceBudget {
   }
 
   /**
-   * Adds a claim and adjusts DuckDB's limits.
+   * Reserves memory and spill space for one operation and adjusts DuckDB's limits accordingly.
    *
    * @param cluster null if only the node's limits apply
    */
@@ -107,8 +110,9 @@ final class ResourceBudget {
   }
 
   /**
-   * Sums the spill limits, which apply per cluster rather than per query. Clusters without a limit
-   * share the node's.
+   * Returns the total spill limit in bytes of all running operations. A spill limit applies per
+   * cluster rather than per query, so each cluster counts once. Clusters without a spill limit
+   * share the node's limit.
    */
   private long spillOfClaims() {
     Map<String, Long> byCluster = new HashMap<>();
@@ -126,15 +130,15 @@ final class ResourceBudget {
   }
 
   /**
-   * Applies a setting and returns whether it succeeded. DuckDB rejects a limit below current usage;
-   * the next claim or release retries.
+   * Sets a DuckDB size limit and returns whether it succeeded. DuckDB rejects a limit below current
+   * usage; it is then set again when the next operation starts or finishes.
    */
   private boolean set(String setting, long bytes) {
     try (Statement statement = root.createStatement()) {
       statement.execute("SET " + setting + " = '" + bytes + "B'");
       return true;
     } catch (SQLException e) {
-      LOG.debug("budget.not_applied setting=" + setting, e);
+      LOG.debug("DuckDB rejected the new resource limit; will retry later: setting=" + setting, e);
       return false;
     }
   }

@@ -22,7 +22,8 @@ final class SchemaViewSql {
   private static final String RESOURCE = "schema.sql";
 
   /**
-   * Cannot collide with a user namespace, because a leading "weir" is taken as the catalog name.
+   * The schema that holds Weir's replacements for DuckDB's system tables. Its name cannot collide
+   * with a user namespace, because a leading "weir" in a user's name is read as the catalog name.
    */
   private static final String LISTS = ViewSetSql.DATABASE + ".\"weir.lists\"";
 
@@ -47,8 +48,8 @@ final class SchemaViewSql {
   }
 
   /**
-   * Returns the view's name within a session. The schemas are prefixed because DuckDB reserves the
-   * original names.
+   * Returns the name under which a system view is created in DuckDB. The schema name gets a prefix,
+   * because DuckDB reserves information_schema and pg_catalog.
    */
   static String nameOf(RelationName view) {
     return SqlText.name("weir." + view.namespace()) + "." + SqlText.name(view.name());

@@ -73,8 +73,8 @@ public final class SessionDescription {
   }
 
   /**
-   * Restores the original column names. An unaliased column is named after its expression, which
-   * the added casts changed.
+   * Restores the original result column names. DuckDB names a column without an alias after its
+   * expression, so the casts added around parameters changed those names.
    */
   private static List<ResultColumn> withNames(
       List<ResultColumn> columns, List<ResultColumn> names) {

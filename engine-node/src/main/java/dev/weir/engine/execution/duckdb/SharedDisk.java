@@ -6,16 +6,17 @@ import java.util.function.LongSupplier;
 
 /**
  * A disk that a cache shares with other writers. The cache leaves part of the disk free, shrinks
- * when others fill it, and grows again later. Kubernetes evicts pods from a node with less than 15%
- * of its disk free (imagefs.available in its documentation, "Node-pressure Eviction").
+ * when others fill it, and grows again later. Free space matters because Kubernetes evicts pods
+ * from a node with less than 15% of its disk free (see imagefs.available in "Node-pressure
+ * Eviction" in the Kubernetes documentation).
  *
  * @param bytesFree supplies the disk's current free space
  * @param reservedBytes space that the cache must leave free; 0 for none
  */
 public record SharedDisk(LongSupplier bytesFree, long reservedBytes) {
   /**
-   * Even on a full disk a cache may use its maximum divided by this number, because queries cannot
-   * run without it.
+   * A cache's minimum size is its maximum size divided by this number. The minimum applies even on
+   * a full disk, because queries cannot run without the cache.
    */
   private static final int MIN_SIZE_DIVISOR = 20;
 

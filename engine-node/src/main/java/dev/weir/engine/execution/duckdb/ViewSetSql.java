@@ -253,7 +253,8 @@ final class ViewSetSql {
   }
 
   /**
-   * Returns the query text with the table names rewritten that DuckDB could not otherwise resolve.
+   * Returns the query text after rewriting the table references that DuckDB could not resolve as
+   * written, such as those with an AT clause.
    */
   EditedText pinned(ParsedStatement statement, String namespace) {
     List<EditedText.Edit> edits =
@@ -276,8 +277,9 @@ final class ViewSetSql {
   }
 
   /**
-   * Returns the session's name for a relation. Two snapshots of one table become two views; an
-   * explicitly pinned snapshot has the pin in its name.
+   * Returns the name of the DuckDB view that represents a relation. If a reference selects a
+   * specific snapshot, the name includes that selection, so two snapshots of one table become two
+   * views.
    */
   private String nameOf(RelationKey key, RelationName name) {
     if (resolution.relations().get(key) instanceof ResolvedSchemaView) {

@@ -15,13 +15,18 @@ import org.apache.iceberg.expressions.InclusiveMetricsEvaluator;
 import org.apache.iceberg.types.Types.NestedField;
 
 /**
- * Estimates the column chunk bytes that a query read: the used columns of the scanned row groups.
- * DuckDB's own count includes footers and the gaps between coalesced reads, while the count derived
- * from footers includes chunks that DuckDB skipped at run time. Both overestimate, so the smaller
- * is reported. Thread-safe.
+ * Estimates how many bytes of column data a query read, counting the used columns of the scanned
+ * row groups.
+ *
+ * <p>Two counts are available, and both overestimate, so the smaller is reported. DuckDB's own
+ * count includes footers and the gaps between coalesced reads. The count derived from Parquet
+ * footers includes chunks that DuckDB skipped at run time. Thread-safe.
  */
 public final class BytesReadEstimator {
-  /** Above this many row groups, evaluating the predicate against each is not worth the cost. */
+  /**
+   * Maximum number of row groups to test against the query's filter. Beyond this, the better
+   * estimate is not worth the cost.
+   */
   private static final int EVALUATED_ROW_GROUPS_MAX = 2_000;
 
   private final FooterCache footers;
@@ -85,8 +90,8 @@ public final class BytesReadEstimator {
     if (candidates.size() < scanned) {
       candidates = all;
     }
-    // DuckDB does not report which row groups it skipped at run time (LIMIT, top-N, joins), so
-    // prorate.
+    // DuckDB reports how many row groups it scanned, but not which it skipped at run time (for
+    // LIMIT, top-N or joins). Scale the bytes by the fraction scanned.
     double share = (double) scanned / candidates.size();
     return Math.round(sum(candidates, columns, read) * share);
   }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Formats EXPLAIN output, with operators from DuckDB's plan and files and bytes from Weir's plan.
- * Stateless.
+ * Formats EXPLAIN output. The operators come from DuckDB's query plan; the file and byte counts
+ * come from Weir's scan plan. Stateless.
  */
 public final class ExplainOutput {
   private static final ObjectMapper JSON = JsonMappers.STRICT;

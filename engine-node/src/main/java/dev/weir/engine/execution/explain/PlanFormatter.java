@@ -182,8 +182,8 @@ final class PlanFormatter {
   }
 
   /**
-   * Renames {@code range} to {@code number}, because {@code numbers} is a macro over {@code range}
-   * and users know its column by that name.
+   * Replaces {@code range} with {@code number} in plan text. Weir's {@code numbers()} table
+   * function is a macro over DuckDB's {@code range()}, but users know its column as {@code number}.
    */
   private String named(String text) {
     return numbers

@@ -74,8 +74,8 @@ final class ScanMatcher {
   }
 
   /**
-   * Returns the columns that a scan projects or filters on, omitting fields nested in another
-   * returned column.
+   * Returns the columns that a scan projects or filters on. A nested field is omitted if its
+   * enclosing column is already in the list.
    */
   static List<NestedField> columns(PlanNode scan, TableRead read) {
     Set<NestedField> used = new LinkedHashSet<>();
@@ -100,8 +100,8 @@ final class ScanMatcher {
   }
 
   /**
-   * Returns whether a filter references a column. {@code s.x} references the field x of s, not s
-   * itself.
+   * Returns whether the text of a filter references the column. {@code s.x} counts as a reference
+   * to the nested field, not to the column {@code s}.
    */
   private static boolean isNamed(String filter, String column) {
     return Pattern.compile(
