@@ -176,7 +176,8 @@ class DescribedTablesIT {
         .put(
             warehouse.ada(),
             "why-late",
-            // An invalid query, whose dependencies cannot be determined.
+            // Add a notebook with an invalid query, so that the columns it depends on cannot be
+            // determined.
             TestingDashboards.notebook("Why late").replace("avg(delay)", "avg(delay) + more(1)"),
             OptionalLong.empty());
 

@@ -114,7 +114,8 @@ class StopIT {
                         new Discarding(),
                         handle -> exchange(started, handle));
                   } catch (dev.weir.contracts.error.WeirException cancelled) {
-                    // The outcome is checked through the query handle.
+                    // Expected: the test cancels the query and checks the outcome through the query
+                    // handle.
                     return;
                   }
                 });

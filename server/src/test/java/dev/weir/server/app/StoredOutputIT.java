@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests every kind of stored output and deferred work against every way of losing access. */
+/**
+ * Checks that a user who loses access to a table can no longer read its data from stored outputs or
+ * from jobs that run later. Every kind of output is combined with every way of losing access.
+ */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
@@ -52,7 +55,8 @@ class StoredOutputIT {
         "CREATE TABLE # PRIMARY KEY (id) AS SELECT 1 AS id, 'new' AS person, 1 AS pay",
         "GRANT SELECT ON # TO ROLE #"),
     /**
-     * The new user may read the table, but inherits nothing from the dropped user of the same name.
+     * Drops the user and creates another with the same name. The new user may read the table, but
+     * must not inherit the old user's stored outputs.
      */
     IDENTITY("DROP USER #", "CREATE USER #", "GRANT ROLE # TO USER #");
 

@@ -47,7 +47,8 @@ final class TestingLocal implements AutoCloseable {
   private static final long POLL_NANOS = 20_000_000;
 
   static {
-    // After a @QuarkusTest, DriverManager knows only the driver of that test's class loader.
+    // Load the DuckDB driver again: after a @QuarkusTest, DriverManager knows only the driver from
+    // that test's class loader.
     DuckDBDriver unused = new DuckDBDriver();
   }
 

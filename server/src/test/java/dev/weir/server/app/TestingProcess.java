@@ -11,10 +11,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Runs the all-in-one server in the test JVM, with its own data directory and ports and with
- * WebSocket limits low enough for tests to reach. All tests share one instance: the DuckDB driver
- * binds to the first class loader that loads it, and a server with other settings would use another
- * class loader.
+ * Runs the standalone server in the test JVM, with its own data directory and ports. Its WebSocket
+ * limits are low enough for tests to reach.
+ *
+ * <p>All tests must share one instance. A server with other settings would get another class
+ * loader, but the DuckDB driver works only in the first class loader that loads it.
  */
 public final class TestingProcess implements QuarkusTestResourceLifecycleManager {
   static final int SOCKETS_MAX = 6;
@@ -24,7 +25,8 @@ public final class TestingProcess implements QuarkusTestResourceLifecycleManager
 
   @Override
   public Map<String, String> start() {
-    // The build passes on its own properties, which the server would reject as unknown settings.
+    // Clear the Maven build's own weir.* properties, which the server would reject as unknown
+    // settings.
     System.clearProperty("weir.ui.skip");
     try {
       data = Files.createTempDirectory("weir-process");

@@ -111,9 +111,8 @@ final class TestingSocket implements WebSocket.Listener, AutoCloseable {
   }
 
   /**
-   * Sends a close frame and waits for the server's. If the server closed first, the client library
-   * replies automatically, possibly concurrently; this close frame then cannot be sent and is not
-   * needed.
+   * Sends a close frame and waits for the server's close frame. A failure to send is ignored: if
+   * the server closed first, the client library has already replied or is replying.
    */
   @Override
   public void close() {

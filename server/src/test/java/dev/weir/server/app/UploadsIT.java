@@ -164,7 +164,8 @@ class UploadsIT {
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
       assertThat(response.readLine()).startsWith("HTTP/1.1 400");
       StringBuilder rest = new StringBuilder();
-      // The connection stays open; the error body ends with its second brace.
+      // The connection stays open, so read until the two closing braces that end the JSON error
+      // body.
       while (!rest.toString().endsWith("}}")) {
         rest.append((char) response.read());
       }

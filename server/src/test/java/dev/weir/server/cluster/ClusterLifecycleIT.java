@@ -49,7 +49,7 @@ class ClusterLifecycleIT {
   private static final String LONG =
       "SELECT count(*) FROM range(20000) a, range(12000) b WHERE (a.range + b.range) % 7 = 3";
 
-  /** A cheaper query with the same result. */
+  /** A query that returns the same result as {@link #LONG} but runs faster. */
   private static final String SHORT =
       "SELECT sum(a.n * b.n)::BIGINT FROM"
           + " (SELECT range % 7 AS rest, count(*) AS n FROM range(20000) GROUP BY 1) a,"
@@ -331,7 +331,8 @@ class ClusterLifecycleIT {
     ComputeNode b = node("b");
     List<QueryHandle> queries = new ArrayList<>();
     int most = 2 * TestingCluster.RUNNING_MAX;
-    // All queries read the same tables (none), yet they are spread across the nodes.
+    // The queries read no tables, so table affinity would send them all to one node. They must
+    // still be spread across the nodes.
     for (int i = 0; i <= most; i++) {
       queries.add(submit(ENDLESS + " OR a.range = -" + (i + 1)));
     }

@@ -278,7 +278,8 @@ class ClusterLimitsIT {
     // When the cluster is deleted
     limit(small -> small);
 
-    // Then a session on it can only switch to another cluster
+    // Then statements on the deleted cluster fail, except one that switches the session to another
+    // cluster
     assertFails(
         () -> gateway.run(on("ad-hoc", "SELECT 1")),
         ErrorCode.BAD_REQUEST,

@@ -99,7 +99,10 @@ class ClusterLoadIT {
     requested.incrementAndGet();
   }
 
-  /** Returns the node that owns each of a thousand tables under low load. */
+  /**
+   * Returns, for each of a thousand table names, the compute node to which table affinity routes
+   * its queries under low load.
+   */
   private Map<String, String> owners() {
     Map<String, String> owners = new HashMap<>();
     for (ComputeNode node : nodes()) {
@@ -133,7 +136,8 @@ class ClusterLoadIT {
     killed.destroyForcibly().waitFor();
     TimeUnit.SECONDS.sleep(SECONDS_BETWEEN);
     node("d");
-    // Once the dead node's lease has expired, the new node owns its tables.
+    // Once the dead node's lease has expired, table affinity assigns the dead node's tables to the
+    // replacement node.
     await(() -> nodes().size() == 3 && unchangedShare(before) >= RETAINED_MIN);
     double retained = unchangedShare(before);
     load.interrupt();
@@ -162,7 +166,7 @@ class ClusterLoadIT {
         TimeUnit.MILLISECONDS.sleep(1_000 / PER_SECOND);
       }
     } catch (InterruptedException done) {
-      // Closing the clients waits for their queries.
+      // The interrupt ends the load. Closing the client executor waits for the queries in flight.
     }
   }
 }

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests compute nodes that prefetch tables to their disk cache before the first query. */
 @Timeout(300)
 class ClusterWarmIT {
-  /** The longest lease that meta grants. */
+  /**
+   * The longest node lease that the meta service grants. It is also used as the renewal interval,
+   * so that the node renews only once during a test.
+   */
   private static final int ONCE_MILLIS = 60_000;
 
   @TempDir Path root;
@@ -61,7 +64,8 @@ class ClusterWarmIT {
   @Test
   void shouldFetchFilesFromThePreviousOwnerNode() throws Exception {
     String sql = "SELECT count(*), count(DISTINCT h % 10) FROM wide WHERE i > ";
-    // The node renews its lease only once, so the test can report its departure on its behalf.
+    // Make the node renew its lease only once. The test can then tell the meta service that the
+    // node is leaving, without a later renewal undoing that.
     ComputeConfig once =
         new ComputeConfig(
             "a",
@@ -89,8 +93,8 @@ class ClusterWarmIT {
                       .setTtlMillis(ONCE_MILLIS)
                       .build());
 
-      // On a busy machine the first node may respond too late and then be skipped for a while, so
-      // retry with a new node.
+      // A new node should copy cached files from the first node. On a busy machine the first node
+      // may respond too late and be skipped for a while, so retry with another new node.
       int least = 0;
       double came = 0;
       for (int number = 0; came == 0; number++) {

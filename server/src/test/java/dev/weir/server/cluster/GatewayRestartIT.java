@@ -247,7 +247,7 @@ class GatewayRestartIT {
       })
   void shouldDetermineTheOutcomeOfACommitWhoseResponseIsLost(
       boolean applied, String sql, String table, String totals) {
-    // The client's own retry is lost as well.
+    // Also lose the response when the Iceberg REST client retries on its own.
     warehouse.onNextCommit(
         catalog -> {
           if (applied) {

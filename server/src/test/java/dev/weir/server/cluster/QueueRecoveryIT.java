@@ -175,7 +175,7 @@ class QueueRecoveryIT {
     assertThatThrownBy(lock::close).isInstanceOf(WeirException.class);
     repair.run();
 
-    // Then everything resumes
+    // Then jobs, locks and messages all work again
     int before = acknowledged.size();
     until("jobs are accepted", () -> acknowledged.size() >= before + 20);
     stop.countDown();

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests statements while the S3 server is stopped and restarted. */
 @Timeout(180)
 class StoreRestartIT {
-  /** Longer than the ordinary retries, so that only waiting out the outage can succeed. */
+  /**
+   * How long the S3 server stays down. It outlasts the S3 client's ordinary retries, so a statement
+   * succeeds only if Weir waits for the outage to end.
+   */
   private static final Duration OUTAGE = Duration.ofSeconds(2);
 
   @TempDir Path root;

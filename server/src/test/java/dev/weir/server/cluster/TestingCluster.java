@@ -64,7 +64,8 @@ final class TestingCluster implements AutoCloseable {
   private static final long MEMORY = 256L << 20;
 
   static {
-    // After a @QuarkusTest, DriverManager knows only the driver of that test's class loader.
+    // Load the DuckDB driver again: after a @QuarkusTest, DriverManager knows only the driver from
+    // that test's class loader.
     DuckDBDriver unused = new DuckDBDriver();
   }
 
@@ -128,8 +129,8 @@ final class TestingCluster implements AutoCloseable {
   }
 
   /**
-   * Returns a configuration without a hot tier, so that a query's statistics do not depend on
-   * earlier queries.
+   * Returns an engine configuration with the hot tier cache disabled, so that a query's statistics
+   * do not depend on earlier queries.
    */
   static EngineConfig config(Path folder) {
     EngineConfig defaults = EngineConfig.defaults(folder, THREADS, MEMORY);

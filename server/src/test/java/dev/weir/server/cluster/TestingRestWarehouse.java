@@ -65,7 +65,8 @@ final class TestingRestWarehouse implements AutoCloseable {
   private static final long MEMORY_BYTES = 256L << 20;
 
   static {
-    // After a @QuarkusTest, DriverManager knows only the driver of that test's class loader.
+    // Load the DuckDB driver again: after a @QuarkusTest, DriverManager knows only the driver from
+    // that test's class loader.
     DuckDBDriver unused = new DuckDBDriver();
   }
 

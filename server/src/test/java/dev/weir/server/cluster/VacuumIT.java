@@ -121,13 +121,14 @@ class VacuumIT {
         .setStatistics(
             new GenericStatisticsFile(first, folder + "/metadata/table.stats", 3, 1, List.of()))
         .commit();
-    // Only an older metadata file, to which a restored catalog may point, references this snapshot.
+    // This snapshot is referenced only by an older metadata file. A catalog restored from a backup
+    // may point to that file.
     append(table, "gone", folder + "/data/expired.parquet");
     long expired = table.snapshot("gone").snapshotId();
     table.manageSnapshots().removeBranch("gone").commit();
     table.expireSnapshots().expireSnapshotId(expired).cleanExpiredFiles(false).commit();
-    // Another table references a file in this directory through the location of a moved data
-    // directory.
+    // Another table references this file, using the path that it had before the data directory was
+    // moved.
     put(folder + "/data/borrowed.parquet");
     create("borrower")
         .newAppend()
@@ -265,7 +266,7 @@ class VacuumIT {
             MetadataDatabase.open(DatabaseConfig.onDisk(root.resolve("db")));
         Coordination coordination = new DatabaseCoordination(database, QueueLimits.standard());
         Worker worker = startWorker(coordination.jobs())) {
-      // When the planner runs in three hours of one day
+      // When the planner runs in three consecutive hours of the same day
       JobQueue queue = coordination.jobs();
       MaintenancePlanner planner =
           new MaintenancePlanner(warehouse.meta(), warehouse::catalog, queue);

@@ -27,7 +27,10 @@ class LinksTest {
   private static final Pattern URL = Pattern.compile("[a-z]+:.*");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.+)$");
 
-  /** The path of a page from the repository root, unless it is the end of a URL. */
+  /**
+   * Matches the path of a documentation page relative to the repository root, except where the path
+   * is part of a URL.
+   */
   private static final Pattern MENTION =
       Pattern.compile("(?<![\\w/.-])(?:\\.\\./)*(docs/[\\w/.-]+\\.md(?:#[\\w-]+)?)");
 
@@ -77,7 +80,8 @@ class LinksTest {
   @Test
   void shouldDetectBrokenMentions(@TempDir Path root) throws IOException {
     Files.writeString(Files.createDirectory(root.resolve("docs")).resolve("a.md"), "# Title\n");
-    // Formatted at run time, because this file is checked too.
+    // Build the paths at run time. This source file is checked too, and literal paths would count
+    // as broken links.
     String text =
         "%1$s/a.md#title. ../%1$s/b.md, %1$s/a.md#none https://example.com/%1$s/c.md"
             .formatted("docs");

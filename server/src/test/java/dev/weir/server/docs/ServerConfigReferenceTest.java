@@ -30,7 +30,10 @@ class ServerConfigReferenceTest {
   private static final Path PAGE = Path.of("../docs/reference/configuration.md");
   private static final Path MODULE = Path.of("../libs/config");
 
-  /** The last sentence of a comment, for a default that the code computes. */
+  /**
+   * Matches a final "Defaults to …" sentence in a setting's Javadoc, which documents a default that
+   * is computed in code.
+   */
   private static final Pattern COMPUTED_DEFAULT = Pattern.compile(" Defaults to (.+)\\.$");
 
   private static final Map<Type, String> TYPE_NAMES =

@@ -32,10 +32,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every field of a content kind is read by code that acts on it. The appliers send most of these
- * resources to the web service whole, so comparing requests would prove nothing; the test looks for
- * the reads in the bytecode instead. Validating, copying or comparing a field does not count. The
- * operator's tests cover Warehouse and ComputeCluster.
+ * Checks that every spec field of a content resource, such as a Table or Dashboard, is read by code
+ * that acts on it. Validating, copying or comparing a field does not count.
+ *
+ * <p>The test looks for the reads in the bytecode. Comparing requests would prove nothing, because
+ * most of these resources are sent to the web service whole. The operator's tests cover Warehouse
+ * and ComputeCluster.
  */
 class ContentFieldsTest {
   private static final List<String> MODULES =
@@ -43,7 +45,7 @@ class ContentFieldsTest {
   private static final Pattern VALIDATION =
       Pattern.compile(".*/validation/.*|.*(Rules|Checks)(\\$.*)?");
 
-  /** Only the browser acts on some fields of these packages. */
+  /** Matches the packages in which some fields are read only by the web UI, not by Java code. */
   private static final Pattern PRESENTATION =
       Pattern.compile("dev\\.weir\\.crds\\.(chart|dashboard|notebook)\\..*");
 
@@ -147,7 +149,8 @@ class ContentFieldsTest {
         case InvokeInstruction call -> reads.add(call.owner().asInternalName() + "." + call.name());
         case FieldInstruction field ->
             reads.add(field.owner().asInternalName() + "." + field.name());
-        // A record's equals, hashCode and toString take getters, not method references.
+        // Count method references as reads. This excludes a record's generated equals, hashCode and
+        // toString, which use field handles instead.
         case InvokeDynamicInstruction lambda ->
             lambda.bootstrapArgs().stream()
                 .flatMap(
@@ -167,8 +170,13 @@ class ContentFieldsTest {
     if (method.methodName().equalsString("<init>")) {
       constructed.add(self);
     }
-    reads.remove(self + "." + method.methodName()); // an accessor
-    reads.removeIf(read -> constructed.contains(read.substring(0, read.indexOf('.')))); // a copy
+    reads.remove(
+        self + "." + method.methodName()); // an accessor that reads its own field is not a use
+    reads.removeIf(
+        read ->
+            constructed.contains(
+                read.substring(
+                    0, read.indexOf('.')))); // reading a field to copy the record is not a use
     READ_IN_JAVA.addAll(reads);
   }
 
