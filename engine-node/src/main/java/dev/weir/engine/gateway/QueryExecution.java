@@ -48,7 +48,10 @@ final class QueryExecution implements AutoCloseable {
   /** Maximum number of retries after a query's compute node is lost. */
   private static final int LOST_NODES_MAX = 2;
 
-  /** Clients that apply USE CLUSTER to their later statements. */
+  /**
+   * The kinds of client that keep a session, and can therefore apply USE CLUSTER to their later
+   * statements.
+   */
   private static final Set<Origin.Kind> SESSION_ORIGINS =
       Set.of(Origin.Kind.CLI, Origin.Kind.CONSOLE, Origin.Kind.FLIGHT_SQL);
 
@@ -198,8 +201,9 @@ final class QueryExecution implements AutoCloseable {
   }
 
   /**
-   * Throws unless the query may be retried. A streamed query is retried only before its first row
-   * is sent, and any query at most twice: the query itself may be crashing the nodes.
+   * Throws if a query whose compute node was lost must not be retried. A streamed query is retried
+   * only before its first row is sent. No query is retried more than twice, because the query
+   * itself may be crashing the nodes.
    */
   private static void requireRetryable(NodeLostException e, int lost, boolean streamed) {
     if (streamed && e.started()) {
@@ -226,7 +230,8 @@ final class QueryExecution implements AutoCloseable {
   private void serveFromCache(
       TrackedQuery query, ResultCache.Entry cached, @Nullable BatchSink sink) {
     try {
-      // The result may have been cached by another cluster, or before the limit was lowered.
+      // Check the row limit for cached results too: the result may come from another cluster, or
+      // from before the limit was lowered.
       LimitErrors.checkRows(query.limits(), cached.result().rowCount());
     } catch (WeirException e) {
       cached.result().close();
@@ -258,7 +263,8 @@ final class QueryExecution implements AutoCloseable {
       long rowsMax,
       boolean cacheResult)
       throws NodeLostException {
-    // Use the current limits, not those at submission: a node adopts the limits of its latest task.
+    // Send the cluster's current limits rather than those at submission. A compute node adopts the
+    // limits of its latest task, so stale limits would undo a change.
     ClusterLimits limits = clusters.definitions().limits(cluster.name());
     QueryAttempt run =
         new QueryAttempt(
@@ -364,7 +370,8 @@ final class QueryExecution implements AutoCloseable {
   }
 
   /**
-   * Validates the cluster name. The gateway has no sessions, so the client applies the selection.
+   * Executes USE CLUSTER by validating the cluster name. The gateway has no sessions, so the client
+   * must send the name with its later statements.
    */
   private CommandResult useCluster(UseClusterCommand use, QueryContext context) {
     if (!SESSION_ORIGINS.contains(context.origin().kind())) {
@@ -379,10 +386,10 @@ final class QueryExecution implements AutoCloseable {
   }
 
   /**
-   * Waits for an admission slot.
+   * Waits until admission control lets the query run.
    *
-   * @param resultKey key on which identical queries wait for this query; null for a streamed query,
-   *     whose client may read slowly
+   * @param resultKey the result cache key, which makes identical queries wait for this one; null
+   *     for a streamed query, because its client may read slowly
    */
   private AdmissionController.Permit admit(
       TrackedQuery query, AdmissionController admission, @Nullable ResultKey resultKey) {
@@ -406,7 +413,7 @@ final class QueryExecution implements AutoCloseable {
   private static WeirException interrupted(TrackedQuery query) {
     WeirException reason = query.canceller().reason();
     if (reason == null) {
-      // The interrupt did not come from a cancellation, so the thread's owner is shutting down.
+      // The query was not cancelled, so the interrupt means that the executor is shutting down.
       Thread.currentThread().interrupt();
       return new WeirException(ErrorCode.CANCELLED, "the query was interrupted");
     }
@@ -486,8 +493,8 @@ final class QueryExecution implements AutoCloseable {
   }
 
   /**
-   * Returns a command's result columns. SHOW and DESCRIBE are run to find them, which only reads
-   * the catalog.
+   * Returns a command's result columns. For SHOW and DESCRIBE this runs the command, which is safe
+   * because they only read the catalog.
    */
   private List<ResultColumn> columns(Command command, QueryContext context) {
     if (!(command instanceof ShowCommand)) {

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The queries that clients can look up: running queries and recently finished queries. */
 final class QueryRegistry {
   /**
-   * Minimum time for a client to read its result, regardless of how many other queries finish
-   * meanwhile.
+   * Minimum time for which a finished query is retained, so that its client can read the result
+   * even if many other queries finish meanwhile.
    */
   private static final long RETENTION_NANOS_MIN = 10_000_000_000L;
 
@@ -95,8 +95,8 @@ final class QueryRegistry {
   }
 
   List<QueryStatus> list(Caller caller, int limit) {
-    // Read in this order: a finishing query is added to the second map before it is removed from
-    // the first.
+    // Read the running queries before the finished queries, so that none is missed: a finishing
+    // query is added to the finished map before it is removed from the running map.
     Set<TrackedQuery> all = new HashSet<>(running.values());
     all.addAll(ended.values());
     return all.stream()

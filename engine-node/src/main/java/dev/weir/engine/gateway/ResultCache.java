@@ -18,10 +18,13 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class ResultCache {
-  /** Estimated overhead of an entry, in addition to its result. */
+  /** Estimated memory overhead of a cache entry in bytes, in addition to the size of its result. */
   private static final int ENTRY_BYTES = 2_000;
 
-  /** Faster queries are as cheap to rerun as to write to and read from the object store. */
+  /**
+   * The execution time from which a result is written to the object store. Rerunning a faster query
+   * costs no more than writing and reading its result.
+   */
   private static final long EXPENSIVE_MICROS = 100_000;
 
   /**
@@ -86,8 +89,8 @@ final class ResultCache {
   }
 
   /**
-   * Looks up an entry in memory and then in the object store. Returns null on a miss; otherwise the
-   * caller must close the result.
+   * Looks up a cached result in memory and then in the object store. Returns null on a miss;
+   * otherwise the caller must close the result.
    */
   @Nullable Entry load(ResultKey key) {
     Entry local = find(key);
@@ -106,8 +109,8 @@ final class ResultCache {
   }
 
   /**
-   * Looks up an entry in memory only. Returns null on a miss; otherwise the caller must close the
-   * result.
+   * Looks up a cached result in memory only. Returns null on a miss; otherwise the caller must
+   * close the result.
    */
   @Nullable Entry find(ResultKey key) {
     Entry entry = entries.getIfPresent(key);
@@ -118,7 +121,8 @@ final class ResultCache {
       StoredResult retained = entry.result().retain();
       return new Entry(retained, entry.stats());
     } catch (WeirException evicted) {
-      // The spool has evicted the result to free space.
+      // The result's data was deleted from local result storage to free space, so drop the cache
+      // entry.
       entries.invalidate(key);
       return null;
     }

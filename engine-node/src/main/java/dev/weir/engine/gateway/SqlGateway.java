@@ -198,13 +198,13 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
 
     } catch (RuntimeException e) {
       // A failure to record the query must not prevent it from finishing.
-      LOG.error("query.not_noted query=" + finalStatus.id(), e);
+      LOG.error("failed to record the finished query: query=" + finalStatus.id(), e);
     }
   }
 
   /**
-   * Creates a query's context. Its request names the effective cluster even if the client named
-   * none.
+   * Creates a query's context. The request in the context always names a cluster: the default
+   * cluster if the client specified none.
    */
   private QueryContext context(QueryRequest request, ClusterLimits limits) {
     long limit = longestMillis(request, limits);
@@ -231,7 +231,8 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     try {
       return definitions.limits(definitions.resolve(request.cluster()));
     } catch (WeirException unknown) {
-      // A session whose cluster was deleted must still be able to select another.
+      // Accept USE CLUSTER even if the request's current cluster was deleted, so that the client
+      // can select another cluster.
       if (UseClusterCommand.KIND.equals(execution.kind(request.sql()))) {
         return definitions.limits(definitions.resolve(null));
       }
@@ -245,8 +246,9 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
       execution.execute(query, sink);
     } catch (WeirException e) {
       WeirException reason = query.canceller().reason();
-      // Report a cancellation, which implies that nothing was committed, unless the outcome of the
-      // commit is unknown.
+      // If the query was cancelled, report the cancellation instead of this error. The exception is
+      // an unknown commit outcome, because a cancellation would wrongly imply that nothing was
+      // committed.
       boolean commitUnknown = e.code() == ErrorCode.COMMIT_STATE_UNKNOWN;
       QueryContext context = query.context();
       query.fail(
@@ -257,7 +259,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
               longestMillis(context.request(), query.limits())));
     } catch (Throwable e) {
       // Catch everything: the query must finish and the process must survive.
-      LOG.error("query.defect query=" + query.id(), e);
+      LOG.error("query failed with an unexpected internal error: query=" + query.id(), e);
       query.fail(
           new WeirException(
               e instanceof OutOfMemoryError ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL,

@@ -15,14 +15,17 @@ import org.jspecify.annotations.Nullable;
  * queries in this process. Thread-safe.
  */
 public final class StandaloneClusters implements Clusters {
-  /** Polling interval, which bounds how long queued queries take to benefit from a raised limit. */
+  /**
+   * The interval at which cluster limits are reloaded. It bounds how long queued queries take to
+   * benefit from a raised limit.
+   */
   private static final long REFRESH_MILLIS = 200;
 
   private final ClusterDefinitions definitions;
   private final StatementRunner runner;
   private final EngineConfig.Admission defaults;
 
-  /** Used for commands, and for queries while no ComputeCluster exists. */
+  /** The fallback cluster, which runs commands, and also queries while no ComputeCluster exists. */
   private final Cluster shared;
 
   private final Map<String, Cluster> defined = new ConcurrentHashMap<>();

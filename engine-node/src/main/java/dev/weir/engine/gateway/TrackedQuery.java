@@ -58,8 +58,8 @@ final class TrackedQuery implements QueryHandle {
   private long publishedNanos = System.nanoTime();
 
   /**
-   * The values whose change triggers an update. Elapsed time is excluded because clients compute it
-   * themselves.
+   * The progress values whose change triggers a status update to subscribers. Elapsed time is
+   * excluded because clients compute it themselves.
    */
   private record Progress(double percent, long rowsRead, long rowsReturned, long bytesReturned) {
     static Progress of(QueryStats stats) {
@@ -128,8 +128,8 @@ final class TrackedQuery implements QueryHandle {
   }
 
   /**
-   * Records the resolved relations. From here on, access to the rows and errors is governed by
-   * these relations rather than by the submitting user.
+   * Records the tables and views that the query reads. From then on, a user needs permissions on
+   * those relations to see the query's rows and errors; having submitted the query is not enough.
    */
   void resolved(Resolution resolution) {
     access = resolution.access(context.caller());
@@ -205,7 +205,8 @@ final class TrackedQuery implements QueryHandle {
 
   @Override
   public QueryStatus status() {
-    // Read the state first: the fields of a final state are written before the state itself.
+    // Read the volatile state before the other fields. A finishing query writes those fields first,
+    // so a final state guarantees that they are complete.
     return status(state);
   }
 

@@ -14,8 +14,8 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A constant that a column is compared with. It is used for pruning only if Iceberg's metadata
- * compares it exactly as DuckDB does; other comparisons are left to DuckDB.
+ * A constant that a column is compared with in a filter. It is used to skip data files only if
+ * Iceberg evaluates the comparison exactly as DuckDB does.
  *
  * @param kind the kind of literal
  * @param text the value as a string
@@ -49,7 +49,8 @@ record Constant(Kind kind, String text) {
             child != null
                 && child.kind() == Kind.TEXT
                 && TEMPORAL_TYPES.contains(type)
-                // A cast to DATE discards the time of day.
+                // Accept a cast to DATE only if the literal has no time of day, because the cast
+                // would discard it.
                 && (!type.equals("DATE") || child.text().length() == DATE_CHARS)
                 && !expression.path("try_cast").asBoolean();
         yield temporal ? new Constant(Kind.TEMPORAL, child.text()) : null;

@@ -31,8 +31,8 @@ record DecodedManifest(List<DataFile> files, String commonPrefix, boolean plain)
   }
 
   /**
-   * Verifies that all files are within the table's location. Checks them individually only if their
-   * common prefix does not prove it.
+   * Verifies that all of the manifest's files are within the table's location. Checking their
+   * common path prefix usually suffices; otherwise each file is checked.
    */
   void requireWithin(LocationGuard guard) {
     if (!plain || !guard.contains(commonPrefix)) {

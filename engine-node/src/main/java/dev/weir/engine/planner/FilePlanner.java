@@ -104,7 +104,8 @@ public final class FilePlanner {
 
   private static Evaluator partition(ResolvedTable table, int specId, Expression predicate) {
     PartitionSpec spec = table.metadata().specsById().get(specId);
-    // Partition specs use the current column names, which may differ from those of an older schema.
+    // Skip partition pruning when reading with an older schema: partition specs use the current
+    // column names, which may differ.
     Expression projected =
         spec.isUnpartitioned() || table.schema().schemaId() != table.metadata().currentSchemaId()
             ? Expressions.alwaysTrue()
@@ -114,7 +115,8 @@ public final class FilePlanner {
 
   private List<DataFile> entries(ResolvedTable table, ManifestFile manifest, LocationGuard guard) {
     DecodedManifest decoded = manifests.load(manifest.path(), path -> read(table, manifest));
-    // Check on every use: the cached manifest may have been loaded for another table.
+    // Check the file locations on every use, because the cached manifest may have been loaded for a
+    // different table.
     decoded.requireWithin(guard);
     return decoded.files();
   }

@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The FROM clause of one SELECT: its tables and, for each, the conditions that can be pushed down
- * to it. Conditions apply to both sides of an inner join. In an outer join, enclosing conditions
- * apply to the preserved side and the ON condition to the other side.
+ * The FROM clause of one SELECT: its tables and, for each table, the conditions that can be pushed
+ * down to it. In an inner join, all conditions apply to both sides. In an outer join, the WHERE
+ * clause and other enclosing conditions apply to the preserved side, and the ON condition applies
+ * to the other side.
  */
 final class FromClause {
   private final Map<JsonNode, List<JsonNode>> conditions = new IdentityHashMap<>();
@@ -42,7 +43,10 @@ final class FromClause {
     return conditions.getOrDefault(table, List.of());
   }
 
-  /** Returns whether an outer join may merge two columns under this name. */
+  /**
+   * Returns whether this name may refer to a join column that USING or NATURAL merges from both
+   * sides of an outer join.
+   */
   boolean isMerged(String column) {
     return natural || mergedColumns.contains(column.toLowerCase(Locale.ROOT));
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class LimitPushdown {
   private LimitPushdown() {}
 
-  /** Returns the number of rows that suffices, or 0 if all rows may be needed. */
+  /** Returns how many table rows are enough to answer the query, or 0 if all rows may be needed. */
   public static long of(ParsedStatement statement, Resolution resolution) {
     JsonNode select = statement.root();
     boolean plain =
@@ -35,7 +35,8 @@ public final class LimitPushdown {
       return 0;
     }
     for (JsonNode item : select.path("select_list")) {
-      // A function may aggregate rows or expand one row into many.
+      // A function in the SELECT list rules out the pushdown, because it may aggregate rows or
+      // expand one row into many.
       String type = SyntaxTree.text(item, "type");
       if (!type.equals("COLUMN_REF") && !type.equals("STAR")) {
         return 0;

@@ -98,8 +98,8 @@ final class NeededColumns {
   }
 
   /**
-   * Handles {@code x}, {@code t.x}, {@code x.field} and so on. A bare table name {@code t} needs
-   * the whole row.
+   * Records the columns that a reference such as {@code x}, {@code t.x} or {@code x.field} needs. A
+   * bare table name {@code t} needs all columns of that table.
    */
   private void readColumn(List<String> path) {
     path.forEach(this::addName);
@@ -116,15 +116,15 @@ final class NeededColumns {
     if (relation.isEmpty()) {
       addOrdered(from);
     } else {
-      // The qualifier is either a table or a struct column.
+      // The qualifier before .* is either a table or a struct column.
       addOrdered(tablesNamed(relation));
       addName(relation);
     }
   }
 
   /**
-   * Ignores the star of {@code ORDER BY ALL}, which has no expression and refers only to the select
-   * list.
+   * Marks the star that DuckDB generates for {@code ORDER BY ALL} as unused: it refers to the
+   * SELECT list, not to all table columns.
    */
   private void readOrder(JsonNode select) {
     for (JsonNode modifier : select.path("modifiers")) {

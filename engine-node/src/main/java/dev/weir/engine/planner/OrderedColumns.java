@@ -28,13 +28,14 @@ public final class OrderedColumns {
       RelationKey key =
           resolution.key(statement.tables().get(node), defaultNamespace, resolution.defaultPin());
       ResolvedRelation relation = resolution.relations().get(key);
-      // A relation with its own AT clause never changes.
+      // Skip a relation that has its own AT clause: it reads a fixed snapshot, whose columns never
+      // change.
       if (relation == null || !key.pin().equals(resolution.defaultPin())) {
         continue;
       }
       if (resolution.caseVariants(key.name()).size() > 1) {
-        // Give each case variant its own entry; otherwise a lookup would fall back to the lowercase
-        // variant's entry.
+        // Relations whose names differ only in case each need their own map entry. Otherwise a
+        // lookup would fall back to the entry of the lowercase name.
         columns.put(relation.name().toString(), relation.columns());
       } else if (needed.dependsOnOrder(node)) {
         columns.put(relation.name().folded().toString(), relation.columns());

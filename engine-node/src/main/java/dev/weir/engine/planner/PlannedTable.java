@@ -49,14 +49,17 @@ public record PlannedTable(
   }
 
   /**
-   * Returns a cache key for the live rows of a data file, which changes whenever its deletes
-   * change.
+   * Returns a cache key for the rows of a data file that are not deleted. The key changes whenever
+   * the file's delete files change.
    */
   public String liveRowsKey(DataFile file) {
     return liveRowsKey(file, deletesOf(file));
   }
 
-  /** Returns the cache key for the live rows of any data file with the given deletes. */
+  /**
+   * Returns a cache key for the rows of a data file that remain after the given delete files are
+   * applied.
+   */
   public static String liveRowsKey(DataFile file, List<DeleteFile> deletes) {
     return deletes.stream()
         .map(delete -> "\n" + delete.location() + "#" + delete.contentOffset())

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class PredicateReader {
   private static final Expression ANY = Expressions.alwaysTrue();
 
-  /** Longer IN lists are expensive to evaluate and rarely prune anything. */
+  /**
+   * Maximum length of an IN list that is used to skip files. Longer lists are expensive to evaluate
+   * and rarely exclude a file.
+   */
   private static final int IN_MAX = 1_000;
 
   private final ColumnScope scope;
@@ -91,12 +94,13 @@ final class PredicateReader {
   }
 
   /**
-   * Returns the comparison as an Iceberg expression, or {@code true} if pruning by it would be
-   * incorrect.
+   * Returns the comparison as an Iceberg expression, or the always-true expression if using it to
+   * skip files could lose matching rows.
    */
   static Expression compared(NestedField column, Operation operation, Constant constant) {
     Object value = constant.as(column.type());
-    // DuckDB treats NaN as greater than all values, but column bounds exclude NaN.
+    // Files cannot be skipped for > or >= on a DOUBLE column: DuckDB treats NaN as greater than all
+    // values, but the min/max statistics ignore NaN.
     boolean unsound =
         column.type().typeId() == Type.TypeID.DOUBLE
             && (operation == Operation.GT || operation == Operation.GT_EQ);
@@ -138,7 +142,10 @@ final class PredicateReader {
     return isNull ? Expressions.isNull(column.name()) : Expressions.notNull(column.name());
   }
 
-  /** Converts {@code LIKE 'prefix%'}; any other function becomes {@code true}. */
+  /**
+   * Converts {@code LIKE 'prefix%'} to an Iceberg predicate. Any other function call yields the
+   * always-true predicate, which skips no files.
+   */
   private Expression function(JsonNode call) {
     if (!SyntaxTree.text(call, "function_name").equals("~~")) {
       return ANY;

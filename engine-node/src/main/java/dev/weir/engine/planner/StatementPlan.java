@@ -71,12 +71,18 @@ public record StatementPlan(
         });
   }
 
-  /** Returns the number of data files in all pinned snapshots. */
+  /**
+   * Returns the total number of data files in the table snapshots that the statement reads,
+   * including skipped files.
+   */
   public int filesTotal() {
     return tables.values().stream().mapToInt(PlannedTable::filesTotal).sum();
   }
 
-  /** Returns the number of rows in all pinned snapshots. */
+  /**
+   * Returns the total number of rows in the table snapshots that the statement reads, including
+   * rows of skipped files.
+   */
   public long rowsTotal() {
     return tables.values().stream().mapToLong(PlannedTable::rowsTotal).sum();
   }

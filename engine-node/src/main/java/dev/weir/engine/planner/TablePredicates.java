@@ -155,15 +155,16 @@ public final class TablePredicates {
   private boolean hasColumn(
       JsonNode item, String column, ParsedStatement statement, String namespace, Pin pin) {
     TableReference reference = statement.tables().get(item);
-    // Other FROM items can be ignored: if one has a column of the same name, DuckDB rejects the
-    // reference as ambiguous.
+    // Only tables need to be checked. If another FROM item, such as a subquery, has a column of the
+    // same name, DuckDB rejects the reference as ambiguous.
     return reference != null
         && resolution.find(reference, namespace, pin) instanceof ResolvedSource table
         && table.schema().caseInsensitiveFindField(column) != null;
   }
 
   /**
-   * Returns the column if the statement sees its stored values, or null if it is masked or absent.
+   * Returns the table's column, or null if it does not exist or is masked. A masked column cannot
+   * be used to skip files, because the statement does not see its stored values.
    */
   private static @Nullable NestedField visible(ResolvedSource table, String column) {
     boolean masked =
@@ -178,8 +179,9 @@ public final class TablePredicates {
   }
 
   /**
-   * Treats an external table's UUID column as a string, so that comparisons can be pushed down.
-   * Data files are not pruned by UUID.
+   * Returns the column with the type to use in pushed-down comparisons. A UUID column of an
+   * external table is treated as a string. UUID columns of Iceberg tables are unchanged and are not
+   * used to skip files.
    */
   private static NestedField comparable(ResolvedSource table, NestedField field) {
     return table instanceof ResolvedExternalTable && field.type().typeId() == Type.TypeID.UUID

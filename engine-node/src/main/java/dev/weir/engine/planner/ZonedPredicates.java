@@ -23,7 +23,9 @@ import org.apache.iceberg.types.Types.TimestampType;
  * files that have matching rows.
  */
 public final class ZonedPredicates {
-  /** Larger than any time zone's offset from UTC. */
+  /**
+   * The amount by which timestamp bounds are widened; larger than any time zone's offset from UTC.
+   */
   private static final Duration MARGIN = Duration.ofDays(1);
 
   private ZonedPredicates() {}

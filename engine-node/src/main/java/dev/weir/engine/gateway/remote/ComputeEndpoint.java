@@ -54,8 +54,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 5;
 
   /**
-   * Limits file reads for peers: they can fall back to the object store, and this node has its own
-   * queries to run.
+   * Maximum number of concurrent cache reads served to other nodes. Low because those nodes can
+   * fall back to the object store, and this node has its own queries to run.
    */
   private static final int PEER_READS_MAX = 8;
 
@@ -107,8 +107,8 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
   public void run(Task task, StreamObserver<RunEvent> observer) {
     TaskExecution run = new TaskExecution(task, (ServerCallStreamObserver<RunEvent>) observer);
     runs.add(run);
-    // Checked after the run is registered, so a concurrent drain either sees the run or is seen
-    // here.
+    // Check only after registering the query. A concurrent drain then either waits for this query
+    // or has already cleared the flag.
     if (!accepting) {
       run.reject();
       return;
@@ -194,7 +194,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     threads.shutdown();
     try {
       if (!threads.awaitTermination(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("compute.close timed out waiting for running queries");
+        LOG.warn("timed out waiting for running queries while stopping the compute node");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -275,7 +275,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
       if (e instanceof WeirException known) {
         return known;
       }
-      LOG.error("query.defect query=" + task.getQueryId(), e);
+      LOG.error("query failed with an unexpected internal error: query=" + task.getQueryId(), e);
       return new WeirException(
           e instanceof OutOfMemoryError ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL,
           "the query failed with an internal error: " + e.getClass().getSimpleName(),

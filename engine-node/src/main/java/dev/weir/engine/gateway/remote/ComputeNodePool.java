@@ -38,8 +38,8 @@ final class ComputeNodePool implements AutoCloseable {
     private int running;
 
     /**
-     * The node's last lease renewal time when a call found it unreachable. The node counts as alive
-     * again after a later renewal.
+     * When a call finds the node unreachable, this is set to the time of the node's latest lease
+     * renewal. The node counts as alive again once it renews its lease after that time.
      */
     private long lostAtMillis;
 
@@ -73,7 +73,10 @@ final class ComputeNodePool implements AutoCloseable {
       return node;
     }
 
-    /** Returns the peer most likely to have cached the query's files that this node lacks. */
+    /**
+     * Returns the other node that is most likely to have the query's files in its disk cache, or
+     * null if there is none.
+     */
     @Nullable Neighbour peer() {
       return peer;
     }
@@ -89,7 +92,8 @@ final class ComputeNodePool implements AutoCloseable {
         state.lostAtMillis = state.registration.getRenewedEpochMillis();
         recount();
       }
-      LOG.warn("compute.lost cluster=" + cluster + " node=" + node);
+      LOG.warn(
+          "compute node is unreachable or shutting down: cluster=" + cluster + " node=" + node);
     }
 
     @Override
@@ -154,9 +158,13 @@ final class ComputeNodePool implements AutoCloseable {
               .getNodesList();
       update(listed);
     } catch (StatusRuntimeException e) {
-      // Keep the previous list: those nodes are probably still up, and calls detect any that are
-      // not.
-      LOG.warn("compute.list cluster=" + cluster + " status=" + e.getStatus());
+      // Keep the previous node list: those nodes are probably still up, and a failed call will
+      // reveal any that are not.
+      LOG.warn(
+          "failed to list compute nodes; keeping the previous list: cluster="
+              + cluster
+              + " status="
+              + e.getStatus());
     } finally {
       refreshedNanos = System.nanoTime();
     }
@@ -207,7 +215,10 @@ final class ComputeNodePool implements AutoCloseable {
     return new Assignment(id, state, neighbour(key, name));
   }
 
-  /** Chooses the peer among all live nodes, because a draining node still has its cached files. */
+  /**
+   * Chooses the node from whose disk cache the assigned node may read missing files. Draining nodes
+   * are candidates too, because they still have their cached files.
+   */
   private @Nullable Neighbour neighbour(String key, String chosen) {
     Map<String, ComputeNode> alive = Placement.bySlot(registrations(NodeState::isAlive));
     return Placement.peer(key, alive.keySet(), chosen)

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  * the node discoverable. Thread-safe.
  */
 public final class ComputeServer implements AutoCloseable {
-  /** Generous because statements with long parameter lists are large. */
+  /**
+   * Maximum size of a task message from a gateway. Generous because statements with long parameter
+   * lists are large.
+   */
   private static final int TASK_BYTES_MAX = 64 << 20;
 
   private static final long STOP_SECONDS = 2;
@@ -70,7 +73,8 @@ public final class ComputeServer implements AutoCloseable {
           NettyServerBuilder.forAddress(
                   new InetSocketAddress(config.listenHost(), config.port()),
                   ComponentTls.serverCredentials(config.tls()))
-              // Safe because handlers pass each call to another thread and never block.
+              // A direct executor is safe because the handlers pass each call to another thread and
+              // never block.
               .directExecutor()
               .maxInboundMessageSize(TASK_BYTES_MAX)
               .permitKeepAliveTime(KeepAlive.PING_INTERVAL_MIN.toSeconds(), TimeUnit.SECONDS)

@@ -7,7 +7,10 @@ import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 
-/** Sends a query result to the gateway as run events. Not thread-safe. */
+/**
+ * Sends a query result from a compute node to the gateway as a stream of {@code RunEvent} messages.
+ * Not thread-safe.
+ */
 final class EventSink implements BatchSink {
   /** Larger batches are split, so that little data is buffered for a slow gateway. */
   private static final long MESSAGE_BYTES = 4L << 20;

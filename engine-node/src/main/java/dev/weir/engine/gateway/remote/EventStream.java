@@ -7,9 +7,9 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /**
- * Streams the events of one run to the gateway with flow control. Sending blocks until the gateway
- * is ready, so it must not happen on the gRPC call's thread, which delivers the readiness
- * notification. Thread-safe.
+ * Streams the events of one query execution to the gateway with flow control. Sending blocks until
+ * the gateway is ready. It must therefore not happen on the gRPC call's thread, which delivers the
+ * readiness notification. Thread-safe.
  */
 final class EventStream {
   private final ServerCallStreamObserver<RunEvent> observer;

@@ -10,10 +10,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens gRPC channels to compute nodes. Stateless. */
 final class NodeChannels {
-  /** Longer than for other components, because a compute node may be saturating its machine. */
+  /**
+   * The keep-alive timeout for compute nodes. It is longer than for other components, because a
+   * node under full CPU load may respond slowly.
+   */
   private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
-  /** Large because a single result row cannot be split across messages. */
+  /**
+   * Maximum size of a message from a compute node. Large because a single result row cannot be
+   * split across messages.
+   */
   private static final int MESSAGE_BYTES_MAX = 1 << 30;
 
   private NodeChannels() {}

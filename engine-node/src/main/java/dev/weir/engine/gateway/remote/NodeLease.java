@@ -18,14 +18,14 @@ final class NodeLease implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLease.class);
 
   /**
-   * A renewal times out after this fraction of the lease, which leaves time to retry before the
-   * lease expires.
+   * The timeout of a renewal call is the lease duration divided by this number, which leaves time
+   * to retry before the lease expires.
    */
   private static final int RENEW_TIMEOUT_DIVISOR = 3;
 
   /**
-   * Retry interval until the first renewal succeeds. Short because an unregistered node gets no
-   * queries, although some may be waiting for it.
+   * Retry interval until the first lease renewal succeeds. Short because the node receives no
+   * queries until then, and queries may already be queued for it.
    */
   private static final long REGISTER_RETRY_MILLIS = 500;
 
@@ -95,8 +95,8 @@ final class NodeLease implements AutoCloseable {
   }
 
   /**
-   * Renews the lease and returns false if the call failed. Synchronized so that the latest state
-   * reaches the meta service last.
+   * Renews the lease and returns false if the call failed. Synchronized so that an older renewal
+   * cannot overtake a newer one and overwrite the node's state in the meta service.
    */
   private synchronized boolean renew(int ttlMillis) {
     if (released) {
@@ -120,7 +120,11 @@ final class NodeLease implements AutoCloseable {
                   RenewNodeRequest.newBuilder().setNode(node).setTtlMillis(ttlMillis).build());
       return true;
     } catch (StatusRuntimeException e) {
-      LOG.warn("lease.renew node=" + config.nodeId() + " status=" + e.getStatus());
+      LOG.warn(
+          "failed to renew the compute node's lease with the meta service: node="
+              + config.nodeId()
+              + " status="
+              + e.getStatus());
       return false;
     }
   }

@@ -19,7 +19,10 @@ public final class PeerCacheClient implements PeerCaches, AutoCloseable {
   private static final int NODES_MAX = 100;
   private static final Duration CHANNEL_IDLE_TIMEOUT = Duration.ofMinutes(10);
 
-  /** Short because the object store has the same files and is rarely slower than this. */
+  /**
+   * Timeout for a read from another node's cache. Short because the object store has the same files
+   * and rarely takes longer than this.
+   */
   private static final long READ_TIMEOUT_MILLIS = 500;
 
   private final ComponentToken token;

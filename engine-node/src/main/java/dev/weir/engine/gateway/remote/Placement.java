@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the node for a query by rendezvous hashing with bounded load. Queries on the same tables
- * reach warm caches, adding or removing a node moves only that node's share, and no node gets much
- * more work than the others. Stateless.
+ * go to the same node, whose cache is warm. Adding or removing a node reassigns only that node's
+ * tables, and no node gets much more work than the others. Stateless.
  */
 final class Placement {
   /** Maximum load of a node, as a multiple of the average load. */
@@ -21,9 +21,9 @@ final class Placement {
   private Placement() {}
 
   /**
-   * Indexes nodes by placement name. The name is the node's slot, so that a replacement node
-   * inherits the tables of its predecessor. A node that restarted at the same address appears only
-   * once.
+   * Indexes nodes by the name that is hashed for placement. The name is based on the node's slot, a
+   * number that the meta service reuses for a replacement node, so the replacement inherits its
+   * predecessor's tables. A node that restarted at the same address appears only once.
    */
   static Map<String, ComputeNode> bySlot(Collection<ComputeNode> nodes) {
     Map<String, ComputeNode> byAddress = new TreeMap<>();
@@ -33,7 +33,8 @@ final class Placement {
     Map<String, ComputeNode> bySlot = new TreeMap<>();
     byAddress.forEach(
         (address, node) -> {
-          // Two nodes may briefly share a slot, and an older meta service assigns no slots.
+          // The slot number may not be unique: two nodes can briefly share one, and an older meta
+          // service assigns none.
           if (bySlot.putIfAbsent("seat " + node.getSeat(), node) != null) {
             bySlot.put(address, node);
           }
@@ -65,8 +66,9 @@ final class Placement {
   }
 
   /**
-   * Returns the peer most likely to have cached the query's files: the node that would run the
-   * query if the chosen node had not just joined, or the preferred node if that was overloaded.
+   * Returns the other node that is most likely to have cached the query's files: the best-ranked
+   * node apart from {@code chosen}. That node either ran such queries before {@code chosen} joined,
+   * or is the first choice but was overloaded.
    */
   static Optional<String> peer(String key, Collection<String> nodes, String chosen) {
     return order(key, nodes).filter(node -> !node.equals(chosen)).findFirst();

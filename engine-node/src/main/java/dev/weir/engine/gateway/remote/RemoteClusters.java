@@ -26,7 +26,10 @@ import org.slf4j.LoggerFactory;
 public final class RemoteClusters implements Clusters {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteClusters.class);
 
-  /** Polling interval, which bounds how long queued queries take to reach a newly started node. */
+  /**
+   * The interval at which compute nodes are polled. It bounds how long queued queries take to reach
+   * a newly started node.
+   */
   private static final long REFRESH_MILLIS = 200;
 
   /** How long channels to the nodes of a deleted cluster stay open after its last query. */
@@ -109,7 +112,7 @@ public final class RemoteClusters implements Clusters {
           admission.capacityChanged();
         } catch (RuntimeException e) {
           // The next scheduled refresh retries.
-          LOG.error("compute.refresh", e);
+          LOG.error("failed to refresh the list of compute nodes; will retry", e);
         }
       } else if (definitions.isDeleted(remote.cluster().name())
           && admission.idle().compareTo(DELETED_IDLE_MAX) > 0) {

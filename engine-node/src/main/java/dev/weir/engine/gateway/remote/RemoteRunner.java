@@ -25,8 +25,8 @@ import org.apache.arrow.memory.BufferAllocator;
 /** Runs queries on the compute nodes of a cluster. Thread-safe. */
 final class RemoteRunner implements StatementRunner {
   /**
-   * Added to the call's deadline. The gateway normally cancels the query first; the call's deadline
-   * only matters if the gateway has died.
+   * Time added to the query's deadline to form the gRPC deadline. The gateway normally cancels the
+   * query first; the gRPC deadline only matters if the gateway has died.
    */
   private static final long GRACE_MILLIS = 5_000;
 
@@ -61,8 +61,9 @@ final class RemoteRunner implements StatementRunner {
   }
 
   /**
-   * Returns the placement key. Queries on the same tables share a key and therefore warm caches;
-   * queries without tables are spread by query ID.
+   * Returns the key that is hashed to choose a compute node. Queries on the same tables have the
+   * same key, so they reach the node that has cached those tables. Queries without tables use their
+   * query ID.
    */
   private static String key(StatementTask task) {
     String tables =
@@ -183,8 +184,8 @@ final class RemoteRunner implements StatementRunner {
 
   private NodeLostException nodeLost(
       ComputeNodePool.Assignment assignment, ResultReader result, Exception cause) {
-    // Refresh first, so that a lease renewal sent before the node failed does not mark it as alive
-    // again.
+    // Refresh the node list before marking the node as lost. Otherwise a lease renewal sent just
+    // before the failure would later make the node appear alive again.
     nodes.refresh();
     assignment.markLost();
     onNodeLost.run();

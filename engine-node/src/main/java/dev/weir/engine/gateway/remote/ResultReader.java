@@ -56,7 +56,10 @@ final class ResultReader implements AutoCloseable {
     }
   }
 
-  /** Wraps a decoding error, because callers treat an IOException as a failure of the sink. */
+  /**
+   * Converts a decoding error to a WeirException, because callers would mistake an IOException for
+   * a failure of the sink.
+   */
   private static WeirException unreadable(IOException cause) {
     return new WeirException(
         ErrorCode.INTERNAL,

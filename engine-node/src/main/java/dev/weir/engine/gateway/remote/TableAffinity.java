@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Supplies a predicate on table UUIDs that tests whether a table's queries are routed to a given
- * node, assuming the current nodes and an idle cluster. Uses the same placement rule as the
- * gateways.
+ * Determines which tables' queries are routed to a given compute node. Supplies a predicate on
+ * table UUIDs. Uses the gateways' placement rule, assuming the current set of nodes and an idle
+ * cluster.
  *
  * @param address the node's {@code host:port}
  */

@@ -16,9 +16,10 @@ import org.apache.arrow.flight.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates every Flight call before any other handler sees it. Accepts a bearer token, or the
- * token as the password of the user {@code token}, because many JDBC tools support only user and
- * password. In the latter case the response carries a bearer token for subsequent calls.
+ * Authenticates every Flight call before any other handler sees it. Accepts a bearer token. Because
+ * many JDBC tools support only a user name and password, it also accepts the user name {@code
+ * token} with the token as the password; the response then carries a bearer token for subsequent
+ * calls.
  */
 final class CallerMiddleware implements FlightServerMiddleware {
   static final Key<CallerMiddleware> KEY = Key.of("weir-caller");

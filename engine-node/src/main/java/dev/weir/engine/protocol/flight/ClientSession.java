@@ -34,7 +34,7 @@ record ClientSession(String namespace, long timeoutMillis, String cluster) {
         return millis;
       }
     } catch (DateTimeParseException malformed) {
-      // Reported below.
+      // An invalid duration is reported by the exception below.
     }
     throw new WeirException(
         ErrorCode.BAD_REQUEST,

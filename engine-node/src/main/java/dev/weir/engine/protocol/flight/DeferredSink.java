@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * briefly for the client. One thread writes; another may attach the client.
  */
 final class DeferredSink implements BatchSink, AutoCloseable {
-  /** Clients fetch immediately, so this only needs to cover a few round trips on a slow network. */
+  /**
+   * How long a query waits for its client to fetch the result. Clients fetch immediately, so this
+   * only needs to cover a few round trips on a slow network.
+   */
   private static final long FETCH_TIMEOUT_MILLIS = 2_000;
 
   private final CompletableFuture<StreamSink> client = new CompletableFuture<>();
@@ -42,8 +45,8 @@ final class DeferredSink implements BatchSink, AutoCloseable {
   }
 
   /**
-   * Attaches a client. Returns whether it receives the rows, which only the first client within the
-   * timeout does.
+   * Attaches a client's stream. Returns true if that client will receive the rows; false if another
+   * client attached first or the wait has timed out.
    */
   synchronized boolean sendTo(StreamSink sink) {
     boolean first = client.complete(sink);

@@ -131,8 +131,8 @@ final class FlightMetadataCalls {
   }
 
   /**
-   * Returns whether the catalog filter matches. An empty name selects objects without a catalog,
-   * and there are none.
+   * Returns whether a request's catalog filter matches Weir's only catalog. An empty name does not
+   * match: in Flight SQL it selects objects that have no catalog.
    */
   private static boolean matchesCatalog(boolean hasFilter, String name) {
     return !hasFilter || name.equals(CATALOG);
