@@ -133,7 +133,8 @@ public final class TestingDuckDbGateway implements QueryGateway, AutoCloseable {
   }
 
   /**
-   * Determines the columns that a query reads by name, like the engine. A star matches all columns.
+   * Returns the columns of the table that a query reads, matching them by name as the real engine
+   * does. {@code SELECT *} reads all columns.
    */
   private static List<String> columnsRead(Connection connection, String table, String sql)
       throws SQLException {

@@ -97,7 +97,10 @@ public final class TestingWebMeta extends MetaServiceImplBase implements AutoClo
     observer.onCompleted();
   }
 
-  /** Lists ada, who is an administrator, eve, and the guest of any role. */
+  /**
+   * Lists the administrator ada and the user eve. If the request names a role's guest principal,
+   * lists that principal too.
+   */
   @Override
   public void listPrincipals(
       ListPrincipalsRequest request, StreamObserver<ListPrincipalsResponse> observer) {
@@ -141,7 +144,7 @@ public final class TestingWebMeta extends MetaServiceImplBase implements AutoClo
 
   @Override
   public void listRoles(ListRolesRequest request, StreamObserver<ListRolesResponse> observer) {
-    // The callers of TestingWarehouse hold roles of generation 0.
+    // The test callers hold the first role that had the name "readers", whose ID equals its name.
     observer.onNext(
         ListRolesResponse.newBuilder()
             .putNextIds("readers", "readers")

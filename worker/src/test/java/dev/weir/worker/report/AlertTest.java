@@ -53,7 +53,7 @@ class AlertTest {
   })
   void shouldCompareTheValueWithTheThreshold(AlertOperator operator, String value, boolean holds) {
     assertThat(alert(operator, "[[" + value + "]]").holds()).isEqualTo(holds);
-    // Decimals are strings in JSON.
+    // Quote the value, because query results encode decimals as JSON strings.
     assertThat(alert(operator, "[[\"" + value + "\"]]").holds()).isEqualTo(holds);
   }
 

@@ -203,7 +203,7 @@ class MailSenderTest {
 
   @Test
   void shouldNotUploadAnEmailAboveTheAdvertisedLimit() {
-    // The attachment fits; its Base64 encoding does not.
+    // The raw attachment fits within this size limit, but its Base64 encoding does not.
     server.offer("SIZE 4000");
 
     WeirException failure = failure();

@@ -193,7 +193,7 @@ class ScheduleTickerIT {
     ticker.tick(minute(5), true);
     assertThat(jobs()).hasSize(1);
 
-    // An invalid schedule, which older releases accepted, and then no schedule
+    // Store an invalid schedule, as older releases allowed, and then a version without a schedule.
     store(3, cron("often"));
     ticker.tick(minute(10), true);
     store(4, "\"title\": \"A\"");

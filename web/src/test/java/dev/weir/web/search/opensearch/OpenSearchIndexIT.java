@@ -149,7 +149,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
 
   @Test
   void shouldSplitRequestsThatAreTooLarge() {
-    // One object of 7 MB as JSON, with three bytes for each character.
+    // Build one object whose JSON is 7 MB, using characters that take three bytes in UTF-8.
     SearchEntry[] entries = new SearchEntry[30];
     Arrays.setAll(entries, i -> entry("e" + i, "Delay", "遅延 ".repeat(16_000)));
 
