@@ -123,7 +123,8 @@ final class BackupCommand implements Callable<Integer> {
         System.err.println(
             "Warning: the table at "
                 + table
-                + " references files outside of its location. They were not copied for it.");
+                + " references files outside of its location. Those files were not copied "
+                + "with the table.");
       }
       for (String file : result.missing()) {
         System.err.println("A table is damaged because this file is missing: " + file);

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
       "  ./weir restore /mnt/backups --data new-folder",
       "  ./weir up --data new-folder",
       "",
-      "Tables are restored into the directory, or into the bucket in "
+      "Table data is restored into the data directory, or into the bucket named by "
           + "WEIR_STORAGE_BUCKET, as with ./weir up."
     })
 final class RestoreCommand implements Callable<Integer> {

@@ -39,7 +39,8 @@ class WeirCliTest {
   @ParameterizedTest
   @ValueSource(strings = {"-- five\nSELECT 5", "--five\nSELECT 5", "-- five"})
   void shouldAcceptAStatementThatStartsWithAComment(String statement) {
-    // No server is running, which is detected only after the arguments were parsed.
+    // The command fails because no server is running. That failure shows that the arguments were
+    // parsed successfully.
     Run run = run("sql", "--data", folder.toString(), statement, "--format", "csv");
 
     assertThat(run.code()).isEqualTo(1);

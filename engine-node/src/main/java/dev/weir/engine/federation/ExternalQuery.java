@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A query on one table of an external database, with projection and filter pushdown. DuckDB applies
- * the filter again, so the pushed-down filter may be omitted or wider, but never stricter.
+ * the original filter again, so the pushed-down filter may return extra rows, but must never omit a
+ * matching row.
  *
  * @param parameters the values of the parameter markers
  */
@@ -102,7 +103,8 @@ public record ExternalQuery(String sql, List<Object> parameters) {
 
     @Override
     public @Nullable Condition not(@Nullable Condition result) {
-      return null; // negating a wider predicate would make it stricter
+      return null; // not pushed down: negating a predicate that matches extra rows would omit
+                   // needed rows
     }
 
     @Override

@@ -87,7 +87,8 @@ public final class ExternalSession implements AutoCloseable {
               cancel.run();
             }
           } catch (SQLException ended) {
-            // Aborting the connection below also ends the query, once the database notices.
+            // A failed cancel can be ignored: aborting the connection below also ends the query,
+            // once the database notices.
           }
           try {
             open.abort(Runnable::run);

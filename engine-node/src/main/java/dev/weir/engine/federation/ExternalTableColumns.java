@@ -13,19 +13,21 @@ import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Types.NestedField;
 
 /**
- * The columns of an external table, as stored by the view that represents it in the catalog.
+ * The columns of an external table, as stored by the view that represents the table in the catalog.
  *
- * @param properties the view's properties: source types, and source names of renamed columns
+ * @param properties the view's properties, which record each column's type in the external database
+ *     and the original names of renamed columns
  */
 public record ExternalTableColumns(Schema schema, Map<String, String> properties) {
 
   /**
-   * Builds the columns from their source definitions. Column names are case-insensitive in Weir, so
-   * columns that differ only in case get the suffixes {@code _1}, {@code _2}. All of them are
-   * renamed, because the bare name could silently select the wrong column.
+   * Builds the columns from their definitions in the external database. Column names are
+   * case-insensitive in Weir, so columns that differ only in case get the suffixes {@code _1},
+   * {@code _2}. None of them keeps the plain name, because a query could then silently read the
+   * wrong column.
    *
-   * @param fields the columns, with their source names
-   * @param types the source type name of each field, without line breaks
+   * @param fields the columns, with their original names
+   * @param types each field's type name in the external database, without line breaks
    */
   static ExternalTableColumns of(List<NestedField> fields, List<String> types) {
     Map<String, Long> counts =
@@ -56,8 +58,8 @@ public record ExternalTableColumns(Schema schema, Map<String, String> properties
   }
 
   /**
-   * Returns whether the catalog has the same names and types in the same order. Comments are
-   * ignored.
+   * Returns whether the table's catalog entry has the same column names and types, in the same
+   * order. Column comments are ignored.
    */
   public boolean matches(ResolvedExternalTable table) {
     return hasProperties(table.properties()) && signature(schema).equals(signature(table.schema()));
@@ -69,7 +71,10 @@ public record ExternalTableColumns(Schema schema, Map<String, String> properties
         && obsoleteProperties(stored).isEmpty();
   }
 
-  /** Returns the stored view properties of columns that are no longer renamed. */
+  /**
+   * Returns the keys of stored view properties that are obsolete, because they record the original
+   * name of a column that Weir no longer renames.
+   */
   public List<String> obsoleteProperties(Map<String, String> stored) {
     return stored.keySet().stream()
         .filter(key -> key.startsWith(ResolvedExternalTable.COLUMN) && !properties.containsKey(key))

@@ -29,7 +29,7 @@ final class MySqlDialect implements DatabaseDialect {
   private static final int BITS_OF_LONG = 63;
   private static final int MICROS_DIGITS = 6;
 
-  /** Exceeds the offset of every time zone. */
+  /** An upper bound on the UTC offset of any time zone. */
   private static final Duration OFFSET_MAX = Duration.ofDays(1);
 
   /**
@@ -50,10 +50,11 @@ final class MySqlDialect implements DatabaseDialect {
   private static final String ORDER = " ORDER BY table_schema, table_name, ordinal_position";
 
   /**
-   * An empty {@code sql_mode} makes string quoting predictable and keeps invalid values from
-   * raising errors. The server drops a connection that reads nothing for {@code net_write_timeout}
-   * seconds (default 60). The session keeps the server's time zone, because views compute dates
-   * with it.
+   * Session variables set on every connection. An empty {@code sql_mode} makes string quoting
+   * predictable and prevents invalid values from raising errors. {@code net_write_timeout} is
+   * raised from its default of 60 seconds, after which the server would drop a client that pauses
+   * reading. The time zone is deliberately not set, because views may compute dates in the server's
+   * time zone.
    */
   private static final String SESSION = "sql_mode='',net_write_timeout=600";
 
@@ -77,7 +78,8 @@ final class MySqlDialect implements DatabaseDialect {
     // another server.
     properties.setProperty("allowLocalInfile", "false");
     properties.setProperty("permitRedirect", "false");
-    properties.setProperty("jdbcCompliantTruncation", "false"); // it would change sql_mode
+    properties.setProperty(
+        "jdbcCompliantTruncation", "false"); // enabling it would override sql_mode
     properties.setProperty("tinyInt1isBit", "false");
     properties.setProperty("yearIsDateType", "false");
     properties.setProperty("forceConnectionTimeZoneToSession", "false");
@@ -98,7 +100,10 @@ final class MySqlDialect implements DatabaseDialect {
     return Driver.connect(server.toBuilder().database(settings.database()).build());
   }
 
-  /** Covers only the connection's database, unless the connection lists schemas. */
+  /**
+   * Returns a query that lists the columns of the connection's database. If the connection settings
+   * specify schemas, the query covers other databases on the server too.
+   */
   @Override
   public ExternalQuery columnsQuery(ConnectionSettings settings, @Nullable TableName only) {
     if (only != null) {
@@ -150,7 +155,7 @@ final class MySqlDialect implements DatabaseDialect {
   public String readExpression(ExternalColumn column) {
     String name = quote(column.name());
     return switch (baseType(column.source())) {
-      // Without widening to DOUBLE, the server returns only six digits.
+      // Widen FLOAT to DOUBLE by adding 0e0; otherwise the server returns only six digits.
       case "float" -> number(name, "0e0");
       case "decimal" -> column.type().typeId() == Type.TypeID.DOUBLE ? number(name, "0e0") : name;
       case "bit" -> column.type().typeId() == Type.TypeID.BOOLEAN ? name : number(name, "0");
@@ -214,8 +219,8 @@ final class MySqlDialect implements DatabaseDialect {
   public @Nullable String comparisonExpression(
       ExternalColumn column, Comparison comparison, Collection<?> values) {
     return switch (column.type().typeId()) {
-      // For equality and prefixes, a collation matches a superset of what binary comparison
-      // matches.
+      // Only ordering comparisons need a cast to binary. For equality and prefixes, any MySQL
+      // collation matches at least the rows that a binary comparison matches.
       case STRING ->
           comparison.isOrder()
               ? "CAST(CONVERT(" + readExpression(column) + " USING utf8mb4) AS BINARY)"
@@ -223,9 +228,9 @@ final class MySqlDialect implements DatabaseDialect {
                   ? readExpression(column)
                   : "CONVERT(" + readExpression(column) + " USING utf8mb4)";
       case UUID ->
-          // UUIDs sort differently in the database.
+          // Push down only equality, because MySQL sorts UUIDs differently from DuckDB.
           comparison == Comparison.EQUAL ? readExpression(column) : null;
-      // A YEAR is converted to a number, or 70 would be compared as 1970.
+      // Convert a YEAR column to a number; otherwise MySQL would interpret the value 70 as 1970.
       case INTEGER ->
           column.source().equals("year")
               ? number(quote(column.name()), "0")
@@ -237,7 +242,10 @@ final class MySqlDialect implements DatabaseDialect {
     };
   }
 
-  /** Returns bounds in local time, wide enough for any session time zone. */
+  /**
+   * Returns a range predicate on a TIMESTAMP column that can use an index. Its bounds are local
+   * times, widened so that they hold in any session time zone.
+   */
   @Override
   public @Nullable ExternalQuery indexRange(
       ExternalColumn column, Comparison comparison, Collection<?> values) {
@@ -263,8 +271,8 @@ final class MySqlDialect implements DatabaseDialect {
   }
 
   /**
-   * Returns whether the character set can certainly encode the string. If it cannot, the comparison
-   * fails in MySQL.
+   * Returns true only if the character set is known to be able to encode the string. MySQL raises
+   * an error when a column is compared with a string that its character set cannot encode.
    */
   private static boolean canEncode(String charset, String text) {
     return switch (charset) {

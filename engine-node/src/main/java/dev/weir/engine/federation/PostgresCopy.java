@@ -80,7 +80,10 @@ final class PostgresCopy implements ExternalRows {
     };
   }
 
-  /** PostgreSQL has no year 0: the year before 1 is -1. */
+  /**
+   * Formats a date as a SQL expression. PostgreSQL has no year 0, so the year before 1 is written
+   * as -1.
+   */
   private static String date(LocalDate date) {
     int year = date.getYear() > 0 ? date.getYear() : date.getYear() - 1;
     return year + ", " + date.getMonthValue() + ", " + date.getDayOfMonth();
@@ -112,7 +115,7 @@ final class PostgresCopy implements ExternalRows {
     }
     int columns = row.getShort();
     if (columns < 0) {
-      return next(); // the trailer; read on so that the driver checks the command's status
+      return next(); // end of data; read again so that the driver checks the status of the COPY
     }
     starts = starts.length == columns ? starts : new int[columns];
     for (int i = 0; i < columns; i++) {

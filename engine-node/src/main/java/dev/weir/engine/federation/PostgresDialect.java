@@ -24,17 +24,22 @@ final class PostgresDialect implements DatabaseDialect {
   /** Precision of {@code money}, which is a 64-bit integer. */
   private static final int MONEY_DIGITS = 19;
 
-  /** Spacing between the field IDs of nested lists. A table has at most 1,600 columns. */
+  /**
+   * Offset between the field IDs of successive nesting levels of a list. It is large enough to
+   * avoid the field IDs of the columns, because a PostgreSQL table has at most 1,600 columns.
+   */
   private static final int NESTED_ID_STEP = 10_000;
 
   /** SQLSTATEs that indicate that COPY is unavailable: feature not supported, and syntax error. */
   private static final Set<String> NO_COPY = Set.of("0A000", "42601");
 
   /**
-   * Lists columns. A domain is reported as its base type, and partitions are read through their
-   * parent. A type name has one leading underscore per declared array dimension, and user-defined
-   * types are qualified so that they cannot be mistaken for built-in types. The scale is a signed
-   * 11-bit number.
+   * The query that lists the readable columns of all tables.
+   *
+   * <p>A domain is reported as its base type. Partitions are omitted, because they are read through
+   * their parent table. A type name has one leading underscore per declared array dimension.
+   * User-defined types get a prefix, so that they cannot be mistaken for built-in types. A numeric
+   * column's scale is decoded from the type modifier as a signed 11-bit number.
    */
   private static final String COLUMNS =
       """
@@ -139,7 +144,8 @@ final class PostgresDialect implements DatabaseDialect {
       case "int8" -> Types.LongType.get();
       case "float4" -> Types.FloatType.get();
       case "float8" -> Types.DoubleType.get();
-      // The scale can be negative or larger than the precision.
+      // In PostgreSQL, a numeric column's scale can be negative or larger than its precision.
+      // DECIMAL allows neither, so both are adjusted.
       case "numeric" ->
           precision == 0
               ? Types.DoubleType.get()
@@ -162,7 +168,8 @@ final class PostgresDialect implements DatabaseDialect {
   }
 
   /**
-   * The cast determines the binary format. The caller verifies that the column still has that type.
+   * Returns the column with an explicit cast, which fixes the binary format in which COPY sends its
+   * values. The caller must verify that the column's type in the database has not changed.
    */
   @Override
   public String readExpression(ExternalColumn column) {
@@ -196,8 +203,9 @@ final class PostgresDialect implements DatabaseDialect {
 
   @Override
   public Conversion conversion(ExternalColumn column) {
-    // PostgreSQL does not enforce declared dimensions. JSON elements are excluded because they
-    // contain brackets themselves.
+    // PostgreSQL does not enforce the declared number of array dimensions, so it may vary between
+    // rows. Arrays of JSON values are excluded, because the brackets in their elements would be
+    // mistaken for dimensions.
     if (column.type().isListType() && !element(column.source()).startsWith("json")) {
       return Conversion.VARIABLE_DIMENSIONS;
     }
@@ -241,7 +249,8 @@ final class PostgresDialect implements DatabaseDialect {
   }
 
   /**
-   * For non-ASCII strings, the sort order of the database's encoding can differ from that of UTF-8.
+   * Returns whether the comparison's result depends on the database's encoding. Non-ASCII strings
+   * can sort differently in that encoding than in UTF-8.
    */
   private static boolean dependsOnEncoding(
       ExternalColumn column, Comparison comparison, Collection<?> values) {

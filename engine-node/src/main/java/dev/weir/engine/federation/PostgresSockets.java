@@ -17,11 +17,11 @@ import org.postgresql.ssl.LibPQFactory;
 
 /**
  * Socket factories that remove {@code TimeZone} from the PostgreSQL startup message, so that the
- * session has the time zone of its role, database or server, as in psql.
+ * session uses the time zone configured for its role, database or server, as psql does.
  *
- * <p>The driver always sends the JVM's zone and has no option to omit it. The server then discards
- * its own value, and only a superuser could look it up in the configuration file. The driver loads
- * the factories by name, so they are public.
+ * <p>The JDBC driver always sends the JVM's time zone and has no option to omit it. That value
+ * overrides the configured time zone, which only a superuser could then look up. The factories are
+ * public because the driver loads them by class name.
  */
 public final class PostgresSockets {
   private static final int HEADER_BYTES = 8;

@@ -11,20 +11,21 @@ import java.net.HttpURLConnection;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The Trino JDBC driver, restricted to the connection's host. Each response specifies the next URI;
- * an unrestricted driver would send the password there, or call an address that {@link
- * ConnectionGuard} blocks.
+ * The Trino JDBC driver, restricted to the connection's host. Each Trino response names the URI to
+ * call next. An unrestricted driver would follow it to any host, sending the password there or
+ * reaching an address that {@link ConnectionGuard} blocks.
  *
- * <p>For the same reason the spooling protocol is disabled, because its segments are on other
- * hosts. The server then returns all rows itself.
+ * <p>For the same reason, Trino's spooling protocol is disabled: it downloads result segments from
+ * other hosts. The server then returns all rows itself.
  */
 final class SingleHostTrinoDriver extends NonRegisteringTrinoDriver {
   private static final String SPOOLING_HEADER = "X-Trino-Query-Data-Encoding";
 
   /**
-   * Called twice per connection: for the statement client and for the segment client. Only a
-   * statement's POST is certain to go to the configured host, so only it sets the allowed host, and
-   * all segment requests are rejected.
+   * Restricts an HTTP client to the host of its first POST request, which submits the statement to
+   * the configured host. The driver calls this for two clients: one runs statements, and one
+   * downloads spooled result segments. The second never sends a POST, so all its requests are
+   * rejected.
    */
   @Override
   protected Call.Factory wrapClient(OkHttpClient client) {
@@ -46,7 +47,10 @@ final class SingleHostTrinoDriver extends NonRegisteringTrinoDriver {
         .build();
   }
 
-  /** Returns a 403 response. After an exception, the driver would retry for minutes. */
+  /**
+   * Returns a synthetic 403 response for a blocked request. Throwing an exception instead would
+   * make the driver retry for minutes.
+   */
   private static Response forbidden(Request request, String host) {
     return new Response.Builder()
         .request(request)

@@ -56,8 +56,8 @@ final class TrinoDialect implements DatabaseDialect {
   }
 
   /**
-   * With TLS, the server certificate is always verified, because the server receives the password
-   * in plain text.
+   * Opens a connection to Trino. With TLS, the server certificate is always verified, because
+   * Trino's authentication sends the password itself to the server.
    */
   @Override
   public Connection open(
@@ -198,7 +198,10 @@ final class TrinoDialect implements DatabaseDialect {
     };
   }
 
-  /** Pins instants to UTC, because the connection or the server may set any session time zone. */
+  /**
+   * Returns the parameter marker for a value. Timestamps with time zone are interpreted in UTC
+   * explicitly, because the connection or the server may set any session time zone.
+   */
   @Override
   public String placeholder(ExternalColumn column, Comparison comparison, Collection<?> values) {
     return DatabaseDialect.isInstant(column.type()) ? "with_timezone(?, 'UTC')" : "?";

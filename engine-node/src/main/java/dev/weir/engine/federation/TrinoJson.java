@@ -109,7 +109,8 @@ final class TrinoJson {
     for (String part : parts) {
       Matcher field = FIELD.matcher(part);
       if (!field.matches()) {
-        fields.add(new Field("", "unknown")); // left to Trino's own cast
+        fields.add(
+            new Field("", "unknown")); // unparsable field: rely on Trino's default cast to JSON
         continue;
       }
       String name = field.group(1) == null ? "" : field.group(1);

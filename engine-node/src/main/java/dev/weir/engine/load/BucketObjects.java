@@ -30,7 +30,8 @@ public final class BucketObjects {
   private final UploadDirectory copies;
 
   /**
-   * @param copies holds downloaded objects, within its size limits, until they are loaded
+   * @param copies the directory that holds downloaded objects until they are loaded; its size
+   *     limits apply to them
    */
   public BucketObjects(ObjectStore store, UploadDirectory copies) {
     this.store = store;

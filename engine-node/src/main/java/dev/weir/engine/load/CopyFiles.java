@@ -54,7 +54,7 @@ public final class CopyFiles implements AutoCloseable {
       try {
         uploads.discard(copy);
       } catch (IOException failure) {
-        LOG.warn("upload.not_deleted id=" + copy.id(), failure);
+        LOG.warn("cannot delete the local copy of an object after COPY: id=" + copy.id(), failure);
       }
     }
   }

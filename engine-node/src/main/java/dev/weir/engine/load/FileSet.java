@@ -30,7 +30,7 @@ final class FileSet {
   /** Maximum number of warnings shown for one load; further warnings are only counted. */
   private static final int NOTES_MAX = 50;
 
-  /** Rows that the message about a duplicate key names. */
+  /** Maximum number of row positions (file and line) listed in a duplicate key error. */
   private static final int PLACES_MAX = 2;
 
   private record Member(
@@ -177,7 +177,10 @@ final class FileSet {
     return MappedSource.describe(readers.run(), readers.connection(), union).getFirst().getValue();
   }
 
-  /** Returns the type's family. Types in the same family have a common type other than VARCHAR. */
+  /**
+   * Returns the family of a SQL type. Columns whose types are in the same family can be merged
+   * across files without falling back to VARCHAR.
+   */
   private static String family(String type) {
     if (type.endsWith("]")) {
       return "list";
@@ -258,8 +261,8 @@ final class FileSet {
   }
 
   /**
-   * Adds the files and lines to a failure about a duplicate key; returns any other failure as is.
-   * Requires that the {@link #source} is still open.
+   * Adds the file names and line numbers of the offending rows to a duplicate key error. Returns
+   * any other failure unchanged. Must be called before the result of {@link #source} is closed.
    */
   WeirException locate(WeirException failure, TableLayout layout) throws InterruptedException {
     if (!(failure.getCause() instanceof DuplicateKey.Found found)) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** The rows of an input file. Conversion errors are reported with their row and column. */
 final class FileSource extends MappedSource {
   /**
-   * @param typeOf returns the type to read a file column as
-   * @param folder the directory that data files are written to, for disk-full errors
+   * @param typeOf given the name of a column in the file, returns the SQL type to read it as
+   * @param folder the directory that data files are written to, used to detect a full disk
    */
   FileSource(
       DuckDBConnection connection,

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** Exposes an input file as a DuckDB relation. The implementation depends on the file format. */
 interface InputFileReader {
 
-  /** Returns the specified and detected options. */
+  /**
+   * Returns the format options in effect: those that the user specified and those detected from the
+   * file.
+   */
   default Map<FileOption, String> effectiveOptions() {
     return Map.of();
   }
@@ -37,7 +40,10 @@ interface InputFileReader {
     return null;
   }
 
-  /** Declares that the types given to {@link #relation} were inferred from this load. */
+  /**
+   * Records that the column types passed to {@link #relation} were inferred from the files being
+   * loaded, rather than taken from an existing table.
+   */
   default void markTypesInferred() {}
 
   /** Returns the number of rows in the relation. */

@@ -32,11 +32,13 @@ final class NestedValueSql {
       return "(" + json + " ->> '$')";
     }
     if (type.typeId() == TypeID.DECIMAL) {
-      // Through text: the cast of a JSON number yields the binary digits of a double.
+      // Cast from the number's text. Casting the JSON number directly would go through a double and
+      // change its digits.
       return "CAST((" + json + " ->> '$') AS " + name(type) + ")";
     }
     if (type.typeId() == TypeID.INTEGER || type.typeId() == TypeID.LONG) {
-      // A number with more digits than a double arrives as a string, which may have a fraction.
+      // An integer with more digits than a double can hold arrives as a JSON string (see
+      // LongJsonNumbers). That string may have a fraction, so it is cast from its text.
       return ("CASE json_type(%1$s) WHEN 'VARCHAR' THEN CAST((%1$s ->> '$') AS %2$s)"
               + " ELSE CAST(%1$s AS %2$s) END")
           .formatted(json, name(type));
@@ -63,8 +65,9 @@ final class NestedValueSql {
   }
 
   /**
-   * A missing key becomes NULL. Any other value falls through to the cast, which rejects unknown
-   * keys.
+   * Returns an expression that converts a JSON object to a struct, with NULL for missing keys. A
+   * value that is not an object, or that has unknown keys, is passed to a plain cast, which rejects
+   * unknown keys.
    */
   private static String ofObject(String json, Types.StructType type, int depth) {
     String keys =
@@ -87,8 +90,9 @@ final class NestedValueSql {
   }
 
   /**
-   * Returns whether a plain cast is insufficient: it does not decode Base64, and it rejects objects
-   * with missing keys.
+   * Returns whether a JSON value of this type must be converted element by element. A plain cast
+   * does not decode Base64, can change the digits of numbers, and rejects objects with missing
+   * keys.
    */
   private static boolean needsTraversal(Type type) {
     return switch (type.typeId()) {

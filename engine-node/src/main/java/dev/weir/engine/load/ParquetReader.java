@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 public record ParquetReader(CancellableSqlRunner run, DuckDBConnection connection, Path file)
     implements InputFileReader {
   /**
-   * The name of the original row: the scan's alias, or a struct alongside the truncated columns.
+   * The SQL name under which a row's original values, before truncation to microseconds, are
+   * available. It is the scan's alias, or a struct column if any column is truncated.
    */
   private static final String RAW_ROW = "weir_sent";
 
@@ -86,7 +87,8 @@ public record ParquetReader(CancellableSqlRunner run, DuckDBConnection connectio
     return RAW_ROW + "." + SqlText.name(column);
   }
 
-  // Every scan thread knows file_row_number, so numbering the rows does not serialize the scan.
+  // Uses DuckDB's file_row_number column, which unlike row_number() does not force a
+  // single-threaded scan.
   @Override
   public String rowNumber() {
     return "file_row_number";

@@ -44,8 +44,8 @@ final class RejectReport implements RowFile.RejectListener {
   }
 
   /**
-   * Returns the listener for one file. With several files, the report has a column for the file
-   * name.
+   * Returns the listener that adds the rejected rows of one input file to this report. If the load
+   * has several files, the report also records the file name.
    */
   RowFile.RejectListener of(LoadFile source) {
     return source.label().isEmpty()

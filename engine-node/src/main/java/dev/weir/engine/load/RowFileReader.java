@@ -24,7 +24,10 @@ final class RowFileReader implements InputFileReader {
   private static final String ROW = "weir_row";
   private static final String LINE = "weir_line";
 
-  /** DuckDB's default line size limit. Its buffer sizes are a multiple of the limit. */
+  /**
+   * DuckDB's default limit on the size of a CSV line. A higher limit is set only when needed,
+   * because DuckDB's buffers are a multiple of it.
+   */
   private static final long LINE_BYTES = 2L << 20;
 
   private static final long UTF8_BYTES_MAX = 3;
@@ -38,7 +41,10 @@ final class RowFileReader implements InputFileReader {
   /** Infers the types of columns that contain JSON arrays and objects. */
   @FunctionalInterface
   interface NestedTypes {
-    /** Returns the types, keyed by {@code c} plus the column index. An absent column is text. */
+    /**
+     * Returns the SQL types of the nested columns, keyed by {@code c0}, {@code c1} and so on after
+     * the column index. A column without an entry is read as text.
+     */
     Map<String, String> find() throws SQLException, InterruptedException;
   }
 

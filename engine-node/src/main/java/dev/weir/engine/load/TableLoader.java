@@ -75,11 +75,11 @@ public final class TableLoader {
   }
 
   /**
-   * Loads the files with one schema and one commit. The files may be at any local path: the caller
-   * of this method must authorize access to them.
+   * Loads the files with one schema and one commit. The files may be at any local path, so the
+   * calling code must authorize access to them.
    *
-   * @param context its caller needs INSERT on the table (and UPDATE to replace rows), or CREATE on
-   *     the namespace if the load creates the table
+   * @param context identifies the user, who needs INSERT on the table (and UPDATE to replace rows),
+   *     or CREATE on the namespace if the load creates the table
    * @throws WeirException TABLE_NOT_FOUND, BAD_INPUT_FILE, PRIMARY_KEY_NULL, PRIMARY_KEY_DUPLICATE,
    *     COLUMN_NOT_FOUND, DISK_FULL, COMMIT_CONFLICT and others; nothing was loaded
    * @throws InterruptedException if the load was cancelled; nothing was loaded
@@ -146,7 +146,9 @@ public final class TableLoader {
     Table existing = relation.isPresent() ? table(relation.get(), options, context) : null;
     if (existing != null && record.isCommitted(existing)) {
       progress.warn(
-          "Nothing was loaded: the table already has the load '" + options.loadId() + "'.");
+          "Nothing was loaded: the table already has the load '"
+              + options.loadId()
+              + "' (an earlier load used the same load ID).");
       return WriteResult.EMPTY;
     }
     Progress byteProgress = byteProgress(files, progress);
@@ -296,7 +298,8 @@ public final class TableLoader {
       String report = load.rejects().save(store, load.context().queryId());
       return result.with(load.rejects().count(), report, notes);
     } catch (IOException failure) {
-      // The rows are committed: an error would make the client load them a second time.
+      // Only warn, because the rows are already committed. An error would make the client load them
+      // a second time.
       notes.add("the report of rejected rows could not be stored: " + failure.getMessage());
       return result.with(load.rejects().count(), null, notes);
     }

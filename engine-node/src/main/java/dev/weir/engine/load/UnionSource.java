@@ -105,8 +105,10 @@ record UnionSource(List<Part> parts, boolean lastFileWins) implements WriteSourc
   }
 
   /**
-   * @throws WeirException the NULL violation itself if the row is found, because a row number alone
-   *     does not identify the file
+   * Searches the files for a row with NULL in the column, and returns 0 if there is none.
+   *
+   * @throws WeirException the NOT NULL violation, with the file name, if such a row is found; a
+   *     returned row number could not identify the file
    */
   @Override
   public long firstNull(CancellableSqlRunner run, TableLayout layout, String column)

@@ -23,9 +23,10 @@ import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.Schema;
 
 /**
- * Copies DuckDB's Arrow export into a sink under the schema that Weir publishes: SQL type names in
- * the field metadata, dictionaries (ENUM) decoded to their values, and instants in UTC. Buffers are
- * forwarded without copying, except for dictionaries.
+ * Copies a DuckDB result in Arrow format to a sink, converting it to the schema that clients see.
+ * In that schema, fields carry their SQL type names as metadata, ENUM dictionaries are decoded to
+ * their values, and timestamps with time zone are in UTC. Buffers are forwarded without copying,
+ * except for dictionaries.
  */
 public final class ArrowDrain {
   private final ArrowReader reader;
@@ -94,7 +95,8 @@ public final class ArrowDrain {
           unloaded.variadicCounts,
           true);
     } finally {
-      // The record batch has retained the buffers that it needs.
+      // The decoded vectors can be closed now, because the record batch holds its own references to
+      // their buffers.
       unloaded.decoded.forEach(ValueVector::close);
     }
   }
@@ -112,7 +114,8 @@ public final class ArrowDrain {
     List<ArrowBuf> buffers = vector.getFieldBuffers();
     to.buffers.addAll(buffers);
     if (vector instanceof BaseVariableWidthViewVector) {
-      // The first two buffers are validity and views; the rest are data buffers.
+      // Count the data buffers of a view vector: all buffers except the first two, which hold the
+      // validity bitmap and the views.
       to.variadicCounts.add((long) buffers.size() - 2);
     }
     for (FieldVector child : vector.getChildrenFromFields()) {

@@ -115,7 +115,8 @@ public final class ArrowTypeMapping {
       return null;
     }
     if (type.kind().equals("MAP") && parent.getType() instanceof ArrowType.Map) {
-      // The intermediate entries struct has no SQL name; its members are the map's key and value.
+      // Arrow represents a map as a list of key-value structs. That struct has no SQL type of its
+      // own, so one is built from the map's key and value types.
       return new SqlType("STRUCT", "STRUCT", List.of(), type.members());
     }
     return index < type.members().size() ? type.member(index) : null;

@@ -23,7 +23,10 @@ final class JsonBinary {
     };
   }
 
-  /** Formats a BIT value. The first byte is the number of leading padding bits in the second. */
+  /**
+   * Formats a BIT value as a string of zeros and ones. The first byte of the value holds the number
+   * of padding bits at the start of the second byte.
+   */
   private static String bits(byte[] value) {
     int padding = value[0];
     StringBuilder text = new StringBuilder();

@@ -20,7 +20,10 @@ final class JsonOutput {
    */
   static final long EXACT_MAX = 1L << 53;
 
-  /** The range outside which JavaScript also uses exponent notation. */
+  /**
+   * Numbers whose magnitude is between PLAIN_MIN and PLAIN_MAX are written without an exponent, as
+   * in JavaScript.
+   */
   private static final double PLAIN_MIN = 1e-6;
 
   private static final double PLAIN_MAX = 1e21;

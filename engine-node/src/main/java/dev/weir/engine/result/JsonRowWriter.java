@@ -7,9 +7,10 @@ import org.apache.arrow.vector.VectorSchemaRoot;
 
 /**
  * Writes the rows of Arrow batches as one JSON array of arrays, directly from the vectors. Types
- * are encoded as specified by {@link dev.weir.contracts.query.QueryHandle#writeJsonRows}. HUGEINT,
- * UHUGEINT and BIGNUM follow the rule for integers, bit strings and UUIDs are strings, and
- * intervals are ISO 8601 durations. Not thread-safe.
+ * are encoded as specified by {@link dev.weir.contracts.query.QueryHandle#writeJsonRows}. Like
+ * other integers, HUGEINT, UHUGEINT and BIGNUM values are written as strings only if their
+ * magnitude exceeds 2^53. Bit strings and UUIDs are strings, and intervals are ISO 8601 durations.
+ * Not thread-safe.
  */
 public final class JsonRowWriter {
   private final JsonOutput out;

@@ -73,8 +73,8 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
   }
 
   /**
-   * Expires results that exceed the age, size or count limits. Called periodically and after
-   * substantial additions.
+   * Expires results that exceed the age, size or count limits. Called periodically, and whenever
+   * the results added since the last call reach a fraction of a limit.
    */
   public void sweep() {
     sweepTrigger.reset();
@@ -141,7 +141,8 @@ public final class ResultStore implements ResultSpool, AutoCloseable {
       result.stored().copyTo(file);
       result.moveTo(file.seal());
     } catch (IOException failure) {
-      // The memory must be freed even if the result cannot be written to disk.
+      // If the result cannot be written to disk, expire it, because its memory must be freed either
+      // way.
       result.expire();
     }
   }

@@ -35,21 +35,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A result cache in the object store, shared among gateways and across restarts. An entry's name is
- * derived from all inputs of the result, so entries are never stale. A failure of the object store
- * causes a cache miss, never a query failure. Thread-safe.
+ * A query result cache in the object store, shared among gateways and across restarts. A cache
+ * entry's name is derived from everything that the result depends on, so entries are never stale. A
+ * failure of the object store causes a cache miss, never a query failure. Thread-safe.
  */
 public final class SharedResultCache implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SharedResultCache.class);
   private static final String ROOT_PREFIX = "results/";
 
-  /** Listing interval, which bounds how long entries from other gateways remain invisible. */
+  /**
+   * How often the cached results in the object store are listed. A result cached by another gateway
+   * becomes visible here within this interval.
+   */
   private static final Duration LIST_INTERVAL = Duration.ofSeconds(30);
 
-  /** How long queries after startup wait for the first listing. */
+  /**
+   * How long a query that arrives just after startup waits for the first listing of the cached
+   * results in the object store.
+   */
   private static final long FIRST_LIST_WAIT_SECONDS = 1;
 
-  /** Older entries are rarely requested and may contain rows that have since been deleted. */
+  /**
+   * Cached results are deleted after this age. Older results are rarely requested and may contain
+   * rows that have since been deleted from their tables.
+   */
   private static final Duration AGE_MAX = Duration.ofDays(7);
 
   private static final int RESULTS_MAX = 20_000;
@@ -128,7 +137,7 @@ public final class SharedResultCache implements AutoCloseable {
       return null;
     } catch (IOException | RuntimeException e) {
       known.remove(name);
-      LOG.info("shared-results.read name=" + name, e);
+      LOG.info("cannot read a cached query result from the object store: name=" + name, e);
       return null;
     }
   }
@@ -139,7 +148,7 @@ public final class SharedResultCache implements AutoCloseable {
         ResultWriter copy = spool.open(name, bytesMax)) {
       int length = in.readInt();
       if (length < 0 || length > HEADER_BYTES_MAX) {
-        throw new IOException("invalid header in a shared result");
+        throw new IOException("a cached query result in the object store has an invalid header");
       }
       QueryStats stats = JSON.readValue(in.readNBytes(length), QueryStats.class);
       try (ArrowStreamReader reader = new ArrowStreamReader(in, allocator)) {
@@ -183,11 +192,14 @@ public final class SharedResultCache implements AutoCloseable {
       store.put(prefix + name, bytes.toByteArray(), PutCondition.NONE);
     } catch (IOException | RuntimeException e) {
       known.remove(name);
-      LOG.info("shared-results.write name=" + name, e);
+      LOG.info("cannot write a query result to the cache in the object store: name=" + name, e);
     }
   }
 
-  /** Lists the stored entries and deletes those that exceed the age, size or count limits. */
+  /**
+   * Refreshes the set of known cached results by listing the object store, and deletes the results
+   * that exceed the age, size or count limits.
+   */
   private void refreshIndex() {
     try {
       Set<String> before = new HashSet<>(known);
@@ -207,12 +219,12 @@ public final class SharedResultCache implements AutoCloseable {
           before.remove(name);
         }
       }
-      // This also drops entries that are still being written, which costs at most one cache miss
-      // each.
+      // Forget the cached results that the listing did not return. This includes results that are
+      // still being written, which costs at most one cache miss each.
       known.removeAll(before);
       store.delete(surplus);
     } catch (IOException | RuntimeException e) {
-      LOG.info("shared-results.look", e);
+      LOG.info("cannot list or clean up the cached query results in the object store", e);
     } finally {
       listed.countDown();
     }

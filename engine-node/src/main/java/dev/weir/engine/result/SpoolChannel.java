@@ -77,7 +77,7 @@ final class SpoolChannel implements WritableByteChannel {
     }
     FileChannel sealed = channel;
     if (sealed == null) {
-      throw new IllegalStateException("The spool has been closed");
+      throw new IllegalStateException("The result buffer has been closed");
     }
     channel = null;
     return new FileBytes(file, sealed, size);
@@ -88,7 +88,7 @@ final class SpoolChannel implements WritableByteChannel {
     return open;
   }
 
-  /** Discards the written bytes unless they were sealed. */
+  /** Discards the written bytes, unless {@link #seal} has already handed them over. */
   @Override
   public void close() {
     open = false;
@@ -113,7 +113,7 @@ final class SpoolChannel implements WritableByteChannel {
     }
     FileChannel to = channel;
     if (to == null) {
-      throw new IllegalStateException("The spool has been closed");
+      throw new IllegalStateException("The result buffer has been closed");
     }
     try {
       while (bytes.hasRemaining()) {

@@ -94,7 +94,10 @@ final class SpooledResult implements StoredResult {
     return truncated;
   }
 
-  /** Returns whether the result is readable: it has not expired and still has an owner. */
+  /**
+   * Returns whether the result is readable: it has not expired, and at least one reference to it is
+   * still open.
+   */
   synchronized boolean isLive() {
     return !expired && owners > 0;
   }

@@ -3,9 +3,10 @@ package dev.weir.engine.result;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Decides when enough has been added to a result store that its limits must be enforced again. A
- * sweep visits all results, so sweeping on every addition would be slow with thousands of small
- * results. The limits are exceeded by at most one sixteenth. Thread-safe.
+ * Decides when a result store must enforce its limits again (a sweep), based on how much has been
+ * added since the last time. A sweep visits all results, so sweeping after every addition would be
+ * slow with thousands of small results. Between sweeps, each limit is exceeded by at most one
+ * sixteenth. Thread-safe.
  */
 final class SweepTrigger {
   private static final long LIMIT_DIVISOR = 16;
@@ -19,7 +20,10 @@ final class SweepTrigger {
     this.config = config;
   }
 
-  /** Records an added result and returns whether a sweep is due. */
+  /**
+   * Records the heap and disk bytes of a newly stored result, and returns whether the store should
+   * now enforce its limits.
+   */
   boolean added(long heap, long disk) {
     return results.incrementAndGet() > config.resultsMax() / LIMIT_DIVISOR
         | heapBytes.addAndGet(heap) > config.heapBytesTotal() / LIMIT_DIVISOR
@@ -27,13 +31,14 @@ final class SweepTrigger {
   }
 
   /**
-   * Records that a result has grown in memory, which counts toward the check at the next addition.
+   * Records that a stored result uses more heap memory. The growth is taken into account by the
+   * next call to {@link #added}.
    */
   void recordGrowth(long heap) {
     heapBytes.addAndGet(heap);
   }
 
-  /** Resets the counters for a sweep. */
+  /** Resets the counts of added results and bytes. Called when the store enforces its limits. */
   void reset() {
     results.set(0);
     heapBytes.set(0);

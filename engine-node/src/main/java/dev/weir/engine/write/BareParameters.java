@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Finds parameters that form an entire column value, like both in {@code VALUES (?, ?)}. */
+/**
+ * Finds the statement parameters that form an entire column value, as in {@code VALUES (?, ?)},
+ * rather than part of an expression.
+ */
 final class BareParameters {
   /** Keywords that end a select list. */
   private static final Set<String> LIST_ENDS =
@@ -26,7 +29,10 @@ final class BareParameters {
         && value.parameters().getFirst().length() == value.text().length();
   }
 
-  /** Maps the index of each such parameter to the zero-based index of its column. */
+  /**
+   * Returns the zero-based column index of each parameter that forms an entire column value, keyed
+   * by parameter index.
+   */
   static Map<Integer, Integer> of(SqlSlice query) {
     String sql = query.text();
     Map<Integer, SqlSlice.Parameter> parameters =

@@ -84,9 +84,9 @@ public final class CancellableSqlRunner {
   }
 
   /**
-   * @param bound runs a prepared statement whose parameters are bound
-   * @param plain runs a statement without parameters; DuckDB parses it only then, so parsing can be
-   *     interrupted too
+   * @param bound runs the SQL as a prepared statement; used if it has parameters
+   * @param plain runs the SQL without preparing it, so that parsing happens during execution and
+   *     can be interrupted too
    */
   private <T> T run(
       DuckDBConnection connection,

@@ -123,7 +123,10 @@ record ChangeStatement(
     return values;
   }
 
-  /** Returns the layout in which the query's rows are staged until the data files are rewritten. */
+  /**
+   * Returns the layout of the temporary files that hold the keys and new values of the changed rows
+   * until the table's data files are rewritten.
+   */
   TableLayout stagedLayout() {
     List<Types.NestedField> fields = new ArrayList<>();
     AtomicInteger id = new AtomicInteger(layout.schema().highestFieldId());

@@ -17,11 +17,17 @@ import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
-/** Checks the keys of staged changes for duplicates, among themselves and against the table. */
+/**
+ * Checks that the primary keys of the rows changed by an UPDATE or DELETE are unique, both among
+ * those rows and within the table.
+ */
 final class ChangedKeys {
   private ChangedKeys() {}
 
-  /** Returns a filter for the range of the staged keys, in terms of the table's column names. */
+  /**
+   * Returns a filter that covers the key range of the changed rows, expressed in the table's column
+   * names.
+   */
   static Expression range(
       List<WrittenFile> rows, List<Types.NestedField> oldKey, TableLayout layout) {
     List<Types.NestedField> named = new ArrayList<>();
@@ -36,8 +42,8 @@ final class ChangedKeys {
   }
 
   /**
-   * Returns whether the column's bounds cover all its values: no nulls, NaNs or nested types. This
-   * always holds for a primary key.
+   * Returns whether the column's minimum and maximum cover all its values. They do unless it has
+   * nulls, NaNs or a nested type, which a primary key column never has.
    */
   private static boolean hasBounds(List<WrittenFile> rows, Types.NestedField column) {
     return column.type().isPrimitiveType()

@@ -31,8 +31,9 @@ public final class CommitFailures {
   }
 
   /**
-   * Whether the catalog rejected a commit because it could not reach the object store. Iceberg's
-   * client reports every 503 as an unknown outcome and retains the status only in the message.
+   * Returns whether the catalog rejected a commit because the catalog could not reach the object
+   * store. The message must be inspected, because Iceberg's client reports every HTTP 503 as an
+   * unknown commit outcome.
    */
   static boolean isStoreUnreachableFromCatalog(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -13,12 +13,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query composed of slices of the user's statement and generated SQL. It tracks where each slice
- * came from, so that an error in the query can be reported at its position in the statement. Not
- * thread-safe.
+ * A query composed of fragments of the user's statement and generated SQL. It tracks where each
+ * fragment came from, so that an error in the query can be reported at its position in the user's
+ * statement. Not thread-safe.
  *
- * <p>Parameters are renumbered, because DuckDB requires consecutive numbers. In a batch execution
- * they become columns of the parameter rows.
+ * <p>Parameters are renumbered, because DuckDB requires consecutive numbers. In a batch execution,
+ * each parameter is replaced by a column of {@link ParameterRows}.
  */
 public final class ComposedSql {
   private final @Nullable ParameterRows rows;
@@ -28,13 +28,16 @@ public final class ComposedSql {
   /** The query's parameters; each one's number is its one-based position in this list. */
   private final List<Parameter> parameters = new ArrayList<>();
 
-  /** Maps a parameter's index in the statement to its number in the query. */
+  /** Maps a parameter's index in the user's statement to its number in the composed query. */
   private final Map<Integer, Integer> numbers = new HashMap<>();
 
   /** A statement parameter: its zero-based index and its first occurrence. */
   private record Parameter(int index, StatementSource statement, int offset, int length) {}
 
-  /** A range of the query that corresponds to the statement's text at {@code offset}. */
+  /**
+   * A range of the composed query that was copied from the user's statement, where it starts at
+   * {@code offset}.
+   */
   private record Segment(int start, int end, StatementSource statement, int offset) {}
 
   /** Creates a query for a single execution. */
@@ -118,7 +121,10 @@ public final class ComposedSql {
     return rows;
   }
 
-  /** Returns the zero-based statement index of each query parameter. */
+  /**
+   * Returns, for each parameter of the composed query, its zero-based index in the user's
+   * statement.
+   */
   List<Integer> indexes() {
     return parameters.stream().map(Parameter::index).toList();
   }

@@ -25,7 +25,8 @@ import org.duckdb.DuckDBConnection;
 public final class DataFileWriter {
 
   /**
-   * Above this number of files, DuckDB splits the output while writing, which loses the sort order.
+   * Maximum number of files into which a write is split in sort order. For more files, DuckDB
+   * splits the output itself while writing, which loses the sort order.
    */
   private static final int ORDERED_SPLITS_MAX = 64;
 
@@ -80,8 +81,9 @@ public final class DataFileWriter {
   }
 
   /**
-   * Splits an oversized file. DuckDB can roll over to a new file at a size limit, but its threads
-   * then write row groups in arbitrary order, which loses the key order.
+   * Splits an oversized file into several files, in key order where possible. DuckDB's own
+   * size-based splitting is only a fallback, because its threads write row groups in arbitrary
+   * order.
    */
   private static List<Statistics> split(
       CancellableSqlRunner run,

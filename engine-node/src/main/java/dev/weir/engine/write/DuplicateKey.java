@@ -5,13 +5,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A value of a primary key that occurs twice.
+ * A primary key value that occurs twice.
  *
- * @param values of the columns, cast to VARCHAR by the SQL engine
+ * @param values the value of each key column, cast to VARCHAR by DuckDB
  */
 public record DuplicateKey(List<String> columns, List<String> values) {
 
-  /** The cause of a PRIMARY_KEY_DUPLICATE failure, from which a load finds the rows. */
+  /**
+   * Attached as the cause of a PRIMARY_KEY_DUPLICATE error. It carries the key, so that a file load
+   * can report the lines that contain it.
+   */
   public static final class Found extends Exception {
     private static final long serialVersionUID = 1L;
 

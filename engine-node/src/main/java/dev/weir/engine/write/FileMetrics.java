@@ -16,8 +16,9 @@ import org.apache.iceberg.util.UnicodeUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a file's statistics to manifest metrics. The table's {@code write.metadata.metrics.*}
- * properties determine the level of detail, and truncated strings remain valid bounds.
+ * Converts a data file's statistics to the column metrics of its Iceberg manifest entry. The
+ * table's {@code write.metadata.metrics.*} properties determine the level of detail. String bounds
+ * are truncated in such a way that they remain valid bounds.
  */
 final class FileMetrics {
 

@@ -26,8 +26,8 @@ public final class FilePublisher {
   }
 
   /**
-   * Moves the files to the table's data directory. Their keys are journaled first, so that the
-   * files can be cleaned up if the process is killed.
+   * Moves the files to the table's data directory. Their object keys are first recorded in a
+   * journal, so that the files can be cleaned up if the process is killed.
    */
   public List<DataFile> publish(
       Table table, List<WrittenFile> files, String queryId, StagedWork work) throws IOException {
@@ -74,7 +74,7 @@ public final class FilePublisher {
         .build();
   }
 
-  /** Deletes published files that were not committed. */
+  /** Deletes files that were moved to the table's location but not committed. */
   void withdraw(List<DataFile> files) throws IOException {
     store.delete(files.stream().map(file -> store.keyOf(file.location())).toList());
   }

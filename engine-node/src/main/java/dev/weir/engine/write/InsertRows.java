@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InsertRows {
   /**
-   * If all literals of a column match one of these patterns, their common type is lossless and they
-   * need no cast.
+   * If all literals of a column in a VALUES list match the same one of these patterns (all strings
+   * or all integers), they need no individual casts, because their common type loses nothing.
    */
   private static final List<Pattern> UNIFORM_LITERALS =
       List.of(Pattern.compile("(?i)null|'[^']*+'"), Pattern.compile("(?i)null|-?[0-9]{1,18}"));
@@ -33,8 +33,8 @@ public final class InsertRows {
   private final List<Types.NestedField> targets;
 
   /**
-   * The columns whose values are cast individually. Casting all columns would triple the size of a
-   * large statement.
+   * The columns whose values have mixed types and are therefore cast one by one. Casting the values
+   * of all columns would triple the size of a large statement.
    */
   private final BitSet mixed = new BitSet();
 

@@ -200,8 +200,8 @@ final class KeyedRewrite {
   }
 
   /**
-   * An updated row keeps its row ID, and inherits its sequence number from the commit that updates
-   * it.
+   * Returns the SQL expression for a column of an updated row. For Iceberg row lineage, the row
+   * keeps its row ID and takes its sequence number from the commit that updates it.
    */
   private static String updatedValue(Types.NestedField field, TableLayout layout) {
     String name = SqlText.name(field.name());

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a load idempotent. The load ID is stored as a table property in the same commit that adds
- * the rows, so a client that retries after an unknown outcome adds nothing. It is not stored in the
- * snapshot, because snapshots expire.
+ * the rows, so a client that retries after an unknown outcome adds nothing. The ID is not stored in
+ * the snapshot, because snapshots expire.
  *
  * @param id the client's ID for the load; null if the load is not recorded
  */

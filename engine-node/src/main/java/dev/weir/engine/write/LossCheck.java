@@ -16,9 +16,9 @@ import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
 
 /**
- * Checks that the values of a file or Arrow stream fit their columns without loss. A narrowed value
- * is rejected. A rounded value produces a warning, or is rejected if the client cannot receive
- * warnings.
+ * Checks that the values of a file or Arrow stream fit their columns without loss. A value that
+ * would lose a component, such as its fraction or time of day, is rejected. A value that is only
+ * rounded produces a warning, or is rejected if the client cannot receive warnings.
  *
  * @param relation SQL for a FROM clause
  * @param position a SQL expression for a row's position, such as {@code line 4}

@@ -7,9 +7,10 @@ import org.apache.iceberg.Table;
 import org.apache.iceberg.util.ThreadPools;
 
 /**
- * Chooses the executor on which Iceberg reads and writes a table's manifests. Iceberg polls its
- * worker pool for completion every 10 ms ({@code org.apache.iceberg.util.Tasks}), about five times
- * per commit, so the pool pays off only for many remote manifests.
+ * Chooses the executor on which Iceberg reads and writes a table's manifests. Iceberg's worker pool
+ * adds latency: Iceberg waits for it about five times per commit and polls only every 10 ms ({@code
+ * org.apache.iceberg.util.Tasks}). The pool is therefore used only for tables with many manifests
+ * in a remote store.
  */
 public final class ManifestExecutors {
   private static final int DIRECT_MANIFESTS_MAX = 4;

@@ -29,12 +29,13 @@ public record ParameterRows(Path file, List<String> types) {
   private static final String COLUMN = "weir_parameter_";
   private static final String ROW = "weir_parameter_row";
 
-  /** The column with the zero-based row number. */
+  /** The SQL name of the column that numbers the parameter rows of a batch, starting at zero. */
   public static final String NUMBER = NAME + "." + ROW;
 
   /**
-   * Returns whether executing the statement once for all rows is equivalent to executing it row by
-   * row. It must not read anything that it wrote for an earlier row.
+   * Returns whether a batch can run as one statement over all parameter rows, with the same effect
+   * as running it row by row. This requires that the statement does not read data that it writes
+   * for an earlier row.
    */
   public static boolean supports(Command command) {
     return switch (command) {

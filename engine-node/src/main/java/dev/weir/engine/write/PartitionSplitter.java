@@ -92,7 +92,10 @@ public final class PartitionSplitter {
     return split;
   }
 
-  /** Returns a row group size small enough that reading one partition reads few rows of others. */
+  /**
+   * Returns the row group size for the temporary file that holds all partitions. It is small enough
+   * that extracting one partition reads few rows of other partitions.
+   */
   private static int rowGroupRows(TableLayout layout, long partitionRows) {
     return (int)
         Math.clamp(

@@ -19,8 +19,8 @@ import org.duckdb.DuckDBFunctions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates Iceberg partition transforms to DuckDB expressions, whose values are equal exactly for
- * rows in the same partition.
+ * Translates Iceberg partition transforms to DuckDB expressions. Two rows get equal values from the
+ * expressions if and only if they belong to the same partition.
  */
 final class PartitionSql {
   private static final Pattern TRANSFORM = Pattern.compile("([a-z]+)(?:\\[(\\d+)])?");
@@ -33,7 +33,9 @@ final class PartitionSql {
 
   private PartitionSql() {}
 
-  /** Registers the functions that the expressions need. Idempotent. */
+  /**
+   * Registers the hash functions that the partition expressions in {@code terms} call. Idempotent.
+   */
   static void registerFunctions(DuckDBConnection connection, List<String> terms)
       throws SQLException {
     if (terms.stream().noneMatch(term -> term.startsWith(HASH))) {

@@ -122,7 +122,8 @@ public final class QuerySource {
   private static OpenQuery describe(SqlSession session, ComposedSql query, CancellableSqlRunner run)
       throws InterruptedException {
     try {
-      // Bind the bare query first, because DESCRIBE would shift error positions.
+      // Let DuckDB bind the user's query on its own first. Errors found in the DESCRIBE statement
+      // below would have shifted positions.
       requireBound(session, query);
       boolean numbered = query.rows() != null;
       String sql = query.rows() == null ? session.sql() : query.rows().substitute(session.sql());
@@ -132,7 +133,7 @@ public final class QuerySource {
       return new OpenQuery(
           session, sql, columns.subList(0, columns.size() - (numbered ? 1 : 0)), numbered);
     } catch (SQLException failure) {
-      // Only errors that depend on parameter values remain at this point.
+      // The query has already been validated, so this error is caused by a parameter value.
       WeirException known = OpenQuery.failure(session, failure);
       session.close();
       throw known;

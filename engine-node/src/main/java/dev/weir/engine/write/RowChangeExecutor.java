@@ -31,10 +31,10 @@ import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes DELETE and UPDATE with copy-on-write. The condition runs as a query with the caller's
- * privileges and yields keys; the files containing those keys are rewritten; the result is one
- * commit. If the table changed concurrently, the commit fails and the statement is retried from the
- * query. Thread-safe.
+ * Executes DELETE and UPDATE with copy-on-write. The WHERE condition runs as a query with the
+ * caller's privileges and yields the keys of the affected rows. The data files that contain those
+ * keys are rewritten in one commit. If the table changed concurrently, the commit fails and the
+ * whole statement is retried. Thread-safe.
  */
 public final class RowChangeExecutor {
   private final TableWriter writer;

@@ -228,8 +228,9 @@ public final class RowReplacement {
   }
 
   /**
-   * Iceberg validates only the deletes whose bounds match the conflict filter, so a concurrent
-   * equality delete of another row in a rewritten file would be lost.
+   * Returns whether no equality delete was committed after {@code base}. Iceberg's own validation
+   * detects only deletes whose bounds match the conflict filter. Without this check, rewriting a
+   * file could bring back another row of that file that was deleted concurrently.
    *
    * @param ancestors the ancestors of the commit, newest first
    */

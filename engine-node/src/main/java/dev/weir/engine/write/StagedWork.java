@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The staging directory of one statement: its temporary files, and a journal of the objects that it
- * has published but not yet committed. Thread-safe.
+ * The staging directory of one statement. It holds the statement's temporary files, and a journal
+ * of the files that the statement has put in the object store but not yet committed. Thread-safe.
  */
 public final class StagedWork implements AutoCloseable {
   public static final String JOURNAL = "journal";
@@ -31,7 +31,8 @@ public final class StagedWork implements AutoCloseable {
   }
 
   /**
-   * Records keys before their objects are created. The record is durable when this method returns.
+   * Records object keys in the journal before the objects are created, so that they can be cleaned
+   * up after a crash. The record is durable when this method returns.
    */
   void journal(List<String> keys) throws IOException {
     Path journal = folder.resolve(JOURNAL);
@@ -48,14 +49,19 @@ public final class StagedWork implements AutoCloseable {
   }
 
   /**
-   * Reads the journal in a statement's directory. Older versions wrote locations instead of keys.
+   * Returns the object keys in the journal of a statement's staging directory. Journals written by
+   * older Weir versions contain full locations instead of keys.
    */
   public static List<String> readJournal(Path folder) throws IOException {
     Path journal = folder.resolve(JOURNAL);
     return Files.exists(journal) ? Files.readAllLines(journal) : List.of();
   }
 
-  /** Retains the journal for the next start, because the outcome of the commit is unknown. */
+  /**
+   * Prevents the journal of uncommitted files from being deleted on close. Used when the outcome of
+   * the commit is unknown, so that the next server start can remove the files if they were not
+   * committed.
+   */
   void retainJournal() throws IOException {
     Files.writeString(folder.resolve(UNDECIDED), "");
   }

@@ -164,7 +164,8 @@ public final class StatementParameters {
     } catch (WeirException failure) {
       throw query.mapPosition(failure);
     }
-    // A parameter number that the statement skips still takes a value, which is ignored.
+    // If the statement skips a parameter number, as in "$1, $3", the client must still send a value
+    // for it. That value is ignored, so its type defaults to VARCHAR.
     List<String> types =
         new ArrayList<>(Collections.nCopies(Collections.max(indexes) + 1, "VARCHAR"));
     for (int i = 0; i < indexes.size(); i++) {

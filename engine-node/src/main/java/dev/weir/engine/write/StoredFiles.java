@@ -102,9 +102,9 @@ public final class StoredFiles {
   }
 
   /**
-   * Whole files are rewritten, so every delete of a file is needed. Without {@code
-   * ignoreResiduals}, Iceberg leaves out the equality deletes whose bounds do not match the scan's
-   * filter.
+   * Creates a scan that returns all delete files of each data file, which are needed because whole
+   * files are rewritten. Without {@code ignoreResiduals}, Iceberg would omit the equality deletes
+   * whose bounds do not match the scan's filter.
    */
   private static TableScan scan(Table table, long snapshotId) {
     return table

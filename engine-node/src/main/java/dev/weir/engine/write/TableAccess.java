@@ -135,7 +135,8 @@ public final class TableAccess {
     if (caller.admin()) {
       return;
     }
-    // No relation has an empty name, so only namespace grants apply to it.
+    // Request the privileges on an empty table name. No table has that name, so the response
+    // reflects only the grants on the namespace.
     ResolveRequest request =
         ResolveRequest.newBuilder()
             .setTenant(caller.tenant())

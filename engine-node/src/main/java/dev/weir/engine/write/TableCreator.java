@@ -21,7 +21,9 @@ public final class TableCreator {
     this.access = access;
   }
 
-  /** An interruptible step. */
+  /**
+   * An operation that can be interrupted, such as writing and committing a new table's first rows.
+   */
   @FunctionalInterface
   public interface Step<T> {
     T run() throws InterruptedException;

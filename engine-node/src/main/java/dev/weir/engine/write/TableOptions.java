@@ -14,7 +14,10 @@ import org.apache.iceberg.TableProperties;
 
 /** Translates the table options of WITH and SET clauses to Iceberg table properties. */
 public final class TableOptions {
-  /** String bounds are truncated to this many characters. */
+  /**
+   * The minimum and maximum of a string column are truncated to this many characters in the table's
+   * manifests.
+   */
   private static final int BOUND_CHARACTERS = 64;
 
   private static final List<String> NAMES =

@@ -115,7 +115,8 @@ public final class TableWriter {
           published,
           work,
           () -> {
-            // Even without rows, a snapshot is needed to record the write ID.
+            // A background statement needs a snapshot even if it writes no rows, because the
+            // snapshot records its write ID, which prevents a second execution.
             WriteId writeId = WriteId.of(context);
             if (!published.isEmpty() || writeId.value() != null) {
               AppendFiles append =
@@ -336,8 +337,9 @@ public final class TableWriter {
   }
 
   /**
-   * Runs a commit of published files. They are deleted if it fails, and left in the journal if its
-   * outcome is unknown.
+   * Runs a commit of files that are already in the object store. If the commit fails, the files are
+   * deleted. If its outcome is unknown, they stay in the statement's journal, to be checked at the
+   * next server start.
    */
   public void commitOrWithdraw(List<DataFile> published, StagedWork work, Runnable commit) {
     try {

@@ -18,9 +18,9 @@ import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.types.Types;
 
 /**
- * Executes INSERT … ON CONFLICT. A query over the new rows and the table computes the resulting
- * rows, which replace the rows with the same keys in one commit. If the table changed concurrently,
- * the statement is retried from the query. Thread-safe.
+ * Executes INSERT … ON CONFLICT. A query joins the new rows with the table to compute the resulting
+ * rows. These replace the rows with the same keys in one commit. If the table changed concurrently,
+ * the whole statement is retried. Thread-safe.
  */
 public final class UpsertExecutor {
   private static final int LOCK_STRIPES = 64;

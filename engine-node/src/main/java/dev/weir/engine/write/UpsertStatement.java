@@ -140,9 +140,9 @@ record UpsertStatement(
   }
 
   /**
-   * Returns the statement's value for a column. Keys are cast for comparison. As in DuckDB, other
-   * values have their column's type if they come from a VALUES list, and keep their own type if
-   * they come from a query.
+   * Returns the SQL expression for the value that the INSERT provides for a column. Key values are
+   * cast to the column's type, so that they can be compared. As in DuckDB, other values are cast
+   * only if they come from a VALUES list, and keep their own type if they come from a query.
    */
   private String given(Types.NestedField field) {
     int index = columns.indexOf(field.name());

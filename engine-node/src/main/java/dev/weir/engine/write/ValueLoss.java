@@ -46,7 +46,7 @@ public enum ValueLoss {
     }
   },
 
-  /** The value has more digits than the column. */
+  /** The value has more digits than the column's type can store, so it would be rounded. */
   ROUNDED {
     @Override
     @Nullable String condition(String value, String source, Type target) {
@@ -70,11 +70,15 @@ public enum ValueLoss {
   private static final int PRINTED_DIGITS_MAX = 100;
 
   /**
-   * Returns the SQL condition for a scalar value, or null if the source type cannot have this loss.
+   * Returns a SQL condition that is true if casting the scalar value to {@code target} causes this
+   * kind of loss, or null if that is impossible for the source type.
    */
   abstract @Nullable String condition(String value, String source, Type target);
 
-  /** Returns the detection expression, or null if the source type cannot have this loss. */
+  /**
+   * Returns a SQL expression that yields the text of the first value with this kind of loss, or
+   * null if that loss is impossible for the source type.
+   */
   @Nullable String find(String value, SqlType source, Type target) {
     return find(value, source, target, 0);
   }
@@ -178,7 +182,9 @@ public enum ValueLoss {
   }
 
   /**
-   * A floating-point number is judged by its shortest string form, so 0.1 has one fractional digit.
+   * Returns a SQL condition that is true if the value has more than {@code scale} fractional
+   * digits. A floating-point number is measured by its shortest string form, so 0.1 has one
+   * fractional digit.
    */
   private static String exceedsScale(String value, int scale) {
     return ("length(rtrim(regexp_extract(%1$s, '\\.(\\d*)', 1), '0'))"
@@ -187,7 +193,10 @@ public enum ValueLoss {
         .formatted(text(value), scale);
   }
 
-  /** A number is lossless if it is stored exactly or reads back with the same digits. */
+  /**
+   * Returns a SQL condition that is true if the value loses digits as a FLOAT or DOUBLE. Nothing is
+   * lost if the value is stored exactly or reads back with the same digits.
+   */
   private static @Nullable String exceedsFloat(String value, String source, Type target) {
     String cast = tryCast(value, target);
     String integer = "TRY_CAST(%s AS HUGEINT) <> TRY_CAST(%s AS HUGEINT)".formatted(value, cast);
@@ -208,7 +217,11 @@ public enum ValueLoss {
         : null;
   }
 
-  /** Programs print a double in its shortest form or with more digits: 0.10000000000000001. */
+  /**
+   * Returns a SQL condition that is true if converting the string to a double changes its digits.
+   * Both the shortest form of a double (0.1) and a longer printed form (0.10000000000000001) count
+   * as unchanged.
+   */
   private static String changesDigits(String text, String cast) {
     String written = digits(text);
     String printed =

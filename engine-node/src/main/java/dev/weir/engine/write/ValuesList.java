@@ -10,8 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The VALUES list of an INSERT, split into its values. DuckDB casts each value of such a list to
- * its target column; in any other position it first coerces the rows to a common type. Immutable.
+ * The VALUES list of an INSERT, split into its values. When the list is the direct source of an
+ * INSERT, DuckDB casts each value to its target column. When it is nested in another query, DuckDB
+ * first coerces all rows to a common type. Immutable.
  *
  * @param query the whole query, which may be parenthesized and have ORDER BY and LIMIT
  * @param rows at least one row; rows may differ in length

@@ -29,13 +29,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Table operations that apply a statement's commit at most once and determine its outcome.
  *
- * <p>When the catalog's response is lost, the table is reloaded: the commit succeeded if its
- * snapshot is there. Otherwise the same commit is sent again; both require the same parent
- * snapshot, so only one can be applied. A commit onto a table that already has the statement's
- * {@link WriteId} is refused. Not thread-safe.
+ * <p>When the catalog's response is lost, the table is reloaded: the commit succeeded if the table
+ * has its snapshot. Otherwise the same commit is sent again. Both requests require the same parent
+ * snapshot, so only one of them can be applied. A commit is refused if the table already has the
+ * statement's {@link WriteId}. Not thread-safe.
  */
 public final class VerifiedCommits implements TableOperations {
-  /** Long enough for the catalog to elect a leader or restart. */
+  /**
+   * How long to keep trying to determine the outcome of a commit whose response was lost. Long
+   * enough for the catalog to elect a leader or restart.
+   */
   private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(30);
 
   private static final Duration VERIFY_INTERVAL = Duration.ofMillis(500);
@@ -57,7 +60,8 @@ public final class VerifiedCommits implements TableOperations {
         IcebergCatalogCalls.call(
             "load the table " + name,
             () -> (BaseTable) catalogs.tables(context.caller()).loadTable(name));
-    // Check the manifest locations, because a commit that merges manifests copies their entries.
+    // Reject manifests outside the table's location. A commit may merge manifests, which would copy
+    // another table's entries into this table.
     LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
     return new BaseTable(
         new VerifiedCommits(table.operations(), context), table.name(), NO_REPORTS);
@@ -123,7 +127,8 @@ public final class VerifiedCommits implements TableOperations {
           throw CommitFailures.of(first, "commit");
         }
         if (CommitFailures.isConflict(last) || last instanceof AlreadyExistsException) {
-          // The table has changed, so the first request can no longer be applied either.
+          // The table has changed since the commit was prepared, so the original request, whose
+          // response was lost, can no longer be applied either.
           throw last;
         }
         try {
@@ -161,7 +166,10 @@ public final class VerifiedCommits implements TableOperations {
         .findFirst();
   }
 
-  /** Iceberg's client reports a timeout or a broken connection as a plain failure. */
+  /**
+   * Returns whether the commit may have been applied despite the failure. This includes timeouts
+   * and broken connections, which Iceberg's client reports as ordinary failures.
+   */
   private static boolean isOutcomeUnknown(RuntimeException failure) {
     return failure instanceof CommitStateUnknownException
         || (failure instanceof RESTException && failure.getCause() instanceof IOException);

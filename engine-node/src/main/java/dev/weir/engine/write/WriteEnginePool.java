@@ -12,9 +12,9 @@ import java.util.Properties;
 import org.duckdb.DuckDBConnection;
 
 /**
- * A pool of DuckDB instances for Weir's internal write work. They have file access, so they never
- * run user SQL. Each instance has the resource limits of one write. A few idle instances are
- * retained, because starting one takes longer than a small write. Thread-safe.
+ * A pool of DuckDB instances for Weir's internal write work. The instances can access files, so
+ * they must never run user SQL. Each instance has the resource limits of one write. A few idle
+ * instances are retained, because starting one takes longer than a small write. Thread-safe.
  */
 public final class WriteEnginePool implements AutoCloseable {
   private static final int IDLE_MAX = 2;

@@ -33,7 +33,10 @@ record WriteId(@Nullable String value) {
     }
   }
 
-  /** Returns the statement's row count, if one of the snapshots is its commit. */
+  /**
+   * Returns the row count of the snapshot that carries this write ID, or empty if no earlier
+   * execution of the statement has committed.
+   */
   OptionalLong findRows(Iterable<Snapshot> snapshots) {
     if (value != null) {
       for (Snapshot snapshot : snapshots) {

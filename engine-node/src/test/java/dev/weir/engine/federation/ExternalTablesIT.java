@@ -152,7 +152,10 @@ class ExternalTablesIT {
         .isEqualTo("[[2,\"it's\"]]");
   }
 
-  /** The table names are used to deny other users access to results of tables they may not read. */
+  /**
+   * The query statistics must list the external tables, because that list determines which other
+   * users may see the result.
+   */
   @Test
   void shouldRecordTheTablesThatWereRead() {
     assertThat(node.run(request("SELECT max(id) FROM crm.public.many")).status().stats().tables())

@@ -163,7 +163,8 @@ class PostgresCurrentStateIT {
     QueryHandle query;
     try (Connection owner = postgres.connect();
         Statement statement = owner.createStatement()) {
-      // The change is invisible to the first check, and its lock blocks the fetch until it commits.
+      // Alter the table in an open transaction. Weir's column check before the query does not see
+      // the change, and the transaction's lock blocks Weir's read of the rows until the commit.
       owner.setAutoCommit(false);
       statement.execute(
           "ALTER TABLE races ALTER qty TYPE numeric(6,1); UPDATE races SET qty = 1.4");

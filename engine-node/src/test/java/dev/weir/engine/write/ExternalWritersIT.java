@@ -47,7 +47,10 @@ class ExternalWritersIT {
     return new TestingDeletes(warehouse(), folder);
   }
 
-  /** Adds a file with 4, 8 and NaN whose footer has the bounds 4 and 8, as Arrow writes it. */
+  /**
+   * Adds a data file with the values 4, 8 and NaN. Its footer gives the minimum 4 and the maximum
+   * 8, ignoring the NaN, as Arrow's writer does.
+   */
   private void addFileWithNan(String type, String value) throws Exception {
     db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, x " + type + ")");
     DataFile file =
@@ -130,7 +133,8 @@ class ExternalWritersIT {
     db.run("CREATE TABLE t (id BIGINT PRIMARY KEY, n INT)");
     db.run("INSERT INTO t SELECT range, 0 FROM range(5, 9)");
 
-    // The warning about the omitted column is emitted after the statement has loaded the table.
+    // Commit the concurrent delete from the warning callback, because the warning about the omitted
+    // column is emitted after the statement has loaded the table.
     db.run(
         TestingStatements.context(
             TestingStatements.ADMIN, "INSERT OR REPLACE INTO t (id) VALUES (8)"),

@@ -162,7 +162,10 @@ class InsertDifferentialIT {
     compare(Long.getLong("weir.seed", 1), 6, 30);
   }
 
-  /** Each round covers every type in one of its tables. */
+  /**
+   * Runs random INSERTs on Weir and on DuckDB and compares the outcomes. Each round creates several
+   * tables that together cover every column type.
+   */
   private void compare(long seed, int rounds, int statementsPerTable) throws Exception {
     Random random = new Random(seed);
     List<Boolean> outcomes = new ArrayList<>();
@@ -241,7 +244,8 @@ class InsertDifferentialIT {
       String conflict = pick(random, CONFLICT_CLAUSES);
       List<Integer> columns = new ArrayList<>(IntStream.range(0, kinds.size()).boxed().toList());
       Collections.shuffle(columns, random);
-      // OR REPLACE with fewer columns is a documented difference.
+      // INSERT OR REPLACE always lists all columns here, because Weir and DuckDB treat omitted
+      // columns differently (a documented difference).
       List<Integer> given =
           conflict.equals("REPLACE") || random.nextBoolean()
               ? columns

@@ -3,10 +3,9 @@ package dev.weir.storage;
 import java.time.Duration;
 
 /**
- * Shortens how long the calling thread's requests wait for an unreachable object store. For callers
- * that have a shorter deadline or can proceed without the result. The limit is a scoped value
- * rather than a parameter because Iceberg's {@code FileIO} sits between those callers and the
- * store.
+ * Shortens how long the calling thread's requests wait for an unreachable object store. Intended
+ * for callers that have a short deadline or can proceed without the result. The limit is a scoped
+ * value because it cannot be passed as a parameter through Iceberg's {@code FileIO}.
  */
 public final class OutageWait {
   private static final ScopedValue<Duration> LIMIT = ScopedValue.newInstance();

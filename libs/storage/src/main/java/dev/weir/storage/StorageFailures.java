@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates object store failures to Weir errors. */
 public final class StorageFailures {
-  /** The start of the catalog's 503 message when it cannot reach the store; gateways match it. */
+  /**
+   * The start of the catalog's HTTP 503 message when the catalog cannot reach the object store.
+   * Gateways recognize that failure by this text.
+   */
   public static final String CATALOG_ACCESS = "accessing the object store";
 
   private StorageFailures() {}

@@ -12,7 +12,7 @@ enum CellFormat {
   NUMBER,
   DATE,
   DATE_TIME,
-  /** A time of day; a larger value is a duration or a timestamp. */
+  /** A time of day. A value of one day or more is read as a duration or a timestamp. */
   TIME,
   /** A built-in format that is a date in some locales and a time in others. */
   DATE_OR_TIME,

@@ -99,7 +99,8 @@ final class CharsetDetector {
         zeros[i % 2]++;
       }
     }
-    // Even in non-Latin text, delimiters and line breaks supply enough zero bytes.
+    // The threshold is low because UTF-16 text in a non-Latin script has zero bytes only in ASCII
+    // characters, such as delimiters and line breaks.
     boolean enough = zeros[0] + zeros[1] > Math.max(1, start.length / UTF16_BYTES_PER_ZERO);
     if (!enough || zeros[0] > 0 == zeros[1] > 0) {
       return Optional.empty();
@@ -184,8 +185,8 @@ final class CharsetDetector {
   }
 
   /**
-   * Returns false if the character set encodes a line break with a zero byte but the input has no
-   * zero byte.
+   * Returns whether the bytes could be lines of text in this character set. They cannot if it
+   * encodes a line break with a zero byte, as UTF-16 does, and the input has no zero byte.
    */
   static boolean canHaveLines(Charset charset, byte[] bytes) {
     return bytes.length == 0 || !hasZero("\n".getBytes(charset)) || hasZero(bytes);

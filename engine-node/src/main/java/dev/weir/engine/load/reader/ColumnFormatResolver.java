@@ -11,7 +11,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the format of each column, and reports ambiguities in the file. */
+/**
+ * Decides how the values of each column of an input file are parsed, and reports values whose
+ * format is ambiguous.
+ */
 final class ColumnFormatResolver {
   private static final String TEXT = "VARCHAR";
   private static final String INSTANT = "TIMESTAMP WITH TIME ZONE";
@@ -24,8 +27,10 @@ final class ColumnFormatResolver {
   private final List<FileNote> notes = new ArrayList<>();
 
   /**
-   * @param loadEvidence the conventions shown by the other files of the load
-   * @param delimiter the file's delimiter; with a semicolon, a point may be a thousands separator
+   * @param loadEvidence the decimal separator and date order detected in the other files of the
+   *     same load
+   * @param delimiter the file's delimiter; in a semicolon-separated file, a point may be a
+   *     thousands separator
    */
   ColumnFormatResolver(
       TextOptions options, FileProfile file, LocaleEvidence loadEvidence, String delimiter) {
@@ -84,7 +89,8 @@ final class ColumnFormatResolver {
         return interpretation;
       }
     }
-    // Mismatching rows will be rejected, so a few of them do not turn the column into text.
+    // If invalid rows are to be skipped, a few values of another type do not make the whole column
+    // text; their rows are rejected instead.
     Interpretation closest = options.rejectRows() ? closestInterpretation(column) : null;
     return closest != null && column.hasFewMismatches(closest) ? closest : null;
   }
@@ -149,7 +155,10 @@ final class ColumnFormatResolver {
             null);
   }
 
-  /** See {@link RowFile#explainText}. */
+  /**
+   * Returns a warning that names the value that forces this column to be text, although it has
+   * {@code otherType} in another file. See {@link RowFile#explainText}.
+   */
   @Nullable FileNote explainText(
       String name, ColumnProfile column, String otherType, String otherFile) {
     LocatedValue first = column.first();

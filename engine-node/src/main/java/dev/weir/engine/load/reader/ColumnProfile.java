@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ColumnProfile {
   /**
-   * A type stays a candidate despite this many mismatches (plus a share of the rows): they are
-   * likely errors or null markers.
+   * A candidate type is not ruled out until more than this many values, plus 2% of the rows, fail
+   * to match it. So few mismatches are likely to be data errors or null markers.
    */
   private static final int MISMATCHES_TOLERATED = 3;
 
@@ -25,8 +25,8 @@ final class ColumnProfile {
   private static final int ROWS_PER_TOLERATED_MISMATCH = 50;
 
   /**
-   * Maximum number of distinct non-typed strings that may repeat in a column without ruling out its
-   * type.
+   * Maximum number of distinct strings, such as {@code n/a}, that match no type but may occur any
+   * number of times without ruling out the column's type.
    */
   private static final int WORDS_MAX = 5;
 
@@ -40,7 +40,10 @@ final class ColumnProfile {
   private static final int LONG_DIGITS = 18;
   private static final int DECIMAL_DIGITS = 38;
 
-  /** A candidate interpretation of the values, in order of preference. */
+  /**
+   * The ways in which a column's values can be parsed, in order of preference: as booleans, as
+   * numbers with a decimal point or comma, or as dates in a given order or pattern.
+   */
   enum Interpretation {
     BOOLEAN,
     POINT,
@@ -57,19 +60,21 @@ final class ColumnProfile {
 
   /** How the file stores a value. */
   enum StorageKind {
-    /** As text that may represent any type. */
+    /** The value is stored as plain text, as in CSV, and may represent any type. */
     UNTYPED,
     NUMBER,
-    /** As a JSON string, which is text even if it looks like a number. */
+    /** The value is stored as a JSON string, so it is text even if it looks like a number. */
     STRING,
-    /** As a JSON boolean, array or object. */
+    /** The value is stored as a JSON boolean, array or object. */
     JSON
   }
 
   /** A value and its line number. */
   record LocatedValue(long line, String value) {}
 
-  /** The values that do not match an interpretation: their count and the first of them. */
+  /**
+   * Counts the values that cannot be parsed as one candidate type, and records the first of them.
+   */
   static final class Mismatches {
     private long count;
     private @Nullable LocatedValue first;
@@ -86,13 +91,14 @@ final class ColumnProfile {
   private final @Nullable DatePattern pattern;
 
   /**
-   * The only remaining interpretation, ignoring the decimal separator; null while several remain.
+   * The only candidate type that has not been ruled out; null while several remain. Numbers with a
+   * decimal point and with a decimal comma count as one candidate.
    */
   private @Nullable Interpretation settled;
 
   /**
-   * The first distinct values that match no interpretation. They are counted separately from the
-   * mismatches.
+   * The first few distinct values that match no candidate type, such as {@code n/a}. They are
+   * counted once for all types, not in each type's mismatches.
    */
   private final Map<String, LocatedValue> words = new LinkedHashMap<>();
 
@@ -141,7 +147,8 @@ final class ColumnProfile {
     hasStoredNumbers |= stored == StorageKind.NUMBER;
     isNested |= stored == StorageKind.JSON && (value.charAt(0) == '{' || value.charAt(0) == '[');
     isBase64 = isBase64 && ColumnFormat.isBase64(value);
-    // A column that has settled on a type has no units, and is not examined twice.
+    // Look for units such as "12 kg" only while the type is undecided. A column that has a type has
+    // no units, so checking it would waste time.
     if (settled == null) {
       units.add(line, value);
     }
@@ -210,8 +217,8 @@ final class ColumnProfile {
   }
 
   /**
-   * Fast path: returns whether the value has the most common form for the interpretation and adds
-   * no information.
+   * Returns whether the value is a plain integer or ISO 8601 date or timestamp that cannot change
+   * the inferred type, so that full parsing can be skipped.
    */
   private boolean isCommonForm(Interpretation interpretation, String value) {
     if (interpretation.isNumber()) {
@@ -314,14 +321,17 @@ final class ColumnProfile {
     return isBase64 && count > 0;
   }
 
-  /** Returns whether the column has values and all of them match the interpretation. */
+  /**
+   * Returns whether the column has values and all of them can be parsed as the given candidate
+   * type.
+   */
   boolean fits(Interpretation interpretation) {
     return count > 0 && mismatchCount(interpretation) == 0;
   }
 
   /**
-   * Returns the first mismatching value; null if all values match or the interpretation was ruled
-   * out.
+   * Returns the first value that cannot be parsed as the given candidate type; null if all values
+   * can, or if that type was ruled out.
    */
   @Nullable LocatedValue firstMismatch(Interpretation interpretation) {
     Mismatches mismatches = candidates.get(interpretation);
@@ -335,22 +345,28 @@ final class ColumnProfile {
   }
 
   /**
-   * Returns the number of mismatching values, or {@code Long.MAX_VALUE} if the interpretation was
-   * ruled out.
+   * Returns the number of values that cannot be parsed as the given candidate type, or {@code
+   * Long.MAX_VALUE} if that type was ruled out.
    */
   long mismatchCount(Interpretation interpretation) {
     Mismatches mismatches = candidates.get(interpretation);
     return mismatches == null ? Long.MAX_VALUE : mismatches.count + wordCount;
   }
 
-  /** Returns whether so few values mismatch that their rows are probably faulty. */
+  /**
+   * Returns whether so few values fail to parse as the given candidate type that they are probably
+   * data errors.
+   */
   boolean hasFewMismatches(Interpretation interpretation) {
     long mismatches = mismatchCount(interpretation);
     return mismatches <= MISMATCHES_TOLERATED + count / ROWS_PER_TOLERATED_MISMATCH
         && mismatches * 2 < count;
   }
 
-  /** Returns whether every mismatching value could be a null marker. */
+  /**
+   * Returns whether every value that fails to parse as the given candidate type could be a null
+   * marker, such as {@code n/a}.
+   */
   boolean hasOnlyPlaceholders(Interpretation interpretation) {
     return mismatchCount(interpretation) == wordCount && placeholders().size() == words.size();
   }
@@ -369,8 +385,8 @@ final class ColumnProfile {
   }
 
   /**
-   * Returns the allowed interpretation with the fewest mismatches, or null if none matches most
-   * values.
+   * Returns the candidate type that parses the most values, among those that {@code allowed}
+   * accepts. Returns null if none parses a majority of the values.
    */
   @Nullable Interpretation bestInterpretation(Function<Interpretation, Boolean> allowed) {
     Interpretation best = null;
@@ -383,7 +399,10 @@ final class ColumnProfile {
     return best;
   }
 
-  /** Returns whether the interpretation matches most values, ignoring common null markers. */
+  /**
+   * Returns whether most values can be parsed as the given candidate type, not counting common null
+   * markers such as {@code n/a}.
+   */
   private boolean isPrevalent(Interpretation interpretation) {
     long mismatches = mismatchCount(interpretation);
     boolean markers =
@@ -395,7 +414,10 @@ final class ColumnProfile {
             || (mismatches * 2 == count && hasOnlyPlaceholders(interpretation));
   }
 
-  /** See {@link UnitStudy#first}. */
+  /**
+   * Returns the first number with a unit, such as {@code 12 kg}, if the column mostly holds such
+   * values; otherwise null. See {@link UnitStudy#first}.
+   */
   @Nullable LocatedValue withUnit() {
     return units.first();
   }
@@ -445,7 +467,8 @@ final class ColumnProfile {
   }
 
   /**
-   * Returns the SQL type for this interpretation in a new table.
+   * Returns the SQL type that the column gets in a new table if its values are parsed as {@code
+   * interpretation}.
    *
    * @param zoned whether the time zone of timestamps without an offset is known
    */

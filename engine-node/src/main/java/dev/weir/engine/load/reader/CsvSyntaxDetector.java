@@ -14,8 +14,8 @@ import java.util.Map;
  */
 final class CsvSyntaxDetector {
   /**
-   * Candidates in order of preference: a character that is rare in ordinary text is stronger
-   * evidence.
+   * Candidate delimiters, in order of preference. Characters that are rare in ordinary text come
+   * first, because their presence is stronger evidence.
    */
   private static final List<String> DELIMITERS = List.of("\t", "|", ";", ",");
 
@@ -24,8 +24,8 @@ final class CsvSyntaxDetector {
   private CsvSyntaxDetector() {}
 
   /**
-   * The sample as parsed with one dialect. {@code share} is the fraction of rows with the most
-   * common width.
+   * The result of parsing the file's first rows with one candidate dialect. {@code width} is the
+   * most common number of values per row, and {@code share} is the fraction of rows that have it.
    */
   private record Trial(CsvSyntax syntax, List<SampleRow> rows, double share, int width) {
     boolean isBetterThan(Trial other) {
@@ -110,7 +110,7 @@ final class CsvSyntaxDetector {
     return new Trial(syntax, rows, share, width);
   }
 
-  /** Returns the most frequent row width, preferring the larger on a tie. */
+  /** Returns the most frequent number of values per row, preferring the larger number on a tie. */
   static int mostCommonWidth(Map<Integer, Integer> sizes) {
     int usual = 1;
     int count = 0;

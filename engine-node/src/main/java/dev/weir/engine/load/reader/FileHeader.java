@@ -22,8 +22,9 @@ record FileHeader(long line, long firstLine, List<String> names, List<FileNote> 
   }
 
   /**
-   * Makes column names unique, ignoring case: a duplicate gets a numeric suffix and an empty name
-   * is generated. A generated name never takes a name that the file uses in a later column.
+   * Makes column names unique, ignoring case. A duplicate name gets a numeric suffix, and an empty
+   * name is replaced by a generated one. New names never collide with a name that appears later in
+   * the header.
    */
   static List<String> unique(List<String> given) {
     Set<String> own = new HashSet<>();

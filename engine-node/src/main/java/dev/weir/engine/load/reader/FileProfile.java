@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of profiling every value of a file.
  *
- * @param evidence the conventions shown by the unambiguous values
- * @param rowCount the number of rows that match the header
+ * @param evidence the decimal separator and date order detected from the unambiguous values
+ * @param rowCount the number of rows that have as many values as the header
  * @param end the number of rows before the footer
  * @param skippedTotals describes the totals rows excluded by the options; null if none
  */

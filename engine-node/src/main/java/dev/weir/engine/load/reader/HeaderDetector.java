@@ -115,8 +115,8 @@ final class HeaderDetector {
 
   private FileHeader withoutHeader(int first) {
     int start = first;
-    // A file without a header has no titles either: a row with one value is a data row with missing
-    // values.
+    // In a file without a header, the short rows at the top are treated as data rows with missing
+    // values, not as title lines.
     while (start > 0 && isSparseData(rows.get(start - 1), rows.get(first))) {
       start--;
     }
@@ -206,8 +206,9 @@ final class HeaderDetector {
   }
 
   /**
-   * Returns the index of the row with the most expected column names, or NONE. A partial match
-   * counts only if no data row can precede it, because a value may equal a column name.
+   * Returns the index of the row that contains the most expected column names, or NONE. A row that
+   * contains only some of them counts only if no row above it could be data, because a data value
+   * may happen to equal a column name.
    */
   private int matchKnownNames() {
     int best = NONE;

@@ -94,8 +94,9 @@ record JsonObjects(
   }
 
   /**
-   * Assigns keys to columns. Keys that differ only in case share a column, because writers are
-   * often inconsistent, unless some object contains more than one of them.
+   * Assigns JSON keys to columns. Keys that differ only in case share a column, because writers are
+   * often inconsistent. They get separate columns only if a single object contains more than one of
+   * the spellings.
    */
   private static Map<String, Integer> columns(Map<String, String> keys, Set<String> conflicting) {
     Map<String, Integer> columns = new LinkedHashMap<>();

@@ -107,7 +107,7 @@ final class JsonRowCursor implements RowCursor {
     return values[index] == null;
   }
 
-  /** An empty object is still a row. */
+  /** Always returns false: even an empty JSON object is a row. */
   @Override
   public boolean isBlank() {
     return false;

@@ -7,8 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The number and date conventions shown by a file's unambiguous values, used to resolve the
- * ambiguous ones. A file with 12,50 in one column does not use 1.234 for a fraction in the next.
+ * The decimal separator and date order detected from a file's unambiguous values. They are used to
+ * resolve the ambiguous values: if one column contains {@code 12,50}, then {@code 1.234} in another
+ * column means 1234.
  *
  * @param decimal the decimal separator; null if unknown
  * @param order the date order; null if unknown
@@ -34,7 +35,8 @@ record LocaleEvidence(@Nullable Character decimal, @Nullable DateOrder order) {
   }
 
   /**
-   * Merges the conventions of several files. A convention on which they disagree becomes unknown.
+   * Merges the decimal separators and date orders detected in several files. A setting on which the
+   * files disagree becomes unknown.
    */
   static LocaleEvidence merge(Collection<LocaleEvidence> files) {
     List<Character> decimals =

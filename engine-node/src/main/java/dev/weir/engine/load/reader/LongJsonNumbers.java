@@ -9,16 +9,23 @@ import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
 /**
- * Protects the digits of numbers in JSON. The SQL engine parses a JSON number with a fraction or an
- * exponent as a double, but casts a string directly to the column's type. Stateless.
+ * Preserves the precision of long numbers in JSON by quoting them. DuckDB parses a JSON number with
+ * a fraction or an exponent as a double, which can lose digits, but casts a string directly to the
+ * column's type. Stateless.
  */
 final class LongJsonNumbers {
-  /** More than the 15 digits that every double retains, or an exponent near its limits. */
+  /**
+   * Matches numbers that a double may not represent exactly: those with more than 15 digits or with
+   * a three-digit exponent.
+   */
   private static final Pattern CANDIDATE = Pattern.compile("\\d[\\d.]{15}|\\d[eE][-+]?\\d{3}");
 
   private LongJsonNumbers() {}
 
-  /** Turns the numbers that a double would change into strings. Other text is returned as is. */
+  /**
+   * Returns the JSON text with quotes around each number that would lose precision as a double.
+   * Everything else is unchanged.
+   */
   static String quote(String json) {
     if (!CANDIDATE.matcher(json).find()) {
       return json;

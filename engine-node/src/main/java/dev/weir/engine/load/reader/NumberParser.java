@@ -9,9 +9,9 @@ final class NumberParser {
   private NumberParser() {}
 
   /**
-   * Normalizes a number: with the decimal separator {@code ,}, {@code 1.234,50} becomes {@code
-   * 1234.50}. The thousands separator may be the other of point and comma, a space or an
-   * apostrophe, and must be used consistently.
+   * Converts a number to plain notation. For example, if the decimal separator is a comma, {@code
+   * 1.234,50} becomes {@code 1234.50}. The thousands separator may be a space, an apostrophe, or
+   * whichever of point and comma is not the decimal separator; it must be used consistently.
    *
    * @return null if the string is not a number with that decimal separator
    */

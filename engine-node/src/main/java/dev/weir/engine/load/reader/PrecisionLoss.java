@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Detects values that lose precision in their column's type. */
 final class PrecisionLoss {
-  /** Number of significant digits that the type always preserves. */
+  /** Number of significant decimal digits that a FLOAT always preserves. */
   private static final int FLOAT_DIGITS = 6;
 
   private static final int DOUBLE_DIGITS = 15;
 
-  /** The length of {@code 0:00:00.0000001}. */
+  /**
+   * Length of the shortest time string that has more than microsecond precision, {@code
+   * 0:00:00.0000001}.
+   */
   private static final int NANOS_LENGTH_MIN = 15;
 
   private static final Pattern NANOS = Pattern.compile(":\\d\\d[.,]\\d{6}0*[1-9]");
@@ -23,7 +26,8 @@ final class PrecisionLoss {
   private PrecisionLoss() {}
 
   /**
-   * Describes the loss as the predicate of a sentence about the value; null if nothing is lost.
+   * Describes how the value loses precision, as a phrase that follows the value in a warning ("is
+   * rounded: …"). Returns null if nothing is lost.
    *
    * @param read the result of {@link ColumnFormat#read} for {@code text}
    */
@@ -96,7 +100,8 @@ final class PrecisionLoss {
     if (format.zone().getRules().getValidOffsets(local).size() == 1) {
       return null;
     }
-    return "falls into a clock change of %s and is read with the offset before the change."
+    return ("falls into a clock change of the time zone %s and is read with the offset before"
+                + " the change.")
             .formatted(format.zone())
         + " Add the offset to the value.";
   }

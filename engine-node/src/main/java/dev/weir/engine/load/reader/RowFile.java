@@ -29,7 +29,10 @@ public final class RowFile {
   /** Maximum number of unreadable rows listed in a preview. */
   private static final int FAULTS_MAX = 20;
 
-  /** A malformed row followed by this many rows or more is not considered the start of a footer. */
+  /**
+   * If this many rows or more follow a malformed row, the error message does not suggest that the
+   * row starts a footer.
+   */
   private static final int FOOTER_ROWS_MAX = 5;
 
   private final RowOrigin origin;
@@ -158,7 +161,8 @@ public final class RowFile {
   }
 
   /**
-   * Returns a warning that this file's values force the loaded column to be text.
+   * Returns a warning that this file's values force a column to be text, although the column has
+   * another type in another file of the load.
    *
    * @param otherType the column's type in {@code otherFile}
    * @return null if the values are numbers with leading zeros, or {@link #notes} already has a
@@ -175,7 +179,8 @@ public final class RowFile {
   }
 
   /**
-   * Returns the specified and detected options, so that a later load can specify them explicitly.
+   * Returns the format options in effect, both user-specified and detected, so that a later load
+   * can specify them explicitly.
    */
   public Map<FileOption, String> effectiveOptions() {
     Map<FileOption, String> found = new EnumMap<>(FileOption.class);
@@ -222,8 +227,8 @@ public final class RowFile {
   }
 
   private ColumnFormatResolver formatResolver(List<RowFile> others) {
-    // Files with a different delimiter probably come from a different tool, so their conventions do
-    // not apply.
+    // Use the decimal separator and date order of the other files only if they have the same
+    // delimiter. Files with a different delimiter probably come from a different tool.
     LocaleEvidence loadEvidence =
         LocaleEvidence.merge(
             others.stream()
@@ -262,7 +267,10 @@ public final class RowFile {
     }
   }
 
-  /** Suggests a more specific option than skipping unreadable rows. May consume rows. */
+  /**
+   * Returns a hint for the current unreadable row that suggests a more specific option than
+   * skipping all unreadable rows; empty if there is none. May advance the {@code rows} cursor.
+   */
   private String advice(DataRows rows, @Nullable String nullOption) throws IOException {
     FileOption.Tool tool = options.tool();
     SuspectRows.SuspectRow suspect =

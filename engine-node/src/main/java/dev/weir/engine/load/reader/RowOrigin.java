@@ -26,7 +26,10 @@ interface RowOrigin {
     return false;
   }
 
-  /** Returns the specified and detected options. */
+  /**
+   * Returns the format options in effect: those that the user specified and those detected from the
+   * file.
+   */
   Map<FileOption, String> effectiveOptions();
 
   /** Returns warnings for the user. */

@@ -18,7 +18,10 @@ final class SheetRows implements RowCursor {
 
   private static final int LETTERS = 26;
 
-  /** Exceeds the exponent range of a double. */
+  /**
+   * Limit on the decimal exponent of a numeric cell. It exceeds the range of a double, so no valid
+   * cell reaches it.
+   */
   private static final int SCALE_MAX = 1_000;
 
   private final WorkbookArchive archive;
@@ -163,8 +166,8 @@ final class SheetRows implements RowCursor {
   }
 
   /**
-   * Normalizes a cell of type {@code d}. Spreadsheets have no time zones, but some writers append a
-   * Z.
+   * Normalizes a cell that stores an ISO 8601 date (cell type {@code d}). A trailing Z, which some
+   * writers append, is ignored because spreadsheets have no time zones.
    */
   private static String isoDate(String stored, CellFormat format) {
     String text = stored.strip().replaceFirst("^T|Z$", "");

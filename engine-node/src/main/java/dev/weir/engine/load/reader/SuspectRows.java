@@ -22,7 +22,10 @@ final class SuspectRows {
   /** In a file with more rows than this, the last row is not compared with the column sums. */
   private static final int COMPARED_ROWS_MAX = 20_000;
 
-  /** With fewer addends a matching sum is often a coincidence, as in 10, 20, 30. */
+  /**
+   * Minimum number of values that must add up to the last row's value for that row to count as a
+   * total. With fewer values a match is often a coincidence, as in 10, 20, 30.
+   */
   private static final int ADDENDS_MIN = 3;
 
   private static final double SUM_TOLERANCE = 1e-9;
@@ -43,7 +46,10 @@ final class SuspectRows {
   private final TextOptions options;
   private final Map<Long, SuspectRow> suspects = new TreeMap<>();
 
-  /** Per-column statistics over all rows except the last. */
+  /**
+   * The sum of each column's numbers over all rows except the last. The arrays below count the
+   * numbers and the text values of the same rows.
+   */
   private final double[] sums;
 
   private final int[] addends;
@@ -125,7 +131,8 @@ final class SuspectRows {
     if (row.values().stream().anyMatch(ParsedDateTime::isDateTime)) {
       return false;
     }
-    // Data rows usually have a key in the first column, so an empty first cell is further evidence.
+    // A row whose first cell is empty is more likely to be a total, because data rows usually have
+    // a key there. So fewer values need to add up to it.
     int addendsMin = row.values().getFirst().isEmpty() ? 2 : ADDENDS_MIN;
     boolean found = false;
     for (int i = 0; i < sums.length; i++) {
@@ -140,7 +147,10 @@ final class SuspectRows {
     return found;
   }
 
-  /** Returns whether this is the only row whose sole value is text in the first column. */
+  /**
+   * Returns whether the row looks like a footer: its only value is text in the first column, and no
+   * other row is like that.
+   */
   private boolean isFooter(SampleRow row) {
     String text = row.values().getFirst();
     return !hasSparseRows
@@ -150,7 +160,10 @@ final class SuspectRows {
         && (addends[0] > 0 ? !text.isEmpty() : text.split("\\s+", -1).length > 2);
   }
 
-  /** Returns whether the row has no typed values, and has text above a numeric column. */
+  /**
+   * Returns whether the row looks like a line of units, such as "kg": it has no numbers or dates,
+   * and has text above a numeric column.
+   */
   private boolean isUnits(SampleRow row) {
     if (row.values().stream().anyMatch(FileHeader::isTyped)) {
       return false;

@@ -135,8 +135,8 @@ public record TextOptions(
     }
 
     /**
-     * Parses a single-character option. An empty string disables the option by mapping it to a
-     * noncharacter.
+     * Parses a single-character option, such as the quote character. An empty string disables the
+     * option: it maps to a Unicode noncharacter, which does not occur in text.
      */
     @Nullable Character character(FileOption option) {
       String value = specified.get(option);

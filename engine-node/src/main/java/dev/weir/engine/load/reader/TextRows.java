@@ -81,7 +81,10 @@ record TextRows(TextSource source, CsvSyntax syntax, int skip, FileOption.Tool t
     return found;
   }
 
-  /** {@link Character#MAX_VALUE} means that the option is disabled. */
+  /**
+   * Formats a single-character option, such as the quote character. {@link Character#MAX_VALUE}
+   * means that the option is disabled.
+   */
   private static String character(char c) {
     return c == Character.MAX_VALUE ? "" : String.valueOf(c);
   }

@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class UnitStudy {
   private static final int VALUE_LENGTH_MAX = 48;
 
-  /** Other values, such as a row of totals, that the column may have beyond a tenth of its rows. */
+  /**
+   * A column of numbers with units may contain this many other values, such as the label of a
+   * totals row, plus one for every ten numbers with units.
+   */
   private static final int MISFITS_FEW = 3;
 
   private static final int MISFITS_SHARE = 10;
@@ -29,7 +32,10 @@ final class UnitStudy {
 
   private static final Pattern SYMBOL = Pattern.compile("[\\p{Sc}%‰°²³]");
 
-  /** Units that may follow a number without a space, or differ from row to row. */
+  /**
+   * Known units. Unlike unknown words, they are recognized even without a space after the number,
+   * and may differ from row to row.
+   */
   private static final Set<String> UNITS =
       Set.of(
           ("mg g kg t lb lbs oz mm cm m km in ft yd mi ml cl l L ns µs ms s sec min h d km/h m/s"
@@ -46,14 +52,20 @@ final class UnitStudy {
   private long misfits;
   private @Nullable LocatedValue first;
 
-  /** An unknown word counts as a unit if every value repeats it. */
+  /**
+   * The unknown word that follows the numbers, as in "3 crates". It counts as a unit only in values
+   * that repeat the same word.
+   */
   private @Nullable String word;
 
   /**
-   * @param value trimmed and not empty
+   * Examines the next value of the column.
+   *
+   * @param value a trimmed, non-empty value
    */
   void add(long line, String value) {
-    // Also keeps the pattern away from all but the first rows of an ordinary column.
+    // Skip plain numbers and null markers. Also stop once too many values have had no unit, so that
+    // the regular expression runs on only the first few rows of an ordinary text column.
     if (misfits > MISFITS_FEW + quantities / MISFITS_SHARE
         || isNumber(value)
         || ColumnProfile.NULL_MARKERS.contains(value.toLowerCase(Locale.ROOT))) {
@@ -66,7 +78,10 @@ final class UnitStudy {
     }
   }
 
-  /** The first number with a unit, if most values that are not plain numbers have one. */
+  /**
+   * Returns the first number with a unit, such as {@code 12 kg}. Returns null unless most values of
+   * the column, apart from plain numbers, have a unit.
+   */
   @Nullable LocatedValue first() {
     boolean few = misfits <= MISFITS_FEW + quantities / MISFITS_SHARE;
     return few && quantities > misfits + (word == null ? 0 : 1) ? first : null;

@@ -76,7 +76,8 @@ final class WorkbookArchive implements Closeable {
     try (XmlPart xml = part(path)) {
       while (xml.nextElement()) {
         if (xml.is("workbookPr")) {
-          // An extension list may hold a second element of this name, without the attribute.
+          // The element can occur a second time, in an extension list and without the date1904
+          // attribute. That must not reset the flag.
           date1904 |= List.of("1", "true").contains(xml.attribute("date1904", ""));
         } else if (xml.is("sheet")) {
           Relationship target = byId.get(xml.attribute("id", ""));
@@ -110,8 +111,8 @@ final class WorkbookArchive implements Closeable {
   }
 
   /**
-   * Returns the path of the related part of this type, or else the default path; empty if that part
-   * is missing.
+   * Returns the path of the file in the archive that has the given relationship type, or else
+   * {@code defaultPath}. Returns empty if the archive does not contain that file.
    */
   private Optional<String> find(List<Relationship> candidates, String type, String defaultPath) {
     return candidates.stream()
@@ -123,7 +124,8 @@ final class WorkbookArchive implements Closeable {
   }
 
   /**
-   * Resolves a target to an absolute path in lower case, because part names are case-insensitive.
+   * Resolves the target of a workbook relationship to an absolute path in the archive. The path is
+   * in lower case, because file names in a workbook are case-insensitive.
    */
   private static String resolve(String folder, String target) {
     String path = target.replace('\\', '/');
@@ -215,7 +217,8 @@ final class WorkbookArchive implements Closeable {
 
   private static <T> void add(List<T> list, T entry) throws IOException {
     if (list.size() == ENTRIES_MAX) {
-      throw new IOException("a list has more than " + ENTRIES_MAX + " entries");
+      throw new IOException(
+          "the workbook has more than " + ENTRIES_MAX + " sheets, relationships or cell formats");
     }
     list.add(entry);
   }

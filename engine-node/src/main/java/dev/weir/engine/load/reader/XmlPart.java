@@ -131,7 +131,8 @@ final class XmlPart implements Closeable {
 
   private static void append(StringBuilder text, String more) throws IOException {
     if (text.length() + more.length() > TEXT_LENGTH_MAX) {
-      throw new IOException("a string has more than " + TEXT_LENGTH_MAX + " characters");
+      throw new IOException(
+          "a string in the workbook has more than " + TEXT_LENGTH_MAX + " characters");
     }
     text.append(more);
   }

@@ -105,7 +105,7 @@ public final class LocalUploads implements FileUploads {
     try {
       uploads.discard(upload);
     } catch (IOException failure) {
-      LOG.warn("upload.not_deleted id=" + upload.id(), failure);
+      LOG.warn("cannot delete an uploaded file: id=" + upload.id(), failure);
     }
   }
 }

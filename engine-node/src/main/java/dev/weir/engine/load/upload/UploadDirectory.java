@@ -99,7 +99,8 @@ public final class UploadDirectory {
           received.add(receive(owner, entry.getName(), entry.getSize(), tar));
         }
       }
-      // Drain the padding, so that a transfer that was cut off between two files fails here.
+      // Read the body to its end, past the archive's padding, so that a transfer that was cut off
+      // between two files fails here instead of looking complete.
       body.transferTo(OutputStream.nullOutputStream());
       if (received.isEmpty()) {
         throw new IOException("the archive has no files");
@@ -138,9 +139,10 @@ public final class UploadDirectory {
   }
 
   /**
-   * Registers the file that {@code content} writes. If writing fails, the file is deleted.
+   * Creates an upload from the file that {@code content} writes. If writing fails, the file is
+   * deleted.
    *
-   * @throws WeirException DISK_FULL if the disk is already at its reserve
+   * @throws WeirException DISK_FULL if no more than the reserved disk space is free
    */
   public Upload store(Caller owner, String fileName, Content content) throws IOException {
     requireSpace(0);

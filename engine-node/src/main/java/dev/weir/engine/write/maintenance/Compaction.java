@@ -152,8 +152,9 @@ public final class Compaction {
         exact &= isVector(delete);
       }
     }
-    // Only deletion vectors give exact counts: position deletes may list a row twice, and an
-    // equality delete may match many rows.
+    // Require an exact row count only if all deletes are deletion vectors. Other delete files give
+    // no exact count: position deletes may list a row twice, and an equality delete may match many
+    // rows.
     if (written > rows || (exact && written != rows - deletedMax)) {
       throw new WeirException(
           ErrorCode.CORRUPT_DATA_FILE,

@@ -81,7 +81,8 @@ public final class MovedPositionDeletes implements TableRelocator.PositionDelete
           insert.execute();
         }
       }
-      // Drops the optional copy of the deleted row, which readers do not use.
+      // Write only the path and position. Iceberg's optional column with a copy of the deleted row
+      // is dropped, because readers do not use it.
       statement.execute(
           "COPY (SELECT new_path AS file_path, pos FROM "
               + rows

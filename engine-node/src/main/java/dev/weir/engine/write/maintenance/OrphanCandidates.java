@@ -22,10 +22,12 @@ import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 
 /**
- * Objects that are orphans unless table metadata turns out to reference them.
+ * A set of objects that may be orphan files. Each is removed from the set once table metadata is
+ * found to reference it.
  *
- * <p>References are compared by file name, not by location: a location can be written in several
- * ways (s3a, a moved data directory), and a false match merely retains a file. Not thread-safe.
+ * <p>References are compared by file name, not by location, because one location can be written in
+ * several ways (with s3a, or after the data directory was moved). A false match only prevents a
+ * file from being deleted. Not thread-safe.
  */
 final class OrphanCandidates {
   private final Map<String, List<ObjectInfo>> byName = new HashMap<>();

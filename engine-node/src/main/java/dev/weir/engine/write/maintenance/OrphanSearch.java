@@ -33,8 +33,8 @@ final class OrphanSearch {
   private static final int PAGE = 1_000;
 
   /**
-   * Matches candidate keys relative to a table's folder. Names that need escaping are excluded,
-   * because a manifest could spell them differently.
+   * Matches the keys of files that may be deleted as orphans, relative to a table's folder. Names
+   * that need escaping are excluded, because a manifest could spell them differently.
    */
   private static final Pattern TABLE_FILE =
       Pattern.compile("(data|metadata)/(.+/)?[\\w.-]+\\.(parquet|avro|orc|puffin|stats)");
@@ -59,11 +59,12 @@ final class OrphanSearch {
   }
 
   /**
-   * Returns the orphans in a table's folder.
+   * Returns the orphan files in a table's folder.
    *
-   * <p>References from every metadata file in the folder count, not only from the current one:
-   * running queries read older versions, a restored catalog points to an older version while newer
-   * ones exist, and a table unknown to this catalog may share the folder.
+   * <p>A file is retained if any metadata file in the folder references it, not only the current
+   * one. There are three reasons: running queries read older versions; a restored catalog may point
+   * to an older version while newer ones exist; and a table unknown to this catalog may share the
+   * folder.
    *
    * @throws NotFoundException if a manifest of {@code current} is missing
    */

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cleans up after killed processes: deletes their staging files, and the data files they published
- * but never committed. Only journaled files are considered, so files of other writers are never
- * touched. Not thread-safe.
+ * Cleans up after killed processes: deletes their staging files, and the data files they put in the
+ * object store but never committed. Only files listed in those processes' journals are considered,
+ * so files of other writers are never touched. Not thread-safe.
  */
 public final class OrphanSweep {
   private static final Logger LOG = LoggerFactory.getLogger(OrphanSweep.class);
@@ -50,9 +50,11 @@ public final class OrphanSweep {
   }
 
   /**
+   * Deletes the files of unfinished writes of processes that have exited.
+   *
    * @param root the node's staging directory
-   * @param ageMillis the minimum age of work to clean up; the commit of newer work may still be in
-   *     progress in the catalog
+   * @param ageMillis the minimum age of a write to clean up; the catalog may still be committing a
+   *     newer one
    * @return the number of data files removed
    */
   public int sweep(Path root, long ageMillis) throws IOException {
@@ -68,8 +70,13 @@ public final class OrphanSweep {
               removed += remove(StagedWork.readJournal(work));
               StagingArea.deleteDirectory(work);
             } catch (RuntimeException unreadable) {
-              // An unreadable table may reference the files, so leave them for a later start.
-              LOG.warn("sweep.postponed work=" + work, unreadable);
+              // A table that cannot be read right now may reference these files, so leave them
+              // until the next server start.
+              LOG.warn(
+                  "cannot clean up the files of an unfinished write; retrying at the next "
+                      + "start: work="
+                      + work,
+                  unreadable);
               all = false;
             }
           }
@@ -114,8 +121,8 @@ public final class OrphanSweep {
   }
 
   /**
-   * Returns null for a location outside the store, such as one journaled by an older version before
-   * the directory was moved.
+   * Returns the object key of a location, or null if the location is outside the store. That
+   * happens if an older Weir version recorded the location before the data directory was moved.
    */
   private @Nullable String keyOf(String location) {
     try {
@@ -144,7 +151,10 @@ public final class OrphanSweep {
   }
 
   /**
-   * @param guards receives those of the namespaces, which hold the files of uncommitted tables
+   * Adds the tables of all namespaces under {@code parent} to {@code tables}.
+   *
+   * @param guards receives a guard for each namespace's location, because files of tables that were
+   *     never committed are stored there
    */
   private void addTables(Namespace parent, List<Table> tables, List<LocationGuard> guards) {
     for (Namespace namespace : namespaces.listNamespaces(parent)) {

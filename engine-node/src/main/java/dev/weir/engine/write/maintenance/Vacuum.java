@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Vacuum {
   /**
-   * Number of passes over the catalog before giving up on tables that keep being renamed or
-   * expiring snapshots.
+   * Maximum number of passes over the catalog. A pass is repeated if a table was renamed or had
+   * snapshots expired while it was being read.
    */
   private static final int PASSES_MAX = 5;
 
@@ -55,12 +55,16 @@ public final class Vacuum {
   }
 
   /**
-   * The orphans of one table, or of the uncommitted tables of a namespace ({@code ns.*}).
+   * The orphan files of one table. If the name has the form {@code ns.*}, the files belong to
+   * tables in that namespace whose creation was never committed.
    *
-   * @param skipped why the table was not searched; null if it was
+   * @param skipped the reason the table was not searched; null if it was searched
    */
   public record Finding(String name, List<ObjectInfo> orphans, @Nullable String skipped) {
-    /** Every file that VACUUM lists or deletes passes the guard here. */
+    /**
+     * Creates a finding from at most {@code quota} files that are inside the guard's location.
+     * Every file that VACUUM lists or deletes goes through this check.
+     */
     private static Finding within(LocationGuard guard, List<ObjectInfo> files, int quota) {
       return new Finding(
           guard.table(),
@@ -141,7 +145,7 @@ public final class Vacuum {
         return skipped(table, "gc.enabled is false");
       }
       if (!folder.equals(folderOf(current.location()))) {
-        return skipped(table, "it was replaced or moved meanwhile");
+        return skipped(table, "it was replaced or moved while VACUUM was running");
       }
       LocationGuard guard = new LocationGuard(table.table().toString(), folder);
       return Finding.within(guard, search.inTable(folder, current), quota);
@@ -185,8 +189,9 @@ public final class Vacuum {
   }
 
   /**
-   * Removes from the findings any file that a table references by now: a table may have files in
-   * another table's folder, and commits continued during the search.
+   * Removes from the list of orphans every file that any table now references. This second check is
+   * needed because a table may have files in another table's folder, and because commits continued
+   * during the search.
    */
   private List<Finding> confirm(List<Finding> findings, Caller caller) {
     OrphanCandidates candidates =
@@ -206,7 +211,8 @@ public final class Vacuum {
   }
 
   /**
-   * Visits every table, including those that are concurrently renamed or have snapshots expired.
+   * Visits every table, retrying if a table is renamed or has snapshots expired concurrently, so
+   * that none is missed.
    */
   private void forEachTable(Caller caller, BiConsumer<TableIdentifier, BaseTable> visitor) {
     Set<String> visited = new HashSet<>();

@@ -23,8 +23,8 @@ class CacheIndexPropertyTest {
   private static final int[] SUMS = {0};
 
   /**
-   * A user reserves columns of some files or, if {@code leaves} is set, an existing user releases
-   * its reservation.
+   * One random step of the test: a reader reserves columns of some files or, if {@code leaves} is
+   * set, an existing reader releases its reservation.
    */
   record Step(Set<Integer> files, Set<Integer> columns, boolean leaves, boolean fails, int who) {
     List<FilePart> wanted() {
@@ -37,7 +37,10 @@ class CacheIndexPropertyTest {
     }
   }
 
-  /** Column n has 10 * n bytes, and the base part has 3. */
+  /**
+   * Returns a cacheable part of a file. Column n has 10 * n bytes, and the base part (the footer)
+   * has 3.
+   */
   private static FilePart part(String file, int column) {
     return new FilePart(
         LocalCopy.of(file), column, List.of(new ByteRange(0, column == 0 ? 3 : 10L * column)));
@@ -89,12 +92,14 @@ class CacheIndexPropertyTest {
           .as("a column is nothing without its base")
           .allMatch(entry -> hasBase(disk, entry));
       if (step.fails() && !taken.missing().isEmpty()) {
-        // A fetch fails: its user releases the reservation and its parts are removed.
+        // Simulate a failed fetch: the reader releases its reservation, and the entries being
+        // fetched are removed.
         index.release(taken.desired());
         taken.missing().forEach(index::giveUp);
         taken.missing().forEach(index::freeSpace);
         taken.missing().forEach(disk::remove);
-        // A base part is fetched with its columns, so no other user had parts of these files.
+        // Also remove columns whose footer (base part) was removed. The footer was part of the
+        // failed fetch, so no other reader had columns of these files.
         disk.removeIf(entry -> !hasBase(disk, entry) && forget(index, entry));
       } else {
         taken.missing().forEach(entry -> index.arrived(entry, SUMS));

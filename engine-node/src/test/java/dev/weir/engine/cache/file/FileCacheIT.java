@@ -197,7 +197,7 @@ class FileCacheIT {
     assertThat(stopped.get()).isTrue();
     store.letThrough(1);
 
-    // Its space is freed, and the next request fetches the file again.
+    // The cancelled fetch's cache space is freed, and the next request fetches the file again.
     cache.lease(reads(TestingFiles.named(store, 'a', 60)), openGate()).close();
     assertThat(content(file)).isEqualTo("a".repeat(60));
     assertThat(store.reads()).isEqualTo(2);

@@ -14,7 +14,10 @@ import net.jqwik.api.Provide;
 
 class RequestPropertyTest {
 
-  /** A range of a part, preceded by a gap of unneeded bytes. */
+  /**
+   * A byte range to fetch that belongs to the column numbered {@code part}, preceded by {@code gap}
+   * bytes that are not needed.
+   */
   record Piece(int part, long gap, long length) {}
 
   @Provide

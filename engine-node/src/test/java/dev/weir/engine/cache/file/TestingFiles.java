@@ -94,7 +94,10 @@ final class TestingFiles {
     return named(store, letter, bytes);
   }
 
-  /** Returns the manifest entry for such a file, whether or not it exists. */
+  /**
+   * Returns the manifest entry for the test file named after {@code letter}, without writing the
+   * file.
+   */
   static DataFile named(ObjectStore store, char letter, long bytes) {
     return at(store.locationOf(letter + ".parquet"), bytes);
   }
@@ -109,7 +112,7 @@ final class TestingFiles {
         .build();
   }
 
-  /** Returns the names of the copies in the cache directory. */
+  /** Returns the names of the cached data files in the cache directory. */
   static List<String> cachedFileNames(Path root) {
     try (Stream<Path> files = Files.list(config(root, 1, 1).cacheFolder())) {
       return files

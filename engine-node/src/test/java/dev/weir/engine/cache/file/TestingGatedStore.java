@@ -31,7 +31,10 @@ final class TestingGatedStore implements ObjectStore {
     inner = FolderObjectStore.open(Files.createDirectories(folder));
   }
 
-  /** Closes or opens the gate. While it is closed, reads block until they are let through. */
+  /**
+   * Blocks or unblocks reads. While {@code shut} is true, each read waits until the test releases
+   * it.
+   */
   void gate(boolean shut) {
     gated = shut;
   }

@@ -259,7 +259,7 @@ class HotTierIT {
     assertThat(isHot(all)).isTrue();
     Path file = files().getFirst();
 
-    // DuckDB has not read most of the file yet.
+    // Corrupt the hot tier file beyond its first megabyte, which DuckDB has mostly not read yet.
     int retained = 1 << 20;
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.write(ByteBuffer.wrap(new byte[(int) Files.size(file) - retained]), retained);
@@ -322,7 +322,10 @@ class HotTierIT {
         .isGreaterThan(node.metrics().getSampleValue("weir_hot_tables"));
   }
 
-  /** Covers a limit of zero, and a disk that must be left free, which allows only 50 kB. */
+  /**
+   * Covers two cases: a size limit of zero, and a setting that requires the whole disk to stay
+   * free, which leaves the hot tier only 50 kB.
+   */
   @ParameterizedTest
   @CsvSource({"0, 0", "1000000, 1"})
   void shouldLoadNothingWithoutSpace(long bytesMax, double diskFreeShare) throws Exception {

@@ -41,7 +41,7 @@ final class StorageConfigCheck {
   private static List<String> folderProblems(StorageConfig config) {
     List<String> problems = new ArrayList<>();
     if (config.s3() != null) {
-      problems.add("s3 is set, but the kind is folder");
+      problems.add("s3 is set, but the kind is folder (a local directory)");
     }
     @Nullable String folder = config.folder();
     try {

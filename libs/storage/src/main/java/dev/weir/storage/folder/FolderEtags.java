@@ -12,11 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Computes ETags for files from their inode, size and modification time. File system clocks have
- * only millisecond granularity and inodes are reused, so two consecutive writes of a key could get
- * the same ETag. Each write is therefore stamped with a microsecond that is unique within this JVM.
- * Two processes may use the same microsecond, but not for the same inode of a key: writes of a key
- * are mutually exclusive and each takes longer than a microsecond. Thread-safe.
+ * Computes ETags for files from their inode, size and modification time.
+ *
+ * <p>File system clocks have only millisecond granularity and inodes are reused, so two consecutive
+ * writes of a key could get the same ETag. Each write therefore gets a modification time, in
+ * microseconds, that is unique within this JVM. Writes of one key by two processes cannot collide
+ * either, because they hold a lock and each takes longer than a microsecond. Thread-safe.
  */
 final class FolderEtags {
   private static final AtomicLong LAST_MICROS = new AtomicLong();

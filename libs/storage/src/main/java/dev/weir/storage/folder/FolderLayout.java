@@ -49,7 +49,8 @@ record FolderLayout(Path root) {
     } catch (NoSuchFileException | NotDirectoryException expected) {
       return Optional.empty();
     } catch (IOException failure) {
-      // ENOTDIR (a parent path is a regular file) has no specific exception here.
+      // Treat the object as missing if its parent path is not a directory. Java has no specific
+      // exception for that error (ENOTDIR) here.
       if (!Files.isDirectory(file.getParent())) {
         return Optional.empty();
       }
@@ -72,9 +73,9 @@ record FolderLayout(Path root) {
   }
 
   /**
-   * Rejects symbolic links under the root, which could redirect I/O outside it or give an object
-   * two keys. Changes between this check and the access are not detected: the directory is trusted
-   * to belong to Weir.
+   * Rejects symbolic links under the store's root, which could redirect I/O outside the root or
+   * give an object two keys. A link created between this check and the access is not detected; the
+   * directory is assumed to be modified only by Weir.
    */
   private void requireNoLink(String key, Path folder) throws IOException {
     Path existing = folder;

@@ -37,7 +37,8 @@ final class FolderListing {
   List<String> keys() throws IOException {
     String deepest = prefix.substring(0, prefix.lastIndexOf('/') + 1);
     Path start = root.resolve(deepest);
-    // A path that differs from its real path contains a symbolic link and has no keys.
+    // If the directory's path differs from its real path, it goes through a symbolic link. Files
+    // behind links are not objects, so they are not listed.
     if (ObjectKeys.isValidPrefix(prefix)
         && Files.isDirectory(start)
         && start.toRealPath().toString().equals(textOf(deepest))) {

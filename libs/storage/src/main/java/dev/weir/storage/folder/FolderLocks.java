@@ -20,8 +20,8 @@ final class FolderLocks {
   static final int STRIPES = 64;
 
   /**
-   * One lock per file for the whole JVM. File locks are held by the process, so they would not
-   * exclude two stores on the same directory.
+   * One in-process lock for each lock file, shared by the whole JVM. Operating system file locks
+   * belong to the process, so they alone would not keep two store instances in one JVM apart.
    */
   private static final Map<Path, ReentrantLock> JVM_LOCKS = new ConcurrentHashMap<>();
 

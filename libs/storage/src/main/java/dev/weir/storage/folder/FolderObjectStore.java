@@ -150,8 +150,8 @@ public final class FolderObjectStore implements ObjectStore {
       for (String key : keys) {
         publisher.infoOf(key, layout.root().resolve(key)).ifPresent(page::add);
       }
-      // An object deleted since it was listed leaves a gap. Fill it, because a short page signals
-      // the end.
+      // Objects that were deleted after being listed leave the page short. Keep listing until it is
+      // full, because callers take a short page as the end of the listing.
       if (keys.size() < desired) {
         break;
       }

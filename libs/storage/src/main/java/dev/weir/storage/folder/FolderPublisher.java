@@ -16,7 +16,8 @@ import java.util.Optional;
 /** Atomically publishes complete files as objects of a local store. Thread-safe. */
 final class FolderPublisher {
   /**
-   * Number of times a put recreates parent directories that a concurrent delete removed as empty.
+   * Maximum number of attempts to move a file into place. An attempt fails if a concurrent delete
+   * has just removed the empty parent directory.
    */
   private static final int PUBLISH_ATTEMPTS_MAX = 100;
 
@@ -108,7 +109,7 @@ final class FolderPublisher {
     try {
       Durability.syncDirectory(target.getParent());
     } catch (NoSuchFileException removed) {
-      // Deleted concurrently with its directory, so there is nothing to make durable.
+      // The object and its directory were deleted concurrently, so there is nothing to sync.
       return;
     }
   }

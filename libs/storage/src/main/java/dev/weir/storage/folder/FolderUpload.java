@@ -47,8 +47,8 @@ final class FolderUpload extends ObjectStore.Upload {
     try {
       out.write(bytes, offset, length);
     } catch (IOException failure) {
-      // Check for a full disk before deleting the temporary file frees space. Then abort, because
-      // later writes would leave a gap that close() must not publish.
+      // Check for a full disk first, because deleting the temporary file frees space. Then abort
+      // the upload, so that close() cannot publish a file with missing bytes.
       IOException explained = publisher.translate(key, length, failure);
       abort();
       throw explained;

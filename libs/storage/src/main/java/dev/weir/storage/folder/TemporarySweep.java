@@ -33,7 +33,10 @@ final class TemporarySweep {
       }
     }
     if (deleted > 0) {
-      LOG.info("event=temporary-files-swept folder={} files={}", folder, deleted);
+      LOG.info(
+          "deleted leftover temporary files of the object store: folder={} files={}",
+          folder,
+          deleted);
     }
     return deleted;
   }

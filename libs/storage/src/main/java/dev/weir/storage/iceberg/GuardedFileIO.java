@@ -9,9 +9,10 @@ import org.apache.iceberg.io.OutputFile;
 import org.apache.iceberg.io.SupportsBulkOperations;
 
 /**
- * A FileIO for cleaning up one table. It reads any file, because references decide which files are
- * retained, but skips deleting files outside the table's location. After a failed delete it deletes
- * nothing more, so that the metadata of the remaining files is preserved. Thread-safe.
+ * A FileIO for deleting the files of one table. It skips deletes of files outside the table's
+ * location. Reads are unrestricted, because metadata anywhere may show that a file must be
+ * retained. After one delete fails, all later deletes are skipped, so that the metadata that lists
+ * the remaining files is preserved. Thread-safe.
  */
 public final class GuardedFileIO implements SupportsBulkOperations {
   private static final long serialVersionUID = 1L;

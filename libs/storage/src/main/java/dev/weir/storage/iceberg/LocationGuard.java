@@ -28,9 +28,10 @@ public record LocationGuard(String table, String location) implements Serializab
   }
 
   /**
-   * A guard for the keys of a store, for callers that list files instead of following references.
+   * Creates a guard that checks object keys instead of full locations, for callers that find files
+   * by listing the store.
    *
-   * @return null if the location is outside of the store
+   * @return null if the table's location is outside of the store
    */
   public static @Nullable LocationGuard inStore(String name, String location, ObjectStore store) {
     try {
@@ -74,7 +75,10 @@ public record LocationGuard(String table, String location) implements Serializab
     snapshot.allManifests(io).forEach(manifest -> require(manifest.path()));
   }
 
-  /** Plans a scan for a caller that reads or replaces the files. */
+  /**
+   * Plans a scan for a caller that reads or replaces the files. Files outside the table's location
+   * are rejected.
+   */
   public static CloseableIterable<FileScanTask> planFiles(TableScan scan) {
     return CloseableIterable.transform(listEntries(scan), of(scan.table())::require);
   }

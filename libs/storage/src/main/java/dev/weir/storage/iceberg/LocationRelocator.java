@@ -9,9 +9,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps locations written before a store was moved to the current locations of the same files. The
- * former root need not be known: it is inferred as the prefix before a key that exists in the
- * store. Thread-safe.
+ * Maps file locations that were recorded before a store was moved to the current locations of the
+ * same files. The store's former root need not be known: it is inferred by finding a suffix of the
+ * old location that exists as a key in the store. Thread-safe.
  */
 final class LocationRelocator {
   private final ObjectStore store;

@@ -26,9 +26,9 @@ import org.apache.iceberg.FileContent;
 import org.apache.iceberg.MetadataColumns;
 
 /**
- * Relocates manifest entries and the delete files they reference. Delete files contain data file
- * locations themselves: position deletes in a column, deletion vectors in the footer of their
- * Puffin file. Thread-safe.
+ * Updates the file locations in manifest entries after the store was moved. Also rewrites the
+ * delete files that the entries reference, because these contain data file locations too: position
+ * deletes in a column, and deletion vectors in the footer of their Puffin file. Thread-safe.
  */
 final class ManifestEntryRelocator {
   private static final String DATA_FILE_OF_VECTOR = "referenced-data-file";
@@ -52,8 +52,8 @@ final class ManifestEntryRelocator {
   }
 
   /**
-   * Relocates a manifest entry, after first relocating its delete file. Returns whether the entry
-   * changed.
+   * Updates the locations in a manifest entry. If the entry refers to a delete file, that file is
+   * rewritten first. Returns whether the entry changed.
    */
   boolean relocateEntry(GenericRecord entry) {
     GenericRecord file = (GenericRecord) entry.get("data_file");
@@ -86,8 +86,8 @@ final class ManifestEntryRelocator {
   }
 
   /**
-   * Relocates the bounds of the file path column. A truncated bound cannot be relocated and is
-   * dropped; readers then open the file instead.
+   * Updates the lower or upper bound of a delete file's file path column to the new location. A
+   * truncated bound cannot be updated and is dropped, so readers must then open the delete file.
    */
   private boolean replaceBounds(GenericRecord file, String field) {
     if (!file.hasField(field) || !(file.get(field) instanceof Collection<?> bounds)) {
@@ -123,7 +123,7 @@ final class ManifestEntryRelocator {
         case "PARQUET" -> positions.rewrite(key, locations::relocate);
         case "AVRO" -> AvroRewriter.rewrite(store, key, row -> replace(row, "file_path"));
         case "PUFFIN" -> rewriteVectors(key);
-        // Weir does not read other formats.
+        // Delete files in other formats are left unchanged, because Weir does not read them.
         default -> size;
       };
     } catch (NoSuchFileException | IllegalArgumentException missing) {
@@ -133,7 +133,10 @@ final class ManifestEntryRelocator {
     }
   }
 
-  /** Rewrites only the footer, because manifest entries hold offsets into the rest of the file. */
+  /**
+   * Updates the data file locations in a Puffin file of deletion vectors. Only the footer is
+   * rewritten, because manifest entries hold offsets into the rest of the file.
+   */
   private long rewriteVectors(String key) throws IOException {
     byte[] old;
     try (InputStream in = store.open(key, 0)) {

@@ -27,7 +27,8 @@ final class ObjectOutputFile implements OutputFile {
   /**
    * {@inheritDoc}
    *
-   * <p>If two writers start concurrently, the second to close gets the error.
+   * <p>If two writers create the same file concurrently, the one that closes its stream last gets
+   * the {@code AlreadyExistsException}.
    */
   @Override
   public PositionOutputStream create() {

@@ -25,7 +25,10 @@ final class ObjectSeekableInputStream extends SeekableInputStream implements Ran
   private final LongSupplier length;
   private @Nullable InputStream in;
 
-  /** The position of {@code in}. */
+  /**
+   * The offset in the object that the underlying stream {@code in} has reached. After a seek, it
+   * differs from {@code position}.
+   */
   private long streamPosition;
 
   /** The position of the next read. */

@@ -128,10 +128,10 @@ public final class TableRelocator {
   }
 
   /**
-   * Ignores a missing object, so that an already damaged snapshot does not make the others
-   * unreadable.
+   * Runs a step that rewrites an object and returns its new size. A missing object is ignored, so
+   * that one damaged snapshot does not prevent the others from being relocated.
    *
-   * @param size the object's recorded size, returned if it is missing
+   * @param size the object's recorded size, returned if the object is missing
    */
   private long unlessMissing(String location, long size, Step step) {
     try {
@@ -171,8 +171,8 @@ public final class TableRelocator {
   }
 
   /**
-   * Relocates every string that is a location, in any field, because each format version adds
-   * location fields.
+   * Updates every string in the metadata JSON that is a file location. All fields are checked,
+   * because each Iceberg format version adds new location fields.
    */
   private boolean replace(JsonNode node) {
     boolean changed = false;

@@ -145,7 +145,7 @@ public final class JobResultStore {
 
   /** Deletes expired results. */
   public void sweep(Instant now) throws IOException {
-    // Job IDs start with their creation time.
+    // Job IDs start with their creation time, so all expired results sort before this key.
     String first = KEY_PREFIX + "job-" + "%012x".formatted(now.minus(RETENTION).toEpochMilli());
     List<String> old;
     do {

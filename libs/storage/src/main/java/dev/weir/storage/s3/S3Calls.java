@@ -15,17 +15,21 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Sends S3 requests and retries transient failures: a fixed number of times or, during an outage,
- * for as long as a server restart may take. An interrupt ends the wait.
+ * Sends S3 requests and retries transient failures. A request is normally retried a fixed number of
+ * times. While the server is unavailable, it is instead retried for a period long enough to cover a
+ * server restart. An interrupt ends the retries.
  */
 final class S3Calls {
   /**
-   * Always retry once, because the first attempt may have hit a stale connection, however long it
-   * took.
+   * A request is always retried at least once, even if the first attempt used up the time limit,
+   * because that attempt may have hit a stale connection.
    */
   private static final int ATTEMPTS_MIN = 2;
 
-  /** Unlimited: {@link #shouldRetry} has the limits, because they depend on the failure. */
+  /**
+   * A retry policy with no limit on attempts. {@link #shouldRetry} enforces the limits, because
+   * they depend on the kind of failure.
+   */
   private static final FailsafeExecutor<Object> RETRIES =
       Failsafe.with(
           RetryPolicy.builder()
@@ -58,8 +62,9 @@ final class S3Calls {
   }
 
   /**
-   * Returns a copy that does not wait for an outage to end. Cleanup often follows a request that
-   * has already waited in vain, and must not delay its error.
+   * Returns a copy for cleanup requests, which does not wait for an outage to end. Cleanup often
+   * follows a request that has already timed out, and must not delay reporting that request's
+   * error.
    */
   S3Calls forCleanup() {
     return new S3Calls(attemptsMax, Duration.ZERO, onBroken, onExpired);
@@ -113,14 +118,18 @@ final class S3Calls {
     }
   }
 
-  /** Throws the failure unchanged if the request is to be retried. */
+  /**
+   * Runs one attempt. On failure, rethrows the original exception if the request should be retried,
+   * and otherwise wraps it in a {@link RequestFailedException}, which ends the retries.
+   */
   private <T> T attemptOrGiveUp(Attempt<T> attempt, ExecutionContext<T> execution)
       throws IOException, MinioException, RequestFailedException {
     try {
       return attempt.run();
     } catch (IOException | MinioException failure) {
       if (failure instanceof InterruptedIOException && Thread.currentThread().isInterrupted()) {
-        // The delay before the next attempt ends at once, and reports the interrupt.
+        // The thread was interrupted. Rethrow as if to retry: the backoff delay then ends
+        // immediately and reports the interrupt.
         throw failure;
       }
       if (!shouldRetry(execution.getAttemptCount() + 1, execution.getElapsedTime(), failure)) {

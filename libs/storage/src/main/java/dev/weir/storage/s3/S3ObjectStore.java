@@ -43,7 +43,10 @@ import okhttp3.Response;
 public final class S3ObjectStore implements ObjectStore {
   private static final int CONNECTIONS_MAX = 64;
 
-  /** Shorter than the idle timeout of servers (30 s for MinIO). */
+  /**
+   * How long an idle HTTP connection is retained. Shorter than the idle timeout of S3 servers (30 s
+   * for MinIO), so that connections that the server has closed are not reused.
+   */
   private static final int IDLE_SECONDS_MAX = 20;
 
   private static final int DELETE_BATCH = 1000;
@@ -237,8 +240,8 @@ public final class S3ObjectStore implements ObjectStore {
         .connectTimeout(config.connectTimeoutMillis(), TimeUnit.MILLISECONDS)
         .readTimeout(config.requestTimeoutMillis(), TimeUnit.MILLISECONDS)
         .writeTimeout(config.requestTimeoutMillis(), TimeUnit.MILLISECONDS)
-        // A put that is silently resent would fail its own precondition, so S3Calls does the
-        // retrying.
+        // Disable the HTTP client's own retries and leave them to S3Calls. A conditional put that
+        // is silently resent would fail because its first attempt had already succeeded.
         .retryOnConnectionFailure(false)
         .addInterceptor(S3ObjectStore::rejectProxyErrors)
         .build();

@@ -75,7 +75,8 @@ final class S3Upload extends ObjectStore.Upload {
         size += count;
       }
     } catch (IOException failure) {
-      // Later writes would leave a gap, so abort to keep close() from publishing the object.
+      // Abort the upload after a failed write, so that close() cannot publish an object with
+      // missing bytes.
       abortAfter(failure);
       throw failure;
     }
@@ -109,7 +110,8 @@ final class S3Upload extends ObjectStore.Upload {
     finish();
     Future<Part> sending = inFlight;
     if (sending != null) {
-      // The server may accept a part that arrives after the abort and retain it forever.
+      // Cancel the part that is being sent. If it arrived after the abort, the server might accept
+      // it and retain it forever.
       sending.cancel(true);
     }
     if (multipart != null) {

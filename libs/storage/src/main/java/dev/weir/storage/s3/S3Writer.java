@@ -167,8 +167,8 @@ final class S3Writer {
   }
 
   /**
-   * Builds the metadata from the write response. A separate HEAD could return the ETag of a
-   * concurrent write, which the caller would mistake for its own.
+   * Builds the object's metadata from the response to the write. A separate HEAD request could
+   * return the ETag of a concurrent write, which the caller would mistake for its own.
    */
   private static ObjectInfo written(S3Key key, long size, ObjectWriteResponse response) {
     Date date = response.headers().getDate("Date");

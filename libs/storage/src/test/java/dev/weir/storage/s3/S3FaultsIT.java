@@ -135,7 +135,8 @@ class S3FaultsIT {
     byte[] content = random(12 * 1024 * 1024);
     ObjectStore.Upload upload = store.create("k", PutCondition.NONE);
     upload.write(content);
-    // Parts use PUT; only the completion is a POST with the upload ID.
+    // Drop only the responses to the request that completes the multipart upload: it is the only
+    // POST with an upload ID, because parts use PUT.
     network.dropResponsesTo("POST /faults-" + buckets + "/k?uploadId=");
 
     upload.close();

@@ -66,7 +66,10 @@ public final class TestingS3Server implements AutoCloseable {
     return configOf("http://127.0.0.1:" + port(), bucket, prefix);
   }
 
-  /** Uses small parts and short waits to keep tests fast. */
+  /**
+   * Returns the configuration of a store in the bucket, with a small multipart part size and short
+   * waits to keep tests fast.
+   */
   static StorageConfig.S3 configOf(String endpoint, String bucket, String prefix) {
     return new StorageConfig.S3(
         endpoint,
