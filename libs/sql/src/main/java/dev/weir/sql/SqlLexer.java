@@ -27,12 +27,15 @@ public final class SqlLexer {
     this.position = offset;
   }
 
-  /** All tokens, without comments and {@link Kind#END}. */
+  /** Returns all tokens, excluding comments and the {@link Kind#END} token. */
   public static List<Token> tokenize(String sql) {
     return tokenize(sql, 0, Integer.MAX_VALUE);
   }
 
-  /** At most {@code limit} tokens from {@code offset} on, without comments and {@link Kind#END}. */
+  /**
+   * Returns at most {@code limit} tokens starting at {@code offset}, excluding comments and the
+   * {@link Kind#END} token.
+   */
   public static List<Token> tokenize(String sql, int offset, int limit) {
     SqlLexer lexer = new SqlLexer(sql, offset);
     List<Token> tokens = new ArrayList<>();
@@ -46,7 +49,10 @@ public final class SqlLexer {
     return tokens;
   }
 
-  /** All tokens including comments, without {@link Kind#END}. Only whitespace lies between them. */
+  /**
+   * Returns all tokens including comments, but excluding the {@link Kind#END} token. Only
+   * whitespace lies between the returned tokens.
+   */
   public static List<Token> tokenizeWithComments(String sql) {
     SqlLexer lexer = new SqlLexer(sql);
     List<Token> tokens = new ArrayList<>();
@@ -56,7 +62,10 @@ public final class SqlLexer {
     return tokens;
   }
 
-  /** The next token that is not a comment; {@link Kind#END} repeatedly at the end. */
+  /**
+   * Returns the next token that is not a comment. At the end of the input, every call returns an
+   * {@link Kind#END} token.
+   */
   public Token next() {
     Token token = read();
     while (token.kind() == Kind.COMMENT) {
@@ -169,7 +178,10 @@ public final class SqlLexer {
     return Kind.STRING;
   }
 
-  /** A number ends at the first letter that is not an exponent: {@code 1from} is two tokens. */
+  /**
+   * Scans a number. It ends at the first letter that is not part of an exponent, so {@code 1from}
+   * is two tokens.
+   */
   private Kind number() {
     skipDigits();
     while (peek(0) == '.') {
@@ -204,7 +216,10 @@ public final class SqlLexer {
     return c >= '0' && c <= '9';
   }
 
-  /** DuckDB allows every non-ASCII character in an unquoted identifier, except for its spaces. */
+  /**
+   * Returns whether a character can start an unquoted identifier. DuckDB allows every non-ASCII
+   * character except those that it treats as whitespace.
+   */
   private static boolean isWordStart(char c) {
     return (c >= 'a' && c <= 'z')
         || (c >= 'A' && c <= 'Z')

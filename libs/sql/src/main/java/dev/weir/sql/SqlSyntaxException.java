@@ -17,7 +17,7 @@ public final class SqlSyntaxException extends RuntimeException {
     this.length = length;
   }
 
-  /** The next step for the user, if there is a specific one. */
+  /** Returns a hint on how to fix the error, or null if there is none. */
   public @Nullable String hint() {
     return hint;
   }
@@ -27,7 +27,7 @@ public final class SqlSyntaxException extends RuntimeException {
     return offset;
   }
 
-  /** The number of UTF-16 units to mark. */
+  /** Returns the length of the malformed text, in UTF-16 units. */
   public int length() {
     return length;
   }

@@ -30,7 +30,10 @@ public final class SqlText {
     return names.stream().map(SqlText::name).collect(Collectors.joining(", "));
   }
 
-  /** An identifier for display: quoted unless it consists of lower-case letters, digits and _. */
+  /**
+   * Formats an identifier for display. It is quoted unless it consists only of lower-case letters,
+   * digits and underscores.
+   */
   public static String readable(String name) {
     return PLAIN_NAME.matcher(name).matches() ? name : name(name);
   }
@@ -47,7 +50,10 @@ public final class SqlText {
     return table(namespace.split("\\."), name);
   }
 
-  /** The object of a grant: a level is quoted if it is {@code *} or contains a dot or a quote. */
+  /**
+   * Formats the dotted name of the namespace or table that a grant applies to. A part of the name
+   * is quoted only if it is {@code *} or contains a dot or a double quote.
+   */
   public static String grantObject(List<String> levels) {
     return levels.stream()
         .map(

@@ -28,8 +28,9 @@ public record SqlType(String name, String kind, List<Integer> numbers, List<Memb
   }
 
   /**
-   * Parses a type name that DuckDB printed. Never fails, because extensions and new releases add
-   * types: unknown arguments are skipped, and an unparsable name becomes its own kind.
+   * Parses a type name that DuckDB printed. Never fails, because DuckDB extensions and releases may
+   * add types. Unknown arguments are skipped, and a name that cannot be parsed is used whole as the
+   * {@code kind}.
    */
   public static SqlType parseLenient(String name) {
     try {
@@ -57,7 +58,7 @@ public record SqlType(String name, String kind, List<Integer> numbers, List<Memb
     return new TypeParser(sql, offset, false).readDeclaration();
   }
 
-  /** The type of a member. */
+  /** Returns the type of the field or element at {@code index} of this nested type. */
   public SqlType member(int index) {
     return members.get(index).type();
   }

@@ -24,7 +24,10 @@ public record Token(Kind kind, String source, int start, int end) {
     /** A single character of punctuation or of an operator. */
     SYMBOL,
     COMMENT,
-    /** An unclosed string, quoted identifier or block comment; it extends to the end. */
+    /**
+     * An unclosed string, quoted identifier or block comment. The token extends to the end of the
+     * SQL text.
+     */
     UNTERMINATED,
     END
   }
@@ -68,12 +71,15 @@ public record Token(Kind kind, String source, int start, int end) {
     return kind == Kind.SYMBOL && source.charAt(start) == symbol;
   }
 
-  /** Whether this can be an identifier. */
+  /** Returns whether this token can be an identifier. */
   public boolean isName() {
     return kind == Kind.WORD || kind == Kind.QUOTED_NAME;
   }
 
-  /** The number of UTF-16 units to mark in an error; at least 1, also for {@link Kind#END}. */
+  /**
+   * Returns the length to highlight in an error message, in UTF-16 units. It is at least 1, even
+   * for the empty {@link Kind#END} token.
+   */
   public int length() {
     return Math.max(1, end - start);
   }
@@ -100,7 +106,7 @@ public record Token(Kind kind, String source, int start, int end) {
     return this;
   }
 
-  /** The error of a parser that finds this token instead of {@code expected}. */
+  /** Creates the syntax error for finding this token where {@code expected} was required. */
   public SqlSyntaxException unexpected(String expected) {
     String found =
         kind == Kind.END ? "found the end of the statement" : "found " + shortened(text());

@@ -8,10 +8,16 @@ import java.util.Locale;
 
 /** A recursive descent parser for type names; see {@link SqlType}. Not thread-safe. */
 final class TypeParser {
-  /** Bounds the recursion for user input. DuckDB bounds the types that it prints. */
+  /**
+   * Maximum nesting depth of a type that a user wrote, which bounds the parser's recursion. Types
+   * printed by DuckDB are already bounded by DuckDB.
+   */
   private static final int DEPTH_MAX = 32;
 
-  /** Also counts list dimensions, each of which stores a copy of its element's name. */
+  /**
+   * Maximum nesting depth including list dimensions ({@code T[][]}). It bounds memory use, because
+   * each dimension stores a copy of its element type's name.
+   */
   private static final int HEIGHT_MAX = 64;
 
   private final String sql;

@@ -173,10 +173,12 @@ final class FlightParameters {
   }
 
   /**
-   * Returns the field to advertise for a parameter. The JDBC driver writes values into the vector
-   * without conversion: milliseconds into a time of any unit, the low 32 bits of a long into an
-   * INTEGER, and a decimal only if its scale matches exactly. The advertised type therefore
-   * accommodates all of these, and DuckDB casts the value to the parameter's real type.
+   * Returns the Arrow field to advertise for a parameter, with a type that the JDBC driver fills
+   * correctly. DuckDB then casts the value to the parameter's real type.
+   *
+   * <p>The real type is not advertised because the driver does not convert values. It writes
+   * milliseconds into a time of any unit, writes only the low 32 bits of a long into an INTEGER,
+   * and accepts a decimal only if its scale matches exactly.
    */
   private static Field bindable(Field field) {
     ArrowType type =
@@ -195,8 +197,9 @@ final class FlightParameters {
   }
 
   /**
-   * HUGEINT counts as exact: such a parameter is typically compared with a sum and rarely has more
-   * than 15 digits.
+   * Returns whether a decimal parameter can be passed as a DOUBLE without losing digits. HUGEINT is
+   * assumed to qualify: such a parameter is typically compared with a sum and rarely has more than
+   * 15 digits.
    */
   private static boolean isExactAsDouble(Field field, ArrowType.Decimal decimal) {
     return decimal.getPrecision() <= DOUBLE_DIGITS

@@ -123,7 +123,7 @@ public final class FlightSqlServer implements AutoCloseable {
       boolean ended = calls.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
       ended &= streams.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS);
       if (!ended) {
-        LOG.warn("flight.close timed out waiting for active calls");
+        LOG.warn("timed out waiting for active calls while stopping the Flight SQL server");
       }
       awaitBuffers();
     } catch (InterruptedException interrupted) {
@@ -134,8 +134,8 @@ public final class FlightSqlServer implements AutoCloseable {
   }
 
   /**
-   * Waits until all buffers are released. gRPC reports termination once its connections are closed,
-   * and only then releases unsent messages, on its own threads.
+   * Waits until all Arrow buffers are released. gRPC releases the buffers of unsent messages
+   * asynchronously, after it has reported termination.
    */
   private void awaitBuffers() throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS);

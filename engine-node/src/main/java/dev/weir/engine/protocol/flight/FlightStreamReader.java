@@ -45,8 +45,8 @@ final class FlightStreamReader extends ArrowReader {
   }
 
   /**
-   * Rethrows the stream's original exception, if any. Consumers of the reader preserve only its
-   * message.
+   * Rethrows the exception that the Flight stream failed with, if any. Needed because code that
+   * consumes this reader keeps only the exception's message.
    */
   void rethrow() {
     if (failure != null) {

@@ -7,8 +7,9 @@ import java.time.Duration;
 
 /**
  * Remembers callers that requested a statement's FlightInfo but never fetched the result from this
- * server, because they only wanted the schema or because a load balancer routed the fetch
- * elsewhere. Eager execution is disabled for these callers for a minute. Bounded. Thread-safe.
+ * server. They may have wanted only the schema, or a load balancer may have routed the fetch
+ * elsewhere. For the next minute, their queries start only when the result is fetched, rather than
+ * in advance. Bounded. Thread-safe.
  */
 final class NonFetchingClients {
   private static final Duration EXPIRY = Duration.ofMinutes(1);

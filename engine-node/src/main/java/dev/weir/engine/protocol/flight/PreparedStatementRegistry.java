@@ -109,7 +109,8 @@ final class PreparedStatementRegistry {
     }
 
     /**
-     * Returns a ticket for the cluster that is selected at execution time, not at preparation time.
+     * Returns a Flight ticket that runs this statement on {@code cluster}. The cluster is a
+     * parameter because the client may have selected another one since preparing the statement.
      */
     StatementTicket ticket(String cluster) {
       return StatementTicket.of(sql, session.withCluster(cluster), bound.parameters());

@@ -24,7 +24,7 @@ final class RunningStatements {
   }
 
   /**
-   * Registers a run.
+   * Registers an execution of the ticket's statement.
    *
    * @throws WeirException QUEUE_FULL if the stream limit is reached
    */
@@ -39,9 +39,9 @@ final class RunningStatements {
   }
 
   /**
-   * Registers a run before its client has fetched it. Returns null if half of the capacity is in
-   * use, the rest being reserved for actual fetches, or if the principal recently failed to fetch a
-   * result.
+   * Registers an execution that starts before its client fetches the result. Returns null if the
+   * caller recently left a result unfetched. Also returns null if half of the stream limit is in
+   * use, because the other half is reserved for clients that are already fetching.
    */
   @Nullable Run beginEager(StatementTicket ticket, Caller caller) {
     return runs.size() >= max / 2 || nonFetching.contains(caller) ? null : add(ticket, caller);
@@ -54,8 +54,8 @@ final class RunningStatements {
   }
 
   /**
-   * Attaches a sink to the caller's existing run of exactly this ticket. Returns whether a run
-   * accepted the sink.
+   * Attaches a sink to the execution that the caller has already started with an identical ticket.
+   * Returns whether such an execution accepted the sink.
    */
   boolean attach(StatementTicket ticket, Caller caller, Function<Run, StreamSink> sink) {
     return runs.stream()
@@ -63,7 +63,10 @@ final class RunningStatements {
         .anyMatch(run -> run.sink.sendTo(sink.apply(run)));
   }
 
-  /** Cancels the runs of a ticket that the caller may cancel. Returns whether there were any. */
+  /**
+   * Cancels the executions of a ticket, skipping those that the caller is not allowed to cancel.
+   * Returns whether any were cancelled.
+   */
   boolean cancel(String id, Caller caller) {
     List<Run> found =
         runs.stream()
@@ -101,7 +104,8 @@ final class RunningStatements {
     }
 
     /**
-     * Records the run's query, and cancels it if the run was cancelled before the query started.
+     * Records the handle of the started query. Cancels the query immediately if a cancellation
+     * arrived before it started.
      */
     synchronized void started(QueryHandle handle) {
       query = handle;
@@ -125,7 +129,7 @@ final class RunningStatements {
       return belongsTo(other) || (other.admin() && caller.tenant().equals(other.tenant()));
     }
 
-    /** Cancels the run because no client will fetch it. */
+    /** Cancels this execution because no client will fetch its result. */
     void abandon() {
       sink.abandon();
       cancel();

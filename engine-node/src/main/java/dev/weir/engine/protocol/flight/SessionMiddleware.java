@@ -13,10 +13,11 @@ import org.apache.arrow.flight.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of a client: its default schema, statement timeout and cluster. The client stores the
- * session, in cookies or in the headers {@code schema}, {@code statement_timeout} and {@code
- * cluster} (which the JDBC driver derives from the URL's properties), so that any gateway can serve
- * it and the server holds no state. A cookie overrides the header.
+ * The session of a client: its default schema, statement timeout and cluster. The server holds no
+ * session state, so any gateway can serve the client. The client sends the settings with each call,
+ * in cookies or in the headers {@code schema}, {@code statement_timeout} and {@code cluster}. The
+ * JDBC driver sets these headers from the URL's properties. A cookie overrides the corresponding
+ * header.
  */
 final class SessionMiddleware implements FlightServerMiddleware {
   static final Key<SessionMiddleware> KEY = Key.of("weir-session");
@@ -27,12 +28,15 @@ final class SessionMiddleware implements FlightServerMiddleware {
   private static final String CLUSTER_HEADER = "cluster";
 
   /**
-   * Sent to every client, so that its presence in later requests shows that the client stores
-   * cookies.
+   * The cookie that stores the selected cluster. It is sent to every client, so its presence in
+   * later requests shows that the client supports cookies.
    */
   private static final String CLUSTER_COOKIE = "weir_cluster";
 
-  /** Precedes the encoded name, which may be empty: some clients drop a cookie without a value. */
+  /**
+   * Prefix of the cluster cookie's value. It keeps the value non-empty when no cluster is selected,
+   * because some clients drop cookies with an empty value.
+   */
   private static final String CLUSTER_PREFIX = "c";
 
   private final @Nullable String timeout;

@@ -330,7 +330,7 @@ final class SqlProducer implements FlightSqlProducer {
     catalog.primaryKeys(command, caller(context)).send(listener, allocator);
   }
 
-  // Foreign keys: not supported, so the results are empty
+  // Foreign keys are not supported, so these calls return empty results.
 
   @Override
   public FlightInfo getFlightInfoExportedKeys(
@@ -441,7 +441,8 @@ final class SqlProducer implements FlightSqlProducer {
         if (text == null || text.isEmpty()) {
           session.setCluster("");
         } else {
-          // Fails the whole call: an ErrorValue could not list the existing clusters.
+          // An unknown cluster fails the whole call, because Flight's per-option error (ErrorValue)
+          // has no message in which to list the valid clusters.
           statements.useCluster(caller(context), text, session);
         }
         yield null;

@@ -32,10 +32,11 @@ import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the Flight SQL calls for statements and prepared statements. Updates execute during
- * GetFlightInfo. Queries also start then, and their rows wait briefly for the client, which
- * overlaps execution with describing the query and with the round trip to DoGet. A ticket that is
- * fetched late, repeatedly or from another server reruns its query.
+ * Handles the Flight SQL calls for statements and prepared statements.
+ *
+ * <p>Updates execute during GetFlightInfo. Queries also start during GetFlightInfo, so that they
+ * run while the client makes its DoGet call; their rows are held briefly until that call arrives. A
+ * query runs again if its ticket is fetched late, repeatedly or from another server.
  */
 final class StatementCalls {
   private final FlightConfig config;
@@ -74,7 +75,10 @@ final class StatementCalls {
             config.preparedMaxPerPrincipal(), config.preparedIdleMillis());
   }
 
-  /** Returns a statement's schema and ticket. An update is executed immediately instead. */
+  /**
+   * Returns the FlightInfo of a query, with its result schema and ticket. If the statement is an
+   * update, executes it immediately instead.
+   */
   FlightInfo info(
       Caller caller, String sql, SessionMiddleware client, FlightDescriptor descriptor) {
     ClientSession session = client.session();
@@ -293,7 +297,7 @@ final class StatementCalls {
     }
   }
 
-  /** Cancels the run of every ticket of {@code info}. */
+  /** Cancels the running statements of all tickets in {@code info}. */
   boolean cancel(Caller caller, FlightInfo info) {
     boolean cancelled = false;
     for (FlightEndpoint endpoint : info.getEndpoints()) {
@@ -306,7 +310,8 @@ final class StatementCalls {
   private void run(RunningStatements.Run run) {
     StatementTicket ticket = run.ticket();
     DeferredSink sink = run.sink();
-    // The run must stay registered until its outcome has been reported to the client.
+    // Closing the run unregisters it, which must not happen before its outcome has been reported to
+    // the client.
     try (run) {
       try {
         List<@Nullable Object> parameters = FlightParameters.unpack(ticket.parameters(), allocator);
@@ -327,8 +332,8 @@ final class StatementCalls {
 
   /**
    * Returns the FlightInfo for an update that was sent as a query, as ADBC's cursor does for every
-   * statement. It has no endpoints because the update has already run. Deferring the update to the
-   * fetch would lose it, since such clients never fetch.
+   * statement. The FlightInfo has no endpoints, because the update has already run. The update
+   * cannot wait for a fetch, since such clients never fetch.
    */
   private static FlightInfo updateInfo(long rows, FlightDescriptor descriptor) {
     return new FlightInfo(new Schema(List.of()), descriptor, List.of(), -1, rows);

@@ -119,7 +119,8 @@ final class StreamSink implements BatchSink, AutoCloseable {
       into.load(buffers);
     }
     listener.putNext();
-    // Safe to clear: the message retains the buffers until it is written.
+    // Clearing the vectors is safe, because the outgoing message retains their buffers until it is
+    // written.
     to.clear();
   }
 

@@ -20,7 +20,10 @@ import java.util.function.IntSupplier;
 
 /** The gateway's gRPC server for components in other processes. Listens until closed. */
 public final class GatewayRpcServer implements AutoCloseable {
-  /** Larger than any statement size limit, so that those limits apply first. */
+  /**
+   * Maximum size of an incoming gRPC message. It exceeds the statement size limit, so that an
+   * oversized statement gets that limit's error rather than a gRPC error.
+   */
   private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
   private static final long STOP_SECONDS = 5;

@@ -261,8 +261,8 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
   }
 
   /**
-   * Handles a call that starts a query, unless the gateway is draining. Counts as activity, because
-   * the client will request the rows next.
+   * Handles a call that starts a query, or rejects it if the gateway is draining. The call also
+   * postpones shutdown, because the client will request the rows next.
    */
   private <A> void accept(StreamObserver<A> client, Supplier<A> work) {
     if (draining) {

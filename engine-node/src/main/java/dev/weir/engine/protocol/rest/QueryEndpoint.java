@@ -50,7 +50,10 @@ public class QueryEndpoint {
   private static final int LISTED_MAX = 1_000;
   private static final int PAGE_ROWS_MAX = 100_000;
 
-  /** Below the response timeout of typical proxies. */
+  /**
+   * The longest time that a status request may wait for a query to finish. It stays below the
+   * response timeout of typical proxies.
+   */
   private static final int WAIT_SECONDS_MAX = 30;
 
   private final QueryGateway gateway;
@@ -163,11 +166,11 @@ public class QueryEndpoint {
       operationId = "readRows",
       summary = "Returns result rows; the page is empty and incomplete while the query runs",
       description =
-          "In JSON, integers beyond 2^53, decimals, NaN, Infinity and -Infinity are "
-              + "strings; dates and timestamps are ISO 8601; blobs are base64; lists, structs"
-              + " and maps are nested JSON. With 'Accept: "
-              + "application/vnd.apache.arrow.stream', the response is the whole result, and "
-              + "offset and limit are ignored.")
+          "In JSON, these values are encoded as strings: all decimals, integers larger "
+              + "in magnitude than 2^53, NaN, Infinity and -Infinity. Dates and timestamps "
+              + "are ISO 8601; blobs are base64; lists, structs and maps are nested JSON. "
+              + "With 'Accept: application/vnd.apache.arrow.stream', the response is the "
+              + "whole result, and offset and limit are ignored.")
   @APIResponse(
       responseCode = "200",
       description = "The rows, or the whole result as an Arrow IPC stream",
@@ -195,8 +198,8 @@ public class QueryEndpoint {
   }
 
   /**
-   * Returns whether the client explicitly accepts Arrow. A client that accepts any type expects
-   * JSON.
+   * Returns whether the Accept header names the Arrow media type. A wildcard does not count,
+   * because such clients expect JSON.
    */
   private static boolean wantsArrow(ContainerRequestContext request) {
     return request.getAcceptableMediaTypes().stream()

@@ -18,11 +18,12 @@ import org.jspecify.annotations.Nullable;
 /** Converts REST request bodies to gateway requests. */
 final class QueryRequests {
   /**
-   * Origins that a REST caller may claim. The other origins are set only by Weir's own components.
+   * The values that a REST caller may set in the {@code origin} field. Other origins are reserved
+   * for Weir's own components.
    */
   private static final Set<String> ORIGINS = Set.of("CONSOLE", "CLI", "REST");
 
-  /** Half of a cluster's default queue limit. */
+  /** Maximum number of queries in one prefetch request: half of a cluster's default queue limit. */
   private static final int WARMED_MAX = 100;
 
   private QueryRequests() {}
@@ -68,7 +69,7 @@ final class QueryRequests {
     return queries.stream().map(sql -> new DescribeStatement(sql, body.namespace())).toList();
   }
 
-  /** Rejects statements other than queries, whose data cannot be prefetched. */
+  /** Throws unless the statement is a query, because data can be prefetched only for queries. */
   static void requireQuery(StatementDescription statement) {
     if (!statement.kind().equals("SELECT")) {
       throw new WeirException(

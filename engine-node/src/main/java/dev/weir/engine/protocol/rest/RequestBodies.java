@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestBodies {
   /**
-   * Large enough that a 10 MB statement gets through and is rejected by the statement size limit.
+   * Maximum size of a request body. It is large enough that a 10 MB statement gets the more
+   * specific error of the statement size limit.
    */
   private static final int BYTES_MAX = 32 << 20;
 

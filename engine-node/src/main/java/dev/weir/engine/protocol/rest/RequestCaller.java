@@ -7,7 +7,10 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 
 /** Reads the caller that the authentication filter stored in the request. */
 final class RequestCaller {
-  /** The request property shared by all of Weir's REST endpoints. */
+  /**
+   * The name of the request property that holds the authenticated caller. All of Weir's REST
+   * endpoints use the same name.
+   */
   private static final String PROPERTY = "weir.caller";
 
   private RequestCaller() {}

@@ -32,7 +32,8 @@ final class ResultPages {
     DeferredPrefixStream page =
         new DeferredPrefixStream(head.getBytes(StandardCharsets.UTF_8), out);
     if (status.state().isFinal()) {
-      // For a failed query this throws its error before any of the page is written.
+      // If the query has failed, this call throws the query's error before any part of the response
+      // is written.
       query.writeJsonRows(offset, limit, page);
     } else {
       page.write("[]".getBytes(StandardCharsets.UTF_8));

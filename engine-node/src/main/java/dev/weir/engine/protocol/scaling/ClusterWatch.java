@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
  * has a cost that is independent of the query rate. Thread-safe.
  */
 public final class ClusterWatch {
-  /** Short compared with the startup time of a pod; 20 polls per second are negligible. */
+  /**
+   * The interval at which cluster load is polled. It is short compared with a pod's startup time,
+   * and 20 polls per second cost almost nothing.
+   */
   private static final long POLL_MILLIS = 50;
 
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -33,14 +36,14 @@ public final class ClusterWatch {
     this.clusters = clusters;
   }
 
-  /** Returns the current load of each cluster that has been requested. */
+  /** Returns the current load of each cluster that the gateway has looked up since it started. */
   List<ClusterLoad> currentLoads() {
     return clusters.get().stream().map(ClusterLoad::of).toList();
   }
 
   /**
-   * Returns the gateway's uptime, which is also the idle time of clusters that were never
-   * requested.
+   * Returns the gateway's uptime, which is also the idle time of clusters that have received no
+   * queries.
    */
   Duration uptime() {
     return Duration.ofNanos(System.nanoTime() - startedNanos);

@@ -13,7 +13,10 @@ import java.util.concurrent.Semaphore;
 
 /** Streams the demand on each cluster to the operator. Thread-safe. */
 public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase {
-  /** Only the leading operator subscribes, but the stream of a failed operator may linger. */
+  /**
+   * Maximum number of concurrent subscribers. Only the leading operator replica subscribes, but
+   * streams of failed replicas may stay open for a while.
+   */
   private static final int WATCHERS_MAX = 16;
 
   private final ClusterWatch watch;

@@ -33,7 +33,8 @@ final class PeerGateways implements AutoCloseable {
   private static final long TIMEOUT_MILLIS = 1_000;
 
   /**
-   * Bounds the cache, because KEDA's requests are unauthenticated and may contain any cluster name.
+   * Maximum number of clusters whose demand is cached. The limit is needed because KEDA's requests
+   * are unauthenticated and may contain any cluster name.
    */
   private static final int CLUSTERS_MAX = 1_000;
 

@@ -27,7 +27,7 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
   private static final int TARGET_DEFAULT = 4;
   private static final int TARGET_MAX = 1_000;
 
-  /** Each KEDA operator opens one stream per ScaledObject. */
+  /** Maximum number of open streams. Each KEDA operator opens one stream per ScaledObject. */
   private static final int STREAMS_MAX = 1_000;
 
   private final ClusterWatch watch;
@@ -161,7 +161,10 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
     return "weir-queries-" + trigger.get(CLUSTER);
   }
 
-  /** Parses the target, returning the default if it is absent and 0 if it is not a number. */
+  /**
+   * Parses {@code targetConcurrentQueries}. Returns the default if it is absent, and 0 if it is not
+   * a number.
+   */
   private static int target(@Nullable String given) {
     if (given == null) {
       return TARGET_DEFAULT;
