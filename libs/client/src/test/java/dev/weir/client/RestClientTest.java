@@ -25,7 +25,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The contract of both transports, against an HTTP server on loopback. */
+/**
+ * Runs the same tests with both HTTP transports of {@link RestClient}, against a local HTTP server.
+ */
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
 class RestClientTest {

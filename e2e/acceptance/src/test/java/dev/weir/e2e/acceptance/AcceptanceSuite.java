@@ -54,7 +54,10 @@ abstract class AcceptanceSuite {
   private static final String BY_CITY =
       "SELECT city, sum(amount) FROM orders GROUP BY 1 ORDER BY 1";
 
-  /** Order {@code i} has the amount {@code i} and the city {@code i % 3}. */
+  /**
+   * The expected sum of order amounts per city. In the test data, order number {@code i} has the
+   * amount {@code i} and city number {@code i % 3}.
+   */
   private static final String BY_CITY_ROWS =
       "[[\"Lisbon\",15150],[\"Oslo\",14950],[\"Zürich\",15050]]";
 
@@ -73,7 +76,7 @@ abstract class AcceptanceSuite {
   private String adminToken;
   private String analystToken;
 
-  /** Starts the target, with its files in {@code folder}. */
+  /** Starts the Weir installation under test, with its files in {@code folder}. */
   abstract AcceptanceTarget start(Path folder) throws IOException;
 
   @BeforeAll
@@ -120,7 +123,8 @@ abstract class AcceptanceSuite {
                   .asText())
           .isEqualTo("300");
     }
-    // Apply now, so that the notebook's first scheduled run overlaps with the next steps.
+    // Apply the dashboard, report and notebook early, so that the wait for the notebook's first
+    // scheduled run overlaps with the next steps.
     target.apply(resource("content.yaml"));
   }
 

@@ -44,7 +44,9 @@ final class BackgroundWrites implements AutoCloseable {
     }
   }
 
-  /** Waits for an acknowledged job, which must succeed despite any injected faults. */
+  /**
+   * Waits for a job that the server has accepted. The job must succeed despite any injected faults.
+   */
   private void follow(String path) {
     try {
       AtomicReference<JsonNode> job = new AtomicReference<>();

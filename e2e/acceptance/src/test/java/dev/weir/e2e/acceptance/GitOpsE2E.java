@@ -54,11 +54,13 @@ class GitOpsE2E {
   private static final String WAREHOUSE = "warehouse";
   private static final String DASHBOARDS = "dashboards";
 
-  /** Overrides the example's intervals with shorter ones. */
+  /**
+   * Overrides for the example's Flux Kustomizations that shorten their reconciliation intervals.
+   */
   private static final Map<String, Object> QUICK =
       Map.of("interval", "5s", "retryInterval", "2s", "targetNamespace", NAMESPACE);
 
-  /** The same overrides, plus the shortest health check timeout that Flux supports. */
+  /** The overrides of {@link #QUICK}, plus the shortest health check timeout that Flux supports. */
   private static final Map<String, Object> QUICKER =
       Stream.concat(QUICK.entrySet().stream(), Stream.of(Map.entry("timeout", "30s")))
           .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -170,8 +172,8 @@ class GitOpsE2E {
     Eventually.holds(
         () -> {
           Dashboard stored = find(Dashboard.class, "amounts");
-          // One generation for the manual edit and one for Flux's revert, which may already have
-          // happened.
+          // The generation increases twice: once for the manual edit and once when Flux reverts it.
+          // The revert may already have happened.
           assertThat(stored.getMetadata().getGeneration()).isGreaterThanOrEqualTo(before + 2);
           assertThat(stored.getSpec().title()).isEqualTo("amounts");
           assertThat(isReady(stored)).isTrue();
@@ -205,7 +207,8 @@ class GitOpsE2E {
 
     Eventually.holds(
         () -> {
-          // One generation for the manual edit and one for the operator's revert.
+          // The generation increases twice: once for the manual edit and once when the operator
+          // reverts it.
           assertThat(gateway().getMetadata().getGeneration())
               .isGreaterThanOrEqualTo(before.getMetadata().getGeneration() + 2);
           assertThat(gateway().getSpec().getReplicas()).isEqualTo(before.getSpec().getReplicas());

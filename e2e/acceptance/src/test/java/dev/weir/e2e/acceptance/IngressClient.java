@@ -30,8 +30,8 @@ record IngressClient(String host, int httpPort, int httpsPort, SSLContext tls) {
   private static final int TIMEOUT_MILLIS = 60_000;
 
   /**
-   * A key exchange group that all servers support. By default the JDK generates two key shares per
-   * connection.
+   * A TLS key exchange group that all servers support. Offering only one saves CPU time: by default
+   * the JDK generates two key shares per connection.
    */
   private static final String[] GROUP = {"x25519"};
 

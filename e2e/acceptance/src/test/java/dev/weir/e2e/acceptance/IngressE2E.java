@@ -49,8 +49,8 @@ class IngressE2E {
   /** Longer than the default response timeout of proxies, which is 15 s for Envoy. */
   private static final Duration LONG_REQUEST = Duration.ofSeconds(18);
 
-  // Low because two cores must handle this load while starting pods, and each call opens a TLS
-  // connection.
+  // The rate is low because two cores must handle this load while starting pods, and each request
+  // opens a TLS connection.
   private static final int REQUESTS_PER_SECOND = 10;
   private static final int QUERIES_PER_SECOND = 2;
 
@@ -230,7 +230,8 @@ class IngressE2E {
   }
 
   /**
-   * Each component has one pod, which overlaps with its replacement and then shuts down gracefully.
+   * No request may fail although each component has only one pod: the old pod runs until its
+   * replacement is ready, and then shuts down gracefully.
    */
   @Test
   @Order(80)

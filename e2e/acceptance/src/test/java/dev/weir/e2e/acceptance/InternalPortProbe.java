@@ -38,8 +38,8 @@ final class InternalPortProbe implements AutoCloseable {
   }
 
   /**
-   * Makes a call without the internal token and returns its status: UNAVAILABLE if the connection
-   * is rejected, otherwise the server's response.
+   * Makes a gRPC call without the internal token and returns its status code. The code is
+   * UNAVAILABLE if the server rejects the connection.
    */
   Status.Code call(ChannelCredentials credentials, String name) {
     ManagedChannel channel =

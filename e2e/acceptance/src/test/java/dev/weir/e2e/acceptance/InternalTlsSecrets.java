@@ -70,8 +70,9 @@ final class InternalTlsSecrets {
   }
 
   /**
-   * Waits until every pod has mounted the current content of its Secret. The kubelet syncs once a
-   * minute or when the pod changes, so this method modifies the pods.
+   * Waits until every pod has mounted the current content of its Secret. The kubelet refreshes
+   * mounted Secrets only once a minute or when a pod changes, so this method modifies the pods to
+   * trigger a refresh.
    */
   void awaitInPods() throws Exception {
     for (String component : PODS) {

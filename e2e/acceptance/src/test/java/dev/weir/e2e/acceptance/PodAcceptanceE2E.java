@@ -94,7 +94,8 @@ class PodAcceptanceE2E extends AcceptanceSuite {
 
     pods.stack().assertNothingIsLost(inserts);
     assertThat(jobs.failures()).isEmpty();
-    // A submission whose response was lost may have been accepted too.
+    // The server may also have accepted jobs whose submission response was lost, so there can be
+    // more runs than acknowledged jobs.
     assertThat(admin.sql("SELECT runs FROM counted").at("/0/0").asLong())
         .isEqualTo(succeededJobs("UPDATE counted"))
         .isGreaterThanOrEqualTo(jobs.succeeded());

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * A target of real pods, managed with kubectl and the release archive's plugin, and accessed
- * through Services.
+ * A Weir installation on real pods for the acceptance suite. It is managed with kubectl and the
+ * release archive's kubectl plugin, and accessed through Services.
  */
 final class PodTarget implements AcceptanceTarget {
   static final String NAMESPACE = "default";
@@ -150,7 +150,10 @@ final class PodTarget implements AcceptanceTarget {
     return PodDiagnostics.of(cluster.client(), NAMESPACE);
   }
 
-  /** Deletes the content resources first, because their finalizers need the Warehouse. */
+  /**
+   * Deletes content resources such as Tables and Dashboards before the Warehouse, because their
+   * finalizers need the Warehouse.
+   */
   @Override
   public void close() {
     for (Path file : List.copyOf(applied).reversed()) {

@@ -16,7 +16,8 @@ final class ReadmeCommands {
       Pattern.compile("```sh kubernetes\n(.*?)```", Pattern.DOTALL);
 
   /**
-   * Generous because other tests share the CPUs, and images in the quick run have no startup cache.
+   * The timeout per command. Generous because other tests share the CPUs, and the images built for
+   * the quick test run have no JVM startup cache.
    */
   private static final int MINUTES_MAX = 10;
 

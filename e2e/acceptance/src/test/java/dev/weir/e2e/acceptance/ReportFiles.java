@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The acceptance step that checks that report files are complete, use the schedule's time zone and
- * support any text.
+ * The acceptance step that checks report files: they must be complete, use the schedule's time zone
+ * and preserve arbitrary text values.
  */
 final class ReportFiles {
   private static final String PATH = "/api/v1/reports/files";

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * The acceptance step that checks that access to stored output follows the user's current
- * permissions and identity.
+ * The acceptance step that checks that a user can no longer read stored output, such as an export,
+ * after their permissions or identity have changed.
  */
 final class RevokedAccess {
   private RevokedAccess() {}

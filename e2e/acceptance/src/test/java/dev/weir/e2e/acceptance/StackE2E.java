@@ -119,7 +119,8 @@ class StackE2E {
   }
 
   /**
-   * The request passes from the API server through the operator and the web server to the gateway.
+   * The dry run is validated end to end: the API server calls the operator's admission webhook,
+   * which calls the web server, which calls the gateway.
    */
   @Test
   @Order(15)
@@ -340,8 +341,8 @@ class StackE2E {
   }
 
   /**
-   * Performs the operator's certificate rotation as fast as possible. Nodes powered off in later
-   * tests must restart with the new certificates.
+   * Rotates the certificates as the operator does, but without its waiting periods. Later tests
+   * also depend on this: the nodes that they power off must restart with the new certificates.
    */
   @Test
   @Order(55)
@@ -377,7 +378,10 @@ class StackE2E {
     assertThat(stack.pods()).isEqualTo(pods);
   }
 
-  /** New connections fail for a while, until all components trust the new CA. */
+  /**
+   * After the Secrets are deleted, new connections are expected to fail until all components trust
+   * the new CA.
+   */
   @Test
   @Order(57)
   void shouldDistrustOldCertificatesWhenAllSecretsAreDeletedAtOnce() throws Exception {

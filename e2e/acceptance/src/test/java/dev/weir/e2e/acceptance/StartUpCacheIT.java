@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The first start creates the JVM startup cache in the background at the lowest priority. That
- * needs an idle CPU, so this test is in the module that runs last.
+ * Tests the JVM startup cache, which the first start creates in the background at the lowest
+ * priority. Creating it needs an idle CPU, so this test is in the module that runs last.
  */
 @Tag("long")
 class StartUpCacheIT {

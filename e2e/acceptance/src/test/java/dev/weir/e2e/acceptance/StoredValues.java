@@ -9,8 +9,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The acceptance step that checks that writes store the values that were sent, or report the
- * difference.
+ * The acceptance step that checks that a write either stores exactly the values that were sent, or
+ * reports that it could not.
  */
 final class StoredValues {
   private static final int CLIENTS = 6;

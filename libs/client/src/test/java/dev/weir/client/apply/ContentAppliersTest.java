@@ -303,7 +303,7 @@ class ContentAppliersTest {
     assertThat(table.getStatus().conditions())
         .anyMatch(ready -> ready.message().endsWith("rounded (49 more in status.warnings)"));
 
-    // When the table is created again, then they are gone
+    // When the table is recreated, then the warnings of the earlier load are gone
     server.set(FLIGHTS, catalog(0, ""));
     assertThat(((TableStatus) appliers.apply(table, LATER).status()).warnings()).isEmpty();
   }

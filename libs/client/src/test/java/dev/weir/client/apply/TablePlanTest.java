@@ -87,7 +87,7 @@ class TablePlanTest {
 
   @Test
   void shouldMarkTheTableAndItsDescriptionsAsManaged() throws JsonProcessingException {
-    // Given a Warehouse that supports the managed property, unlike older ones
+    // Given a warehouse that is recent enough to support the weir.managed table property
     String stored =
         STORED
             .replace("\"kind\"", "\"docManaged\":false,\"kind\"")
@@ -100,7 +100,8 @@ class TablePlanTest {
     assertThat(plan.statements())
         .containsExactly("ALTER TABLE \"we\"\"b\".\"Views\" SET ('weir.managed' = 'resource,0,2')");
 
-    // And the property is set only once, and cleared when the resource is deleted
+    // And the weir.managed property is set only once, and is cleared when the Table resource is
+    // deleted
     JsonNode marked =
         json(
             stored.replace(
