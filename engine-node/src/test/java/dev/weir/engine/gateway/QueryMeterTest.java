@@ -42,19 +42,19 @@ class QueryMeterTest {
         PlanTotals.of(
             new StatementPlan(new Resolution(Map.of(), Pin.NOW), Map.of(T, table), Map.of())));
 
-    // Then, while progress is unknown
+    // Then check the estimate of rows read while progress is unknown
     meter.watch(() -> -1);
     assertThat(meter.stats().rowsRead()).isZero();
     assertThat(meter.stats().percent()).isEqualTo(-1);
 
-    // And while the query runs
+    // And check the estimate when the query is 25% complete
     meter.watch(() -> 25);
     assertThat(meter.stats().rowsRead()).isEqualTo(250);
     assertThat(meter.stats().rowsTotal()).isEqualTo(5_000);
     meter.watch(() -> 101);
     assertThat(meter.stats().rowsRead()).isEqualTo(1_000);
 
-    // And after the query has finished, the actual count
+    // And after the query has finished, DuckDB's actual count replaces the estimate
     meter.profile(
         RunTotals.of(
             new RunProfile(new ObjectMapper().readTree("{\"query\":{\"total_rows_scanned\":900}}")),

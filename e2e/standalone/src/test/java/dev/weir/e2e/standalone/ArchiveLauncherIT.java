@@ -56,7 +56,7 @@ class ArchiveLauncherIT {
     }
 
     try {
-      // When it is started from another directory
+      // When the launcher is started from another working directory
       String port = String.valueOf(TestingPorts.findFreeForWeir());
       String started = weir("up", "--detach", "--port", port, "-f", "examples/people");
 

@@ -21,7 +21,7 @@ class AuditCommandIT {
     weir.api().succeed("GRANT ROLE readers TO USER vera");
     weir.api().post("/api/v1/tokens", "{\"user\": \"vera\"}");
 
-    // As a table, newest first
+    // The default format is a table, with the newest entry first
     List<String> table = weir.succeed("audit", "ls", "--limit", "3").out().lines().toList();
     assertThat(table).hasSize(5);
     assertThat(table.getFirst()).matches("TIME +USER +ACTION +OBJECT +OUTCOME");
@@ -30,7 +30,7 @@ class AuditCommandIT {
         .contains("admin", "create", "Token ", " of vera", "OK");
     assertThat(table.get(3)).contains("grant role", "GRANT ROLE readers TO USER vera", "OK");
 
-    // As JSON, one object per line
+    // The JSON format has one object per line
     List<String> json =
         weir.succeed("audit", "ls", "--user", "admin", "--format", "json").out().lines().toList();
     JsonNode entry = JSON.readTree(json.get(1));

@@ -28,7 +28,7 @@ class BackupIT {
     String place = temp.resolve("backups").toString();
     Path folder = temp.resolve("restored");
 
-    // Given a backup of a running server, and another after a change
+    // Given two backups of a running server, taken before and after a change
     Outcome first = weir.succeed("backup", place);
     assertThat(first.out()).startsWith("Backup 2");
     weir.api().succeed("CREATE TABLE later (id BIGINT PRIMARY KEY)");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests applied cluster limits and {@code ./weir sql --cluster} against a standalone process. */
-@Tag("long") // Starts its own process.
+@Tag("long") // Slow because it starts its own Weir process.
 class ClusterLimitsCommandIT {
   private static final String ELEVEN = "SELECT * FROM range(11)";
   private static final String LIMIT = "spec.limits.resultRowsMax of ComputeCluster small";

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests {@code kubectl-weir} with the real CLI and a real server, laid out as in the release
- * archive. A port-forward needs a pod, so a script replaces kubectl and reports the server's own
- * port.
+ * archive. There is no pod to port-forward to, so a fake kubectl script reports the local server's
+ * port instead.
  */
 @OnFlights
 class KubectlPluginIT {
@@ -135,7 +135,8 @@ class KubectlPluginIT {
   }
 
   private ProcessBuilder builder(String... arguments) {
-    // A background build inherits an ignored SIGINT, which a shell cannot trap.
+    // Reset SIGINT to its default action. When the build runs in the background, child processes
+    // inherit SIGINT as ignored, and a shell script cannot trap an ignored signal.
     List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
     command.add(home.resolve("kubectl-weir").toString());
     command.addAll(List.of(arguments));

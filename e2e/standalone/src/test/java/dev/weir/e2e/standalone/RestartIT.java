@@ -62,7 +62,7 @@ class RestartIT {
     // When
     Outcome again = weir.up(FlightsWeir.APPLIED.toArray(String[]::new));
 
-    // Then it prints one sign-in link after everything is ready
+    // Then the restarted server prints one sign-in link after everything is ready
     assertThat(again.out())
         .contains(weir.url() + "/login#token=" + weir.token())
         .contains("✓ Table/flights", "✓ Table/parts", "✓ Dashboard/", "✓ Notebook/")

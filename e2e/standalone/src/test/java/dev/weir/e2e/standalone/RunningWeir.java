@@ -29,7 +29,10 @@ final class RunningWeir implements AutoCloseable {
   private final Path data;
   private final int port = TestingPorts.findFreeForWeir();
 
-  /** Creates the fixture. It uses an existing startup cache but does not create one. */
+  /**
+   * Creates the fixture. The Weir process uses the JVM startup cache if one exists, but does not
+   * create one.
+   */
   RunningWeir(Path data) {
     this.data = data;
   }

@@ -299,7 +299,8 @@ class DuckSessionsIT {
     warehouse.table(
         "swapped", optional(1, "a", Types.LongType.get()), optional(2, "b", Types.LongType.get()));
     warehouse.insert("swapped", "VALUES (1::BIGINT, 2::BIGINT)");
-    // No mapping is needed while every file matches the table's schema.
+    // While every file matches the table's schema, the scan reads columns by name rather than by
+    // field ID.
     assertThat(engine.rows("SELECT a, b FROM swapped")).containsExactly("1,2");
     renameColumn("swapped", "a", "x");
     renameColumn("swapped", "b", "a");
@@ -322,8 +323,8 @@ class DuckSessionsIT {
 
   @Test
   void shouldIsolateConcurrentViewSets() throws Exception {
-    // More concurrent statements than the view set cache retains, so that connections are reused
-    // across view sets.
+    // Run more concurrent statements than ViewSetCache has capacity for, so that connections are
+    // reused for different sets of views.
     List<Callable<List<String>>> queries = new ArrayList<>();
     for (int i = 0; i < 800; i++) {
       TableFilter filter =

@@ -47,7 +47,7 @@ class SessionTimeZoneIT {
             optional(1, "amount", Types.IntegerType.get()),
             optional(2, "sold", Types.TimestampType.withZone()),
             optional(3, "clock", Types.TimestampType.withoutZone()));
-    // One file per row, so that a wrong pruning bound loses rows.
+    // Write one file per row, so that wrongly skipping a file shows up as a missing row.
     ROWS.forEach(row -> node.warehouse().insert("sales", "VALUES " + row));
   }
 

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Capability 149: the reported bytes read match the column chunks that a statement needs, within
- * 5%.
+ * Tests that the reported bytes read are within 5% of the size of the column chunks that a
+ * statement needs (capability 149).
  */
 class BytesReadEstimatorIT {
   private static final int FILES = 3;

@@ -54,7 +54,9 @@ class ExplainIT {
     return lines;
   }
 
-  /** Covers capability 108: EXPLAIN of the documented example. */
+  /**
+   * EXPLAIN prints the plan that the documentation shows for its example query (capability 108).
+   */
   @Test
   void shouldExplainTheDocumentedExample() throws Exception {
     assertThat(lines("EXPLAIN SELECT number + 1 FROM numbers_mt(10) WHERE number > 8 LIMIT 2"))
@@ -75,7 +77,10 @@ class ExplainIT {
         .matches("\\[\\[\\d{2,5}],\\[\\d{2,5}]]");
   }
 
-  /** Covers capability 113: the documented output verbatim, after {@code SET max_threads=16}. */
+  /**
+   * After {@code SET max_threads=16}, EXPLAIN PIPELINE prints exactly the documented output
+   * (capability 113).
+   */
   @Test
   void shouldShowThePipelineOfTheDocumentedExample() throws Exception {
     String sql =
@@ -101,7 +106,10 @@ class ExplainIT {
         "          SourceTransform × " + threads + " processors");
   }
 
-  /** Covers capability 127: the second file is pruned without even reading its footer. */
+  /**
+   * The second of two data files cannot match the filter, so it is skipped without reading even its
+   * footer (capability 127).
+   */
   @Test
   void shouldReadTheFirstFileOfTheDocumentedExampleOnly() throws Exception {
     node.warehouse().table("f", optional(1, "x", Types.IntegerType.get()));
@@ -118,7 +126,8 @@ class ExplainIT {
   }
 
   /**
-   * Covers the boundary cases of capability 127. The first file holds [3, 5) and the second [4, 6).
+   * Tests file skipping at the boundaries of min/max statistics (capability 127). The first file
+   * holds the values [3, 5) and the second [4, 6).
    */
   @ParameterizedTest
   @CsvSource({
@@ -168,7 +177,7 @@ class ExplainIT {
     assertThat(node.run(sql).status().stats().filesRead()).as(sql).isEqualTo(files);
   }
 
-  /** Covers capability 144: EXPLAIN lists each table with its snapshot. */
+  /** EXPLAIN lists each table with its snapshot (capability 144). */
   @Test
   void shouldListTablesWithTheirSnapshots() throws Exception {
     long snapshot =

@@ -15,7 +15,7 @@ class InputHashTest {
 
   @Test
   void shouldBeSha256OverLengthsAndInputs() {
-    // printf '1:a2:bc' | sha256sum
+    // The expected value is the start of the output of: printf '1:a2:bc' | sha256sum
     assertThat(new InputHash().add("a").add("bc").value()).isEqualTo("5310a58788781ab25d5a");
   }
 
