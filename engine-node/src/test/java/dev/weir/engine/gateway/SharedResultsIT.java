@@ -65,8 +65,8 @@ class SharedResultsIT {
   }
 
   /**
-   * Runs a query twice, which makes its result eligible for sharing, and waits for the asynchronous
-   * write.
+   * Runs a query twice, so that the gateway writes its cached result to the object store, and waits
+   * for that asynchronous write.
    */
   private String share(String sql) throws Exception {
     QueryHandle result = first.run(sql);

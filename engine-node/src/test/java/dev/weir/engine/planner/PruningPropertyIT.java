@@ -211,7 +211,9 @@ class PruningPropertyIT {
     }
   }
 
-  /** Checks that dashboard filters also prune, and give the same result as the equivalent SQL. */
+  /**
+   * Checks that dashboard filters also skip files, and give the same result as the equivalent SQL.
+   */
   private static void assertFilters(
       TestingNode node, List<Kind> columns, Random random, long seed) {
     int pruned = 0;
@@ -274,7 +276,8 @@ class PruningPropertyIT {
   }
 
   private static List<Kind> create(TestingNode node, Random random) {
-    // Every table has columns with NaN values, which column bounds exclude.
+    // Every table gets columns with NaN values, a special case because min/max statistics ignore
+    // NaN.
     List<Kind> columns = new ArrayList<>(KINDS.subList(2, 4));
     while (columns.size() < 6) {
       columns.add(KINDS.get(random.nextInt(KINDS.size())));

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests that a statement returns the same result from tables that contain only the columns found to
- * be needed.
+ * Tests {@link StatementColumns}: a statement must return the same result when its tables are
+ * reduced to the columns that the analysis reports as needed.
  */
 class StatementColumnsIT {
   @TempDir static Path folder;

@@ -49,7 +49,8 @@ class SqlLexerDifferentialTest {
       String text = open + "z" + randomText(random) + close;
       Token token = new SqlLexer(text).next();
       boolean isName = open.equals("\"") || open.equals("`");
-      // The token alone must be complete for DuckDB, wherever the lexer has ended it.
+      // Send DuckDB only the text of the token. If the lexer ended the token in the right place,
+      // DuckDB accepts it as complete.
       Optional<String> expected =
           isName
               ? query("SELECT 1 AS " + token.text(), true)
@@ -68,7 +69,8 @@ class SqlLexerDifferentialTest {
     for (int i = 0; i < SAMPLES; i++) {
       String text = open + randomText(random) + close + "\n";
       Token comment = SqlLexer.tokenizeWithComments(text).getFirst();
-      // The next character is included, because it is what ends a line comment.
+      // For a line comment, include the following character, because that line break is what ends
+      // the comment.
       String terminator = open.equals("--") ? text.substring(comment.end(), comment.end() + 1) : "";
 
       assertThat(query("SELECT 1 " + comment.text() + terminator + " + 2", false))
@@ -94,7 +96,8 @@ class SqlLexerDifferentialTest {
   @ParameterizedTest
   @CsvSource({"1a", "1else_", "1_a", "1__0", "1_0x", "0x1F", "1.x", "1._5", "1e2x", ".5e-1_x"})
   void shouldEndNumbersWhereDuckDbDoes(String text) {
-    // DuckDB reads the rest as an alias.
+    // DuckDB reads the text after the number as a column alias, which must equal the lexer's last
+    // token.
     assertThat(query("SELECT " + text, true)).contains(SqlLexer.tokenize(text).getLast().text());
   }
 
@@ -112,7 +115,10 @@ class SqlLexerDifferentialTest {
     }
   }
 
-  /** The name or the value of the first column; empty if DuckDB rejects the statement. */
+  /**
+   * Returns the name or the value of the first result column; empty if DuckDB rejects the
+   * statement.
+   */
   private static Optional<String> query(String sql, boolean columnName) {
     try (Statement statement = duckDb.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {

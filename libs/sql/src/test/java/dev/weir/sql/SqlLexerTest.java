@@ -16,10 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 class SqlLexerTest {
-  /** An entry of the vectors, which the web UI's lexer runs too. */
+  /** A test case from {@code lexer-vectors.json}, which the web UI's lexer tests also use. */
   record Vector(String name, String sql, List<Expected> tokens) {}
 
-  /** Only strings and quoted identifiers have a value. */
+  /** An expected token. Only strings and quoted identifiers have a {@code value}. */
   record Expected(Kind kind, String text, @Nullable String value) {
     static Expected of(Token token) {
       boolean quoted = token.kind() == Kind.STRING || token.kind() == Kind.QUOTED_NAME;

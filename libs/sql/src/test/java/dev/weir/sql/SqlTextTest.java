@@ -28,12 +28,12 @@ class SqlTextTest {
   void shouldMakeOneIdentifierOfAnyText(String name) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
         Statement statement = connection.createStatement()) {
-      // Given a schema, a table and a column of that name
+      // Given a schema, a table and a column that all have the name under test
       String quoted = SqlText.name(name);
       statement.execute("CREATE SCHEMA " + quoted);
       statement.execute("CREATE TABLE " + quoted + "." + quoted + " AS SELECT 1 AS " + quoted);
 
-      // Then the engine finds them
+      // Then DuckDB resolves all three by the quoted name
       try (ResultSet rows =
           statement.executeQuery("SELECT " + quoted + " FROM " + quoted + "." + quoted)) {
         assertThat(rows.getMetaData().getColumnName(1)).isEqualTo(name);

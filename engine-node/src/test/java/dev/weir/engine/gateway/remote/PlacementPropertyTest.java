@@ -118,7 +118,7 @@ class PlacementPropertyTest {
   void shouldBoundLoadPerNode(
       @ForAll @IntRange(min = 1, max = 10) int nodes,
       @ForAll @Size(min = 1, max = 100) List<@IntRange(max = 3) Integer> keys) {
-    // The bound holds even when all queries read the same few tables.
+    // The load limit per node holds even when all queries read the same few tables.
     Map<String, Integer> running = idle(names("node-", nodes));
     int total = 0;
     for (int key : keys) {

@@ -402,8 +402,8 @@ class FlightJdbcIT {
   }
 
   /**
-   * Returns whether the driver is waiting for rows. The driver loses a cancellation that arrives
-   * earlier.
+   * Returns whether the JDBC driver is waiting for rows. A test must not cancel before then,
+   * because the driver would lose the cancellation.
    */
   private static boolean driverWaitsForRows() {
     return Thread.getAllStackTraces().values().stream()

@@ -136,7 +136,8 @@ class ScalingServicesIT {
     third.join();
     other.close();
     await(reports, 0, 0);
-    // Reports repeat, so that silence indicates that the gateway is gone.
+    // Reports repeat even when nothing changes, so that the operator can treat silence as a lost
+    // gateway.
     assertThat(reports.next().getClusters(0).getIdleMillis()).isGreaterThan(1_000);
   }
 
