@@ -129,7 +129,7 @@ class ConnectionGuardTest {
       """)
   void shouldNameAWrongSettingWithoutItsValueOrAClass(String json, String problem) {
     assertThatThrownBy(() -> ConnectionSettings.parse("db", json))
-        .hasMessageEndingWith("cannot be read: " + problem)
+        .hasMessageEndingWith("invalid connection settings: " + problem)
         .hasNoCause();
   }
 }

@@ -75,7 +75,7 @@ class LoadFilesIT {
     WeirExceptionAssert.by(() -> load("PRIMARY_KEY n, IF_EXISTS 'replace'", first))
         .hasText("n = 1: line 2 of f0 and line 3 of f0");
     load("", first);
-    WeirExceptionAssert.by(() -> load("", second)).hasText("n = 1 already: line 4 of f0");
+    WeirExceptionAssert.by(() -> load("", second)).hasText("n = 1: line 4 of f0");
   }
 
   @ParameterizedTest

@@ -209,7 +209,7 @@ class MailSenderTest {
     WeirException failure = failure();
 
     assertThat(failure.code()).isEqualTo(ErrorCode.RESULT_TOO_LARGE);
-    assertThat(failure).hasMessageContaining("accepts 4,000");
+    assertThat(failure).hasMessageContaining("accepts at most 4,000");
     assertThat(server.acceptedRecipients()).isEmpty();
   }
 }
