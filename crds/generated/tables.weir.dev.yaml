@@ -389,8 +389,8 @@ spec:
                 description: UUID of the table in the catalog.
                 type: string
               warnings:
-                description: Warnings of those loads, such as rounded values, each
-                  after its source. At most 50.
+                description: At most 50 load warnings, such as rounded values. Each
+                  starts with its source.
                 items:
                   type: string
                 type: array

@@ -24,7 +24,7 @@ public record TableStatus(
     @JsonPropertyDescription("Number of data files.") @Nullable Integer files,
     @JsonPropertyDescription("Sources from `spec.load` that have been loaded.") List<String> loaded,
     @JsonPropertyDescription(
-            "Warnings of those loads, such as rounded values, each after its source. At most 50.")
+            "At most 50 load warnings, such as rounded values. Each starts with its source.")
         List<String> warnings,
     @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
     implements WeirStatus {

@@ -93,7 +93,7 @@ public record ConnectionSettings(
     }
     return failure instanceof JsonMappingException
         ? "a required setting is missing"
-        : "they are not valid JSON";
+        : "the text is not valid JSON";
   }
 
   /** Serializes the settings in the format that {@link #parse} reads. */

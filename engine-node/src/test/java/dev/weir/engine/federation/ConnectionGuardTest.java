@@ -125,7 +125,7 @@ class ConnectionGuardTest {
       {"type": "PostgreSQL", "password": "s3cret"} | there is no setting password
       {"type": "PostgreSQL", "port": "s3cret"}     | the value of port is not valid
       {"type": "s3cret"}                           | the value of type is not valid
-      {"type": "PostgreSQL", "password": s3cret}   | they are not valid JSON
+      {"type": "PostgreSQL", "password": s3cret}   | the text is not valid JSON
       """)
   void shouldNameAWrongSettingWithoutItsValueOrAClass(String json, String problem) {
     assertThatThrownBy(() -> ConnectionSettings.parse("db", json))

@@ -199,7 +199,8 @@ public interface ServerConfig {
   interface Sql {
     /**
      * The memory limit of the SQL engine in bytes. Defaults to 45% of the memory of a compute pod,
-     * 20% of a gateway pod, and 25% of the machine (1 to 8 GiB) in standalone mode.
+     * 20% of a gateway pod, and 25% of the machine's memory in standalone mode, limited to 1 to 8
+     * GiB.
      */
     OptionalLong memory();
   }
