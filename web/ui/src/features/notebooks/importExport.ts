@@ -154,7 +154,9 @@ export function fromJupyter(
   const notes: string[] = [];
   const counts = file.cells.flatMap((cell) => cell.execution_count ?? []);
   if (counts.some((count, i) => count < (counts[i - 1] ?? 0)))
-    notes.push('The cells last ran in another order; names and variables are resolved from top to bottom');
+    notes.push(
+      'The cells last ran in another order than they appear; the import resolves names and variables from top to bottom',
+    );
   const tableNames = tables.map((table) => table.toLowerCase().replaceAll('_', '-'));
   file.cells.forEach(({ cell_type, source = '', metadata }, i) => {
     const whole = Array.isArray(source) ? source.join('') : String(source);

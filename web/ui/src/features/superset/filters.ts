@@ -73,7 +73,7 @@ function defaultConditions(filter: Fields, column: string): Fields[] {
 function valuesControl(filter: Fields, conditions: Fields[], temporal: boolean): Restriction['control'] {
   const [first] = conditions;
   if (first ? first.operator === 'NOT IN' : fieldsOf(filter.controlValues).inverseSelection)
-    return 'a Weir filter cannot exclude values';
+    return 'a Weir filter has no “is not” mode';
   if (!first) return { type: 'Values' };
   const values = listOf(first.comparator);
   if (conditions.length > 1 || first.operator !== 'IN' || values.length > DEFAULT_VALUES_MAX)
@@ -102,7 +102,7 @@ function rangeControl(conditions: Fields[]): Restriction['control'] {
 }
 
 /**
- * Returns the restriction of a value or range filter. Superset applies such a filter to every dataset that
+ * Translates a value or range filter. Superset applies such a filter to every dataset that
  * has a column with the filter's column name.
  */
 function columnRestriction(filter: Fields, charts: FilteredChart[]): Restriction {

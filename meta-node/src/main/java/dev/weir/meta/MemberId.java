@@ -50,8 +50,8 @@ public final class MemberId {
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
-          "cannot store the member ID in " + folder + ": " + e.getMessage(),
-          "Check that the directory is writable.",
+          "cannot read or store the member ID in " + folder + ": " + e.getMessage(),
+          "Check that the directory is readable and writable.",
           e);
     }
   }

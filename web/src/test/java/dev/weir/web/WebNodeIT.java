@@ -177,7 +177,7 @@ class WebNodeIT {
                   .anyMatch(
                       line ->
                           line.startsWith("spec.layout[1]: ")
-                              && line.contains("\"rest\" covers \"days\""));
+                              && line.contains("\"rest\" overlaps chart \"days\""));
             });
     assertThat(dashboards().read(warehouse.ada(), "on-time")).isEqualTo(old);
   }

@@ -184,7 +184,7 @@ public final class ExternalDatabases {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "the secret of the connection " + settings.name() + " is for another host",
-          "Update the secret's host key to match the connection's host.");
+          "Set the key 'host' in the secret to the connection's host.");
     }
   }
 

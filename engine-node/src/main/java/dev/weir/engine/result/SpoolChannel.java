@@ -132,8 +132,7 @@ final class SpoolChannel implements WritableByteChannel {
       throw new WeirException(
           ErrorCode.DISK_FULL,
           "There is not enough disk space in the results directory: " + free + " bytes are free.",
-          "Free up disk space, or read the result through Flight SQL, which stores "
-              + "nothing on disk.");
+          "Free up disk space, or stream the result through Flight SQL.");
     }
   }
 }

@@ -36,7 +36,7 @@ public final class RunDocument {
       json = JSON.createGenerator(text);
       json.writeStartArray();
     } catch (IOException e) {
-      throw new IllegalStateException("cannot write the run document", e);
+      throw new IllegalStateException("cannot serialize the notebook's cell results", e);
     }
   }
 
@@ -76,7 +76,7 @@ public final class RunDocument {
       }
       json.writeEndObject();
     } catch (IOException e) {
-      throw new IllegalStateException("cannot write the run document", e);
+      throw new IllegalStateException("cannot serialize the notebook's cell results", e);
     }
   }
 
@@ -97,7 +97,7 @@ public final class RunDocument {
       json.writeEndArray();
       json.close();
     } catch (IOException e) {
-      throw new IllegalStateException("cannot write the run document", e);
+      throw new IllegalStateException("cannot serialize the notebook's cell results", e);
     }
     return text.toString();
   }
@@ -118,7 +118,7 @@ public final class RunDocument {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       if (buffer.size() + length > max) {
-        throw new IOException("the rows exceed the size limit of the run document");
+        throw new IOException("the rows exceed the size limit of a notebook's stored results");
       }
       buffer.write(bytes, offset, length);
     }

@@ -15,7 +15,7 @@ public final class FailureMessages {
       return weir.hint() == null ? weir.getMessage() : weir.getMessage() + "; " + weir.hint();
     }
     if (failure instanceof KubernetesClientException rejected && rejected.getStatus() != null) {
-      return "the API server rejected an object: " + rejected.getStatus().getMessage();
+      return "the API server rejected a request: " + rejected.getStatus().getMessage();
     }
     return "the operator failed with " + failure.getClass().getSimpleName() + "; see its log";
   }

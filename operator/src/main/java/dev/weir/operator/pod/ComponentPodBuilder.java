@@ -74,7 +74,7 @@ public final class ComponentPodBuilder {
   private long graceSeconds = 30;
   private long user = UID;
 
-  /** Starts a pod with only an emptyDir volume for temporary files. */
+  /** Begins a pod spec whose only volume is an emptyDir for temporary files. */
   public ComponentPodBuilder(String component, String image, PodSettings settings) {
     this.component = component;
     this.image = image;
@@ -165,7 +165,7 @@ public final class ComponentPodBuilder {
             .sorted(
                 Map.Entry
                     .comparingByKey()) // sorted, so that the pod template does not depend on the
-                                       // map's iteration order
+            // map's iteration order
             .map(file -> new KeyToPath(file.getKey(), null, file.getValue()))
             .toList();
     volumes.add(

@@ -38,7 +38,8 @@ public final class MetaComponent implements AutoCloseable {
   public ComponentStatus check() {
     RaftStatus status = node.status();
     if (!status.peerIds().contains(status.nodeId())) {
-      return new ComponentStatus(ComponentStatus.META, false, "waiting to join the group");
+      return new ComponentStatus(
+          ComponentStatus.META, false, "waiting to join the meta service's Raft group");
     }
     return MetaConnection.state(status.leaderId(), status.appliedIndex());
   }

@@ -138,7 +138,7 @@ public final class StandaloneResources implements AutoCloseable {
   private void deleteAllFrom(String source, Set<ResourceKey> retained) {
     for (StoredResource resource : store.list()) {
       if (source.equals(resource.source()) && !retained.contains(resource.key())) {
-        LOG.info("{}: the resource was removed from {}", delete(resource.key()), source);
+        LOG.info("{}, because {} no longer defines the resource", delete(resource.key()), source);
       }
     }
   }

@@ -211,7 +211,7 @@ final class NotebookScript implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WeirException(
-          ErrorCode.CANCELLED, "Reading the notebook was interrupted.", null, e);
+          ErrorCode.CANCELLED, "Processing the notebook was interrupted.", null, e);
     }
   }
 

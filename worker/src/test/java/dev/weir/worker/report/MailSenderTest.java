@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests SMTP authentication and rejections against SMTP and HTTP servers on loopback. */
+/**
+ * Tests SMTP authentication and rejected emails. The SMTP server and the OAuth2 token server run on
+ * loopback.
+ */
 class MailSenderTest {
   private static final MailSender.Mail MAIL =
       new MailSender.Mail(

@@ -27,9 +27,9 @@ public final class ViewColumns {
   /**
    * The columns that a view selects from a relation.
    *
-   * @param items select items for the columns that existed when the view was created, in their
-   *     original order
-   * @param later names of the columns added since
+   * @param items the SELECT-list entries for the columns that existed when the view was created, in
+   *     their original order
+   * @param later the names of the columns that the relation has gained since
    */
   private record Selection(List<String> items, List<String> later) {}
 

@@ -55,7 +55,8 @@ final class WebContent {
    */
   private static boolean isSame(JsonNode stored, WeirResource<?, ?> resource) {
     if (!stored.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)) {
-      return false; // The stored copy was written by an older version, or by a user in the browser.
+      // An older Weir release or a user in the browser wrote the stored copy; replace it.
+      return false;
     }
     return ResourceWriter.fromTree(resource.getClass(), stored)
         .map(existing -> resource.getSpec().equals(existing.getSpec()))

@@ -31,7 +31,7 @@ public final class PodEnvironment {
 
   /**
    * The {@code host:port} at which other meta members reach this member. The host name must survive
-   * pod recreation. Read by meta.
+   * pod recreation. Read by meta pods.
    */
   public static final String META_MEMBER = "WEIR_META_MEMBER";
 
@@ -43,19 +43,20 @@ public final class PodEnvironment {
 
   /**
    * URL of the Iceberg REST catalog, such as {@code https://weir-meta.data.svc:7443}. Read by
-   * gateway and web.
+   * gateway and web pods.
    */
   public static final String META_URL = "WEIR_META_URL";
 
   /**
    * The {@code host:port} of the gateways' internal API, such as {@code
-   * weir-gateway-pods.data.svc:7450}. The name resolves to the ready gateways. Read by web.
+   * weir-gateway-pods.data.svc:7450}. The name resolves to the ready gateways. Read by web pods.
    */
   public static final String GATEWAY_TARGET = "WEIR_GATEWAY_TARGET";
 
   /**
    * Like {@link #GATEWAY_TARGET}, but also resolves to terminating gateways, which still serve
-   * stored results. Read by web, and by gateways, which report the totals of all gateways to KEDA.
+   * stored results. Read by web pods, and by gateways, which report the totals of all gateways to
+   * KEDA.
    */
   public static final String GATEWAY_ALL_TARGET = "WEIR_GATEWAY_ALL_TARGET";
 
@@ -70,7 +71,7 @@ public final class PodEnvironment {
 
   /**
    * Host name to verify in the certificates of compute nodes, which are reached by IP address. Read
-   * by gateway when TLS is enabled.
+   * by gateway pods when TLS is enabled.
    */
   public static final String COMPUTE_NAME = "WEIR_COMPUTE_NAME";
 
@@ -92,33 +93,33 @@ public final class PodEnvironment {
    */
   public static final String STORAGE_PATH_STYLE = "WEIR_STORAGE_PATH_STYLE";
 
-  /** Name of the ComputeCluster that the node belongs to. Read by compute. */
+  /** Name of the ComputeCluster that the node belongs to. Read by compute pods. */
   public static final String CLUSTER = "WEIR_CLUSTER";
 
-  /** Name of the ComputeCluster for statements that specify no cluster. Read by gateway. */
+  /** Name of the ComputeCluster for statements that specify no cluster. Read by gateway pods. */
   public static final String DEFAULT_CLUSTER = "WEIR_DEFAULT_CLUSTER";
 
   /**
    * Memory limit of the SQL engine in bytes; defaults to a fraction of the pod's memory. Read by
-   * gateway and compute.
+   * gateway and compute pods.
    */
   public static final String SQL_MEMORY = "WEIR_SQL_MEMORY";
 
-  /** Size of the disk cache for data files in bytes. Read by gateway and compute. */
+  /** Size of the disk cache for data files in bytes. Read by gateway and compute pods. */
   public static final String CACHE_BYTES = "WEIR_CACHE_BYTES";
 
-  /** Name of a {@link FileCacheStrategy}; defaults to LOAD_ON_DEMAND. Read by compute. */
+  /** Name of a {@link FileCacheStrategy}; defaults to LOAD_ON_DEMAND. Read by compute pods. */
   public static final String CACHE_STRATEGY = "WEIR_CACHE_STRATEGY";
 
-  /** Maximum number of concurrent queries per compute node. Read by gateway and compute. */
+  /** Maximum number of concurrent queries per compute node. Read by gateway and compute pods. */
   public static final String QUERIES_RUNNING_MAX = "WEIR_QUERIES_RUNNING_MAX";
 
-  /** Maximum number of queued queries. Read by gateway. */
+  /** Maximum number of queued queries. Read by gateway pods. */
   public static final String QUERIES_QUEUED_MAX = "WEIR_QUERIES_QUEUED_MAX";
 
   /**
    * Statement timeout, such as {@code 90s}, {@code 30m} or {@code 1h30m}; defaults to 10 minutes. A
-   * request may specify a shorter one. Read by gateway and in standalone mode.
+   * request may specify a shorter one. Read by gateway pods and in standalone mode.
    */
   public static final String STATEMENT_TIMEOUT = "WEIR_STATEMENT_TIMEOUT";
 
@@ -128,7 +129,7 @@ public final class PodEnvironment {
   /**
    * URL of the Redis that web servers use for jobs, locks and messages: {@code
    * redis://redis.analytics:6379}, or {@code rediss://} for TLS. If unset, they use the metadata
-   * DB. Read by web, worker and in standalone mode.
+   * DB. Read by web, worker pods and in standalone mode.
    */
   public static final String REDIS_URL = "WEIR_REDIS_URL";
 
@@ -138,7 +139,7 @@ public final class PodEnvironment {
   /**
    * URL of the OpenSearch that holds the search index shared by all web servers: {@code
    * http://opensearch.analytics:9200}, or {@code https://} for TLS. If unset, each web server
-   * builds its own index. Read by web and in standalone mode.
+   * builds its own index. Read by web pods and in standalone mode.
    */
   public static final String SEARCH_URL = "WEIR_SEARCH_URL";
 
@@ -150,32 +151,33 @@ public final class PodEnvironment {
 
   /**
    * Maximum number of concurrent background jobs in the process; 0 leaves all jobs to other
-   * processes. Defaults to a small number. Read by web and worker.
+   * processes. Defaults to a small number. Read by web and worker pods.
    */
   public static final String JOBS_MAX = "WEIR_JOBS_MAX";
 
   /**
    * Directory of the secrets that resources reference, in the layout of {@link SecretFolder};
-   * {@link #SECRETS_FOLDER} in a pod. Read by gateway, compute, web, worker and in standalone mode.
+   * {@link #SECRETS_FOLDER} in a pod. Read by gateway, compute, web, worker pods and in standalone
+   * mode.
    */
   public static final String SECRETS = "WEIR_SECRETS";
 
   /**
    * The SMTP server: {@code smtp://HOST:587}, {@code smtps://HOST:465} or {@code
-   * smtp://HOST:25?tls=none}. Read by web, worker and in standalone mode.
+   * smtp://HOST:25?tls=none}. Read by web, worker pods and in standalone mode.
    */
   public static final String MAIL_SERVER = "WEIR_MAIL_SERVER";
 
-  /** Sender address of emails. Read by web, worker and in standalone mode. */
+  /** Sender address of emails. Read by web, worker pods and in standalone mode. */
   public static final String MAIL_FROM = "WEIR_MAIL_FROM";
 
   /**
    * Comma-separated non-public hosts, addresses and networks that webhooks may call. Read by web,
-   * worker and in standalone mode.
+   * worker pods and in standalone mode.
    */
   public static final String WEBHOOK_ALLOW = "WEIR_WEBHOOK_ALLOW";
 
-  /** URL at which browsers reach the web app. Read by web and worker. */
+  /** URL at which browsers reach the web app. Read by web and worker pods. */
   public static final String PUBLIC_URL = "WEIR_PUBLIC_URL";
 
   /**
@@ -198,7 +200,7 @@ public final class PodEnvironment {
 
   /**
    * Directory that contains {@link #META_FOUNDER_FILE}. The value is passed in a file because
-   * changing an environment variable recreates the pods. Read by meta.
+   * changing an environment variable recreates the pods. Read by meta pods.
    */
   public static final String META_GROUP_FOLDER = "/etc/weir/meta-group";
 
@@ -210,7 +212,7 @@ public final class PodEnvironment {
 
   /**
    * Directory that contains {@link #CLUSTER_NAMES_FILE}. The value is passed in a file because
-   * changing an environment variable recreates the pods. Read by gateway.
+   * changing an environment variable recreates the pods. Read by gateway pods.
    */
   public static final String CLUSTERS_FOLDER = "/etc/weir/clusters";
 
@@ -223,12 +225,14 @@ public final class PodEnvironment {
    */
   public static final String TLS_FOLDER = "/etc/weir/tls";
 
-  /** Directory with the metadata DB's {@code username} and {@code password} files. Read by web. */
+  /**
+   * Directory with the metadata DB's {@code username} and {@code password} files. Read by web pods.
+   */
   public static final String DATABASE_FOLDER = "/etc/weir/database";
 
   /**
    * Directory that contains {@link #DATABASE_CA_FILE} if the metadata DB uses a private CA, and is
-   * empty otherwise. Read by web.
+   * empty otherwise. Read by web pods.
    */
   public static final String DATABASE_CA_FOLDER = "/etc/weir/database-ca";
 
@@ -237,13 +241,13 @@ public final class PodEnvironment {
 
   /**
    * Directory with the optional Redis files {@code username}, {@code password} and, for a private
-   * CA, {@code ca.crt}. Read by web and worker.
+   * CA, {@code ca.crt}. Read by web and worker pods.
    */
   public static final String REDIS_FOLDER = "/etc/weir/redis";
 
   /**
    * Directory with the optional OpenSearch files {@code username}, {@code password} and, for a
-   * private CA, {@code ca.crt}. Read by web.
+   * private CA, {@code ca.crt}. Read by web pods.
    */
   public static final String SEARCH_FOLDER = "/etc/weir/search";
 
@@ -251,7 +255,7 @@ public final class PodEnvironment {
   public static final String SECRETS_FOLDER = "/etc/weir/secrets";
 
   /**
-   * Passes {@link #WEB_DRAIN_SECONDS} to the process, in the form {@code 25S}. Read by web;
+   * Passes {@link #WEB_DRAIN_SECONDS} to the process, in the form {@code 25S}. Read by web pods;
    * standalone mode drains for a shorter time.
    */
   public static final String WEB_DRAIN = "WEIR_WEB_DRAIN";

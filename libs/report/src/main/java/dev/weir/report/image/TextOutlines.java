@@ -26,7 +26,7 @@ final class TextOutlines {
   private static final Pattern BOLD = Pattern.compile("\\b(bold|[6-9]00)\\b");
   private static final double SIZE_DEFAULT = 12;
 
-  /** Distance from the center of a line of Inter to its baseline, in ems. */
+  /** Distance from the center of a line in the font Inter to its baseline, in ems. */
   private static final double CENTER_TO_BASELINE = 0.36;
 
   private TextOutlines() {}
