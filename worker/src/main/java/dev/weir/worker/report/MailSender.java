@@ -83,6 +83,7 @@ final class MailSender {
               .formatted(mail.file().bytes().length, FILE_BYTES_MAX),
           "Include fewer rows, or send the report to a bucket.");
     }
+    requireValidSender();
     boolean oauth = tokens.isConfigured();
     Properties properties = properties(server);
     if (oauth) {
@@ -102,6 +103,19 @@ final class MailSender {
           e);
     } catch (MessagingException e) {
       throw MailFailures.of(server.getHost(), mail.to(), e);
+    }
+  }
+
+  private void requireValidSender() {
+    try {
+      InternetAddress unused = new InternetAddress(settings.mailFrom());
+    } catch (AddressException e) {
+      throw new WeirException(
+          ErrorCode.INVALID_CONFIGURATION,
+          "The sender \"%s\" is not a valid email address: %s"
+              .formatted(settings.mailFrom(), MailFailures.reason(e)),
+          "Correct WEIR_MAIL_FROM, or spec.mail.from of the Warehouse.",
+          e);
     }
   }
 

@@ -96,6 +96,20 @@ class MailSenderTest {
   }
 
   @Test
+  void shouldBlameAnInvalidSenderOnTheConfiguration() {
+    mails =
+        new MailSender(
+            new ReportDeliveryConfig(
+                server.address(), "Weir <weir", secrets, List.of(), "http://localhost"),
+            new SecretFolder(secrets));
+
+    WeirException failure = failure();
+
+    assertThat(failure.code()).isEqualTo(ErrorCode.INVALID_CONFIGURATION);
+    assertThat(failure).hasMessageStartingWith("The sender \"Weir <weir\" is not a valid");
+  }
+
+  @Test
   void shouldLogInWithClientCredentialsAndReuseTheToken() throws IOException {
     useOauth();
     secret("scope", "https://outlook.office365.com/.default");
