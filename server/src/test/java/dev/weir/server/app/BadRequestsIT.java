@@ -78,7 +78,9 @@ class BadRequestsIT {
     assertThat(response.statusCode()).as(response.body()).isEqualTo(400);
     JsonNode error = TestingApi.error(response);
     assertThat(error.path("code").asText()).isEqualTo("BAD_REQUEST");
-    assertThat(error.path("message").asText()).contains(expected);
+    assertThat(error.path("message").asText())
+        .contains(expected)
+        .doesNotContain("`", "java.", "dev.weir");
     assertThat(error.path("hint").asText()).isNotBlank();
   }
 

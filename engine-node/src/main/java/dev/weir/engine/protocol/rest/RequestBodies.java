@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.weir.contracts.error.ErrorCode;
@@ -54,12 +55,19 @@ final class RequestBodies {
               + unknown.getKnownPropertyIds()
               + ".",
           unknown);
-    } catch (JsonProcessingException malformed) {
+    } catch (MismatchedInputException mismatch) {
       throw malformed(
-          "The request body is malformed: "
-              + malformed.getOriginalMessage()
-              + position(malformed.getLocation())
-              + ".",
+          mismatch.getPath().isEmpty()
+              ? "The request body must be a JSON object."
+              : "The field '%s' has a value of the wrong type%s."
+                  .formatted(
+                      mismatch.getPath().getFirst().getFieldName(),
+                      position(mismatch.getLocation())),
+          mismatch);
+    } catch (JsonProcessingException malformed) {
+      // The parser's own message names Java classes and library settings.
+      throw malformed(
+          "The request body is not valid JSON" + position(malformed.getLocation()) + ".",
           malformed);
     }
   }
