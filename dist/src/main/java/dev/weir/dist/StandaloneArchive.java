@@ -23,7 +23,7 @@ import java.util.zip.GZIPOutputStream;
  * provided that their compiled classes are identical.
  */
 public final class StandaloneArchive {
-  private static final String JAR = "local-";
+  private static final String JAR = "server-";
 
   private final Path projectRoot;
   private final Path app;
