@@ -33,12 +33,15 @@ import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.SearcherManager;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.store.FSDirectory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A per-process search index in a temporary directory. It is rebuilt from the database and the
  * catalog after a restart. Thread-safe.
  */
 final class LuceneIndex implements SearchIndex {
+  private static final Logger LOG = LoggerFactory.getLogger(LuceneIndex.class);
   private static final String DIRECTORY_PREFIX = "weir-search-";
   private static final String KEY = "key";
   private static final String TENANT = "tenant";
@@ -72,7 +75,7 @@ final class LuceneIndex implements SearchIndex {
         for (Path other : others) {
           String process = other.getFileName().toString().split("-")[2];
           if (process.matches("\\d+") && ProcessHandle.of(Long.parseLong(process)).isEmpty()) {
-            delete(other);
+            deleteAbandoned(other);
           }
         }
       }
@@ -80,6 +83,18 @@ final class LuceneIndex implements SearchIndex {
           Files.createTempDirectory(DIRECTORY_PREFIX + ProcessHandle.current().pid() + "-"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * A failure must not prevent startup: another server that starts at the same time deletes the
+   * same directory, or the directory belongs to another user.
+   */
+  private static void deleteAbandoned(Path path) {
+    try {
+      delete(path);
+    } catch (IOException | UncheckedIOException e) {
+      LOG.debug("cannot delete the abandoned search index {}", path, e);
     }
   }
 
