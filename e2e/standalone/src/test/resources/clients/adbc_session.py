@@ -134,8 +134,8 @@ COOKIES = {"adbc.flight.sql.rpc.with_cookie_middleware": "true"}
 assert on_cluster({CLUSTER_HEADER: "default"}) == 1
 assert on_cluster(COOKIES, {CLUSTER_OPTION: "default"}) == "default"
 assert on_cluster(COOKIES, sql="USE CLUSTER default") == "default"
-fails(lambda: on_cluster({CLUSTER_HEADER: "nope"}), "there is no cluster nope", "The clusters are: default")
-fails(lambda: on_cluster(COOKIES, {CLUSTER_OPTION: "nope"}), "there is no cluster nope")
+fails(lambda: on_cluster({CLUSTER_HEADER: "nope"}), "cluster nope does not exist", "Use one of these clusters: default")
+fails(lambda: on_cluster(COOKIES, {CLUSTER_OPTION: "nope"}), "cluster nope does not exist")
 fails(lambda: on_cluster({}, sql="USE CLUSTER default"), "with_cookie_middleware")
 
 

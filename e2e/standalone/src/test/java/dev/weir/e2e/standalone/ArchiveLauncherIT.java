@@ -65,7 +65,7 @@ class ArchiveLauncherIT {
       assertThat(weir("sql", "--format", "csv", "SELECT * FROM people ORDER BY id"))
           .isEqualTo("id,name\n1,Ada\n2,Grace\n");
       assertThat(temp.resolve("home").resolve(".weir")).isDirectory();
-      assertThat(weir("package")).contains("./weir package").contains("lone the project");
+      assertThat(weir("package")).contains("./weir package").contains("Clone the repository");
       assertThat(weir("down")).isEqualTo("Stopped.\n");
     } finally {
       weir("down");
