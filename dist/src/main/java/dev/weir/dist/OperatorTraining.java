@@ -130,6 +130,6 @@ record OperatorTraining(Path project, ClusterBinaries binaries)
     throw new WeirException(
         ErrorCode.DEADLINE_EXCEEDED,
         "the operator did not exit after its training run; its log:\n" + Files.readString(log),
-        "The host may be too busy. Try again.");
+        "The host may be too busy. Run the build again.");
   }
 }

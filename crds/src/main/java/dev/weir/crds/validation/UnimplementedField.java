@@ -90,7 +90,7 @@ public record UnimplementedField<R extends WeirResource<?, ?>>(
               Table.class,
               "spec.retention.rows",
               Effect.BLOCKS,
-              "remove it, and delete old rows with a scheduled Notebook",
+              "remove the setting, and delete old rows with a scheduled Notebook",
               table -> table.getSpec().retention().rows() != null,
               List.of("spec.retention.rows")),
           new UnimplementedField<>(

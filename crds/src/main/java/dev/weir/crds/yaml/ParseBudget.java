@@ -24,7 +24,7 @@ final class ParseBudget {
               "the input has more than "
                   + ParserLimits.NODES_MAX
                   + " values after expanding aliases",
-              "split it into several files"));
+              "split the input into several files"));
     }
     if (depth > ParserLimits.DEPTH_MAX) {
       throw new UnreadableTextException(

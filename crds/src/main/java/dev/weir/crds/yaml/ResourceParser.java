@@ -87,7 +87,7 @@ public final class ResourceParser {
                   + text.length()
                   + " characters, more than the limit of "
                   + ParserLimits.TEXT_MAX,
-              "split it into several files"));
+              "split the input into several files"));
     }
     if (text.stripLeading().startsWith("{")) {
       JsonReader reader = new JsonReader(source);

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
     usageHelpWidth = 100,
     description = {
       "Build the operator and data plane images as archives. Docker is not required.",
-      "Load them with docker load, skopeo copy docker-archive: or ctr images import."
+      "Load the archives with docker load, skopeo copy docker-archive: or ctr images import."
     })
 public final class ImagesCommand implements Callable<Integer> {
   @Option(

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
     description = {
       "Build a self-contained archive of the Weir CLI for this operating system and "
           + "architecture.",
-      "It needs no JDK, Node.js or source checkout: unpack it and run weir."
+      "The archive needs no JDK, Node.js or source checkout: unpack it and run weir."
     })
 public final class PackageCommand implements Callable<Integer> {
   @Option(

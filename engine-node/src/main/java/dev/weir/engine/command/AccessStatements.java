@@ -114,7 +114,7 @@ final class AccessStatements {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "you cannot drop your own user",
-          "Ask another administrator to drop the user.");
+          "Ask another administrator to drop your user.");
     }
     if (!users(caller).contains(drop.user())) {
       if (drop.ifExists()) {

@@ -39,7 +39,8 @@ public final class CommandParser {
               "CHECKPOINT", "No checkpoint is needed: every successful statement is durable."),
           Map.entry("FORCE", "No checkpoint is needed: every successful statement is durable."),
           Map.entry(
-              "VACUUM", "VACUUM TABLE deletes orphan files; OPTIMIZE TABLE merges small ones."),
+              "VACUUM",
+              "VACUUM TABLE deletes orphan files; OPTIMIZE TABLE merges small data files."),
           Map.entry(
               "ANALYZE", "ANALYZE is not needed: statistics are stored with every data file."),
           Map.entry("BEGIN", ONE_STATEMENT),
@@ -132,7 +133,7 @@ public final class CommandParser {
           reader,
           first,
           "USE is only supported as USE CLUSTER",
-          "Write names as namespace.table. USE CLUSTER name selects a ComputeCluster.");
+          "Write table names as namespace.table. USE CLUSTER name selects a ComputeCluster.");
     }
     return cluster(reader);
   }

@@ -51,7 +51,7 @@ final class DataParser {
         throw reader.error(
             on,
             "ON CONFLICT cannot be combined with OR REPLACE or OR IGNORE",
-            "Remove one of the two clauses.");
+            "Remove either ON CONFLICT or the OR REPLACE or OR IGNORE modifier.");
       }
       conflict = conflict(reader);
     }

@@ -164,7 +164,7 @@ public final class IcebergTypeMapping {
       throw unsupportedType(
           column,
           "DECIMAL(" + precision + "," + scale + ")",
-          "Precision must be 1 to 38, and scale must not exceed precision.");
+          "DECIMAL precision must be 1 to 38, and scale must not exceed precision.");
     }
     return Types.DecimalType.of(precision, scale);
   }

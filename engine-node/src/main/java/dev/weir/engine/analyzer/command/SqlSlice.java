@@ -6,8 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A query or expression within a command, which is passed to DuckDB unparsed. The text is never
- * rewritten except to substitute parameter values. Immutable.
+ * A query or expression within a command, which is passed to DuckDB unparsed. The slice holds the
+ * text as written; the SQL composed from it may substitute parameters and, in the VALUES list of an
+ * INSERT, add casts. Immutable.
  *
  * @param statement the enclosing statement
  * @param offset start of the slice in the statement, in UTF-16 units

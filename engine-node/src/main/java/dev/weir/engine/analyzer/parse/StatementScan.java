@@ -110,7 +110,10 @@ final class StatementScan {
         // Reject a WITH name that looks like a path: a reference to it from outside its scope would
         // make DuckDB read the file at that path.
         throw notAllowed(
-            ErrorCode.STATEMENT_NOT_SUPPORTED, "a WITH name that contains a slash", node, null);
+            ErrorCode.STATEMENT_NOT_SUPPORTED,
+            "a WITH name that contains a slash or backslash",
+            node,
+            null);
       }
       Set<String> withName = new HashSet<>(seen);
       withName.add(name);

@@ -96,11 +96,11 @@ final class CaseInsensitiveLookup {
   String hint(RelationName written) {
     List<String> known = SchemaViews.namesIn(written.namespace());
     if (!known.isEmpty()) {
-      return "The available views are " + String.join(", ", known) + ".";
+      return "The views in this namespace are " + String.join(", ", known) + ".";
     }
     List<RelationName> ambiguous = closest(written);
     if (ambiguous.size() > 1) {
-      return "Write the name in its exact case, as one of " + ambiguous + ".";
+      return "Write the table or view name in its exact case, as one of " + ambiguous + ".";
     }
     List<String> names = new ArrayList<>();
     for (RelationName name : all()) {

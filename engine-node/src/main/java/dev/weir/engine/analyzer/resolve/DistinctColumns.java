@@ -54,7 +54,7 @@ public final class DistinctColumns {
               + table
               + " has nested fields whose names differ only in case: "
               + clash.getMessage(),
-          "Rename one of the fields with the engine that created the table.",
+          "Rename one of the conflicting fields with the engine that created the table.",
           clash);
     }
   }
@@ -77,7 +77,7 @@ public final class DistinctColumns {
                 + original
                 + " of "
                 + table.name()
-                + " is ambiguous: the database has several columns of that name in different case",
+                + " is ambiguous: the table has several columns of that name in different case",
             "Ask an administrator to mask the column " + column.name() + " too.");
       }
     }

@@ -48,7 +48,7 @@ final class SnapshotResolver {
   private static String earliest(TableMetadata table) {
     return table.snapshotLog().isEmpty()
         ? "The table has no snapshots yet."
-        : "The earliest snapshot is "
+        : "The table's earliest snapshot is "
             + table.snapshotLog().getFirst().snapshotId()
             + ", from "
             + Instant.ofEpochMilli(table.snapshotLog().getFirst().timestampMillis())

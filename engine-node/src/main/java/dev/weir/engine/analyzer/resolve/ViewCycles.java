@@ -51,7 +51,7 @@ final class ViewCycles {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "views are nested more than " + depthMax + " levels deep",
-          "Materialize one of the views as a table.");
+          "Materialize one of the nested views as a table.");
     }
     path.add(key);
     int deepest = 0;

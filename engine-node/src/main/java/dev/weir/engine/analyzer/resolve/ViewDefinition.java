@@ -70,7 +70,7 @@ public record ViewDefinition(
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
             "PIVOT has no list of values, so the view's columns would depend on the data",
-            "Recreate the view with ON column IN (…).");
+            "Recreate the view with the PIVOT values listed: ON column IN (…).");
       }
       TableReference loneStar = DIALECTS.contains(sql.dialect()) ? loneStar(statement) : null;
       String recorded = metadata.properties().get(ORDERED);

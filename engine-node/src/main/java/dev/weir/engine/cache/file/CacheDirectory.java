@@ -113,7 +113,7 @@ final class CacheDirectory {
       throw new WeirException(
           ErrorCode.DISK_FULL,
           "cannot write to the node's data file cache: " + failure.getMessage(),
-          "Add space to the cache disk, or lower the cache size limit.",
+          "Add space to the node's cache disk, or lower the data file cache's size limit.",
           failure);
     }
   }

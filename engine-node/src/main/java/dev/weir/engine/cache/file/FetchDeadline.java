@@ -35,7 +35,7 @@ final class FetchDeadline {
 
   static WeirException exceeded(String message) {
     return new WeirException(
-        ErrorCode.DEADLINE_EXCEEDED, message, "Read less data, or increase the timeout.");
+        ErrorCode.DEADLINE_EXCEEDED, message, "Read less data, or increase the statement timeout.");
   }
 
   static WeirException shuttingDown() {

@@ -179,7 +179,7 @@ final class FileLayout {
 
   private static ColumnMetaData metadataOf(ColumnChunk chunk) throws IOException {
     if (!chunk.isSetMeta_data() || chunk.isSetFile_path()) {
-      throw new IOException("a column chunk is encrypted or in another file");
+      throw new IOException("a Parquet column chunk is encrypted or in another file");
     }
     return chunk.getMeta_data();
   }
@@ -217,7 +217,7 @@ final class FileLayout {
     long offset = chunk.getBloom_filter_offset();
     Long next = starts.higher(offset);
     if (next == null) {
-      throw new IOException("a Bloom filter starts after the footer");
+      throw new IOException("a Bloom filter starts after the Parquet footer");
     }
     return new ByteRange(
         offset, chunk.isSetBloom_filter_length() ? chunk.getBloom_filter_length() : next - offset);
@@ -226,7 +226,7 @@ final class FileLayout {
   private static void requireInside(List<ByteRange> ranges, long size) throws IOException {
     for (ByteRange range : ranges) {
       if (range.offset() < 0 || range.length() < 0 || range.end() > size) {
-        throw new IOException("the footer refers to bytes outside the file");
+        throw new IOException("the Parquet footer refers to bytes outside the file");
       }
     }
   }

@@ -47,7 +47,7 @@ record RemoteFile(ObjectStore store, HedgedRequests requests, String location, l
             + problem
             + ": "
             + location.substring(location.lastIndexOf('/') + 1),
-        "Read an older snapshot with AT, or restore the file.",
+        "Read an older snapshot of the table with AT, or restore the data file.",
         cause);
   }
 

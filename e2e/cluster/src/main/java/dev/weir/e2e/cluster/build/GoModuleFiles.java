@@ -38,7 +38,7 @@ record GoModuleFiles(String module, String version, String sum, List<String> fil
           ErrorCode.INVALID_CONFIGURATION,
           "%s %s has checksum %s, expected %s"
               .formatted(module, version, download.path("Sum").asText(), sum),
-          "Do not use the module until you know why its checksum changed.");
+          "Do not use the Go module until you know why its checksum changed.");
     }
     for (String file : files) {
       Path source = Path.of(download.path("Dir").asText(), file);

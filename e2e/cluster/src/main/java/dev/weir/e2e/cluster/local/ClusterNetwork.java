@@ -92,7 +92,7 @@ record ClusterNetwork(ClusterLayout layout) {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
           "network namespace " + namespace + " is in use by another cluster with the same name",
-          "Choose another name with --name, or stop the other cluster, using --dir to "
+          "Choose another cluster name with --name, or stop the other cluster, using --dir to "
               + "locate it.");
     }
   }

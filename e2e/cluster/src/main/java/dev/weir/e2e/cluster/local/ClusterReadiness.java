@@ -94,7 +94,7 @@ record ClusterReadiness(ClusterLayout layout, KubernetesClient client) {
       throw new WeirException(
           e.code(),
           e.getMessage(),
-          "Logs are in %s and %s; ./weir cluster down --name %s removes everything."
+          "Logs are in %s and %s; ./weir cluster down --name %s deletes the cluster."
               .formatted(layout.logs(), layout.nodeFolder("NODE").resolve("log"), layout.name()),
           e);
     }

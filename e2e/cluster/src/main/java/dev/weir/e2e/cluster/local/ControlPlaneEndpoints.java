@@ -84,7 +84,7 @@ record ControlPlaneEndpoints(
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
           "not enough free ports between " + PORT_MIN + " and " + PORT_MAX,
-          "Stop the processes that listen in this range and try again.");
+          "Free some ports in the reported range, then start the cluster again.");
     }
     return ports;
   }

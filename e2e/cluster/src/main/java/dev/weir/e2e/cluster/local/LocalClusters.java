@@ -65,7 +65,7 @@ public final class LocalClusters {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
           layout.folder() + " already exists but does not contain a complete cluster",
-          "If no other process is starting a cluster there, delete the directory and "
+          "If no other process is starting this cluster, delete its directory and "
               + "try again.",
           e);
     } catch (IOException e) {
@@ -99,7 +99,9 @@ public final class LocalClusters {
               + cluster.name()
               + " is already running; its kubeconfig is "
               + cluster.kubeconfig(),
-          "Use that cluster, stop it with " + down + ", or choose another name with --name.");
+          "Use the running cluster, stop it with "
+              + down
+              + ", or choose another name with --name.");
     }
     throw new WeirException(
         ErrorCode.ALREADY_EXISTS,

@@ -139,7 +139,7 @@ public final class HostCommand {
           ErrorCode.UNAVAILABLE,
           "could not %s: %s exited with code %d%n  %s"
               .formatted(purpose, String.join(" ", arguments), exit, String.join("\n  ", last)),
-          "Run the command manually to see its full output.");
+          "Run the failed command manually to see its full output.");
     }
   }
 
@@ -180,7 +180,7 @@ public final class HostCommand {
             ErrorCode.DEADLINE_EXCEEDED,
             "could not %s: %s timed out after %d s and was killed"
                 .formatted(purpose, String.join(" ", arguments), timeout.toSeconds()),
-            "Run the command manually to see where it hangs.");
+            "Run the timed-out command manually to see where it hangs.");
       }
       reader.join();
       return process.exitValue();
