@@ -55,23 +55,23 @@ final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--keep",
       paramLabel = "N",
-      description = "After the backup, delete all but the newest N backups in the location.")
+      description = "After the backup, delete all but the newest N backups in PLACE.")
   @Nullable Integer keep;
 
   @ArgGroup @Nullable Action instead;
 
   /** Mutually exclusive actions that run instead of creating a backup. */
   static final class Action {
-    @Option(names = "--list", description = "List the backups in the location.")
+    @Option(names = "--list", description = "List the backups in PLACE.")
     boolean list;
 
-    @Option(names = "--check", description = "Verify the checksums of all backups in the location.")
+    @Option(names = "--check", description = "Verify the checksums of all backups in PLACE.")
     boolean check;
 
     @Option(
         names = "--delete",
         paramLabel = "ID",
-        description = "Delete one backup. Other backups are not affected.")
+        description = "Delete the backup with this ID. Other backups are not affected.")
     @Nullable String delete;
   }
 

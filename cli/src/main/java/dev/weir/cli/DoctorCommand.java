@@ -51,13 +51,13 @@ final class DoctorCommand implements Callable<Integer> {
         "disk",
         free >= DISK_BYTES_MIN,
         ProgressFormatter.bytes(free) + " free",
-        "Free some space, or use --data on another disk.");
+        "Free some space on the data directory's disk, or use --data on another disk.");
     long memory = memoryBytes();
     report(
         "memory",
         memory >= MEMORY_BYTES_MIN,
         ProgressFormatter.bytes(memory),
-        "Provide at least 2 GB of memory.");
+        "Run Weir on a machine with at least 2 GB of memory.");
     if (running.isPresent()) {
       ProcessRecord process = running.get();
       boolean ready = RestClient.probe(process.url() + "/health/ready") == 200;
@@ -84,7 +84,8 @@ final class DoctorCommand implements Callable<Integer> {
           "data folder",
           writable,
           folder.root() + state,
-          "Grant yourself write permission on the directory, or choose another with " + "--data.");
+          "Grant yourself write permission on the data directory, or choose another "
+              + "directory with --data.");
     } catch (WeirException e) {
       report("data folder", false, e.getMessage(), String.valueOf(e.hint()));
     }
@@ -95,7 +96,7 @@ final class DoctorCommand implements Callable<Integer> {
         "port " + number,
         LoopbackPorts.isFree(number),
         "for " + purpose,
-        "Another process is using the port. Choose another with --port P.");
+        "Another process is using the port. Choose another port with --port P.");
   }
 
   private void report(String check, boolean passed, String detail, String remedy) {

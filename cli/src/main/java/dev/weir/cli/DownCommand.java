@@ -36,8 +36,12 @@ final class DownCommand implements Callable<Integer> {
       } catch (TimeoutException e) {
         throw new WeirException(
             ErrorCode.UNAVAILABLE,
-            "Process " + process.pid() + " did not stop within " + STOP_TIMEOUT_SECONDS + " s.",
-            "See the log in "
+            "Server process "
+                + process.pid()
+                + " did not stop within "
+                + STOP_TIMEOUT_SECONDS
+                + " s.",
+            "See the server log in "
                 + target.folder().logs()
                 + ". You can run kill -9 "
                 + process.pid()

@@ -93,7 +93,7 @@ final class GetCommand implements Callable<Integer> {
     System.out.print(
         rows.isEmpty()
             ? CommandSuggestions.adapt(
-                "No resources. Apply some with ./weir apply -f PATH.\n", spec.commandLine())
+                "No resources. Create resources with ./weir apply -f PATH.\n", spec.commandLine())
             : TextTable.render(columns, rows));
   }
 }

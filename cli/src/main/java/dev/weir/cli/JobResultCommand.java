@@ -40,7 +40,7 @@ final class JobResultCommand implements Callable<Integer> {
       throw new WeirException(
           ErrorCode.QUERY_NOT_FOUND,
           "The job has not finished: its state is " + status.path("state").asText() + ".",
-          "Check its progress with ./weir jobs show " + id + ".");
+          "Check the job's progress with ./weir jobs show " + id + ".");
     }
     format.print(client, id, System.out);
     Terminal.printWarnings(status);

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Load files into a table atomically, in a single commit.",
       "",
-      "The file format is detected automatically. Explicit options take precedence."
+      "The file format is detected automatically. Explicit options override detected settings."
     },
     footer = {
       "",
@@ -57,7 +57,7 @@ final class LoadCommand implements Callable<Integer> {
         throw new WeirException(
             ErrorCode.BAD_INPUT_FILE,
             "File " + file + " does not exist or is not readable.",
-            "Check the path and permissions. Nothing was loaded.");
+            "Check the input file's path and permissions. Nothing was loaded.");
       }
     }
     load(target.client());
@@ -100,7 +100,7 @@ final class LoadCommand implements Callable<Integer> {
     if (rejected > 0) {
       System.out.printf(
           Locale.ROOT,
-          "  %,d %s rejected. See the report %s in the warehouse's object store.%n",
+          "  %,d %s rejected. See the rejected rows report %s in the warehouse's object store.%n",
           rejected,
           rejected == 1 ? "row was" : "rows were",
           report);

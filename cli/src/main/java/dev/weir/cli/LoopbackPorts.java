@@ -20,7 +20,7 @@ final class LoopbackPorts {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
           "Port " + port + " (" + purpose + ") is in use by another process.",
-          "Choose another port with --port P. Flight SQL then listens on P + 10.");
+          "Choose another HTTP port with --port P. Flight SQL then listens on P + 10.");
     }
   }
 

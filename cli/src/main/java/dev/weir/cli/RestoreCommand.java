@@ -91,7 +91,7 @@ final class RestoreCommand implements Callable<Integer> {
                 new WeirException(
                     ErrorCode.RESOURCE_NOT_FOUND,
                     "There is no complete backup in " + location + ".",
-                    "Specify the location that was passed to ./weir backup."));
+                    "Specify the backup location that was passed to ./weir backup."));
   }
 
   private static void requireEmpty(DataDirectory folder) throws IOException {
@@ -103,7 +103,7 @@ final class RestoreCommand implements Callable<Integer> {
         throw new WeirException(
             ErrorCode.DATA_FOLDER_UNUSABLE,
             "The directory " + folder.root() + " is not empty.",
-            "Specify a new directory with --data, or move the existing one first.");
+            "Specify a new data directory with --data, or move the existing directory first.");
       }
     }
   }

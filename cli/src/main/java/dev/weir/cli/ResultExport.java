@@ -63,7 +63,7 @@ final class ResultExport {
                 new WeirException(
                     ErrorCode.BAD_REQUEST,
                     "Cannot determine the export format from the file name " + name + ".",
-                    "Use the extension .csv, .xlsx or .parquet."));
+                    "Give the export file the extension .csv, .xlsx or .parquet."));
   }
 
   /** Waits for the job to finish and returns it. Cancels the job if the command is interrupted. */

@@ -24,7 +24,8 @@ enum ResultFormat {
       long total = page.path("rowCount").asLong();
       if (total > TABLE_ROWS_MAX) {
         writer.write(
-            "(%,d of %,d rows; use --format csv to print all)%n".formatted(TABLE_ROWS_MAX, total));
+            "(%,d of %,d rows; use --format csv to print all rows)%n"
+                .formatted(TABLE_ROWS_MAX, total));
       }
       writer.flush();
     }

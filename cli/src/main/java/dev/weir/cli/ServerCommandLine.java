@@ -132,7 +132,7 @@ final class ServerCommandLine {
       long built = Files.getLastModifiedTime(app().resolve("quarkus-run.jar")).toMillis();
       return app().resolve("weir-" + Long.toString(built, Character.MAX_RADIX) + ".aot");
     } catch (IOException e) {
-      throw new UncheckedIOException("the application is not built", e);
+      throw new UncheckedIOException("the Weir server is not built", e);
     }
   }
 

@@ -49,7 +49,7 @@ final class ServerOptions extends DataDirectoryOption {
       throw new WeirException(
           ErrorCode.UNAUTHENTICATED,
           "--url requires a token.",
-          "Set WEIR_TOKEN to a token for the server at that URL.");
+          "Set WEIR_TOKEN to an API token for the Weir server that you connect to.");
     }
     return token.strip();
   }
@@ -61,7 +61,7 @@ final class ServerOptions extends DataDirectoryOption {
                 new WeirException(
                     ErrorCode.UNAVAILABLE,
                     "Weir is not running on the data directory " + folder().root() + ".",
-                    "Start it with ./weir up, or specify another directory with --data."));
+                    "Start Weir with ./weir up, or specify another data directory with --data."));
   }
 
   String token() {
@@ -72,6 +72,6 @@ final class ServerOptions extends DataDirectoryOption {
                 new WeirException(
                     ErrorCode.UNAUTHENTICATED,
                     "The data directory " + folder().root() + " has no admin token yet.",
-                    "Run ./weir up once to create the token."));
+                    "Run ./weir up once to create the admin token."));
   }
 }

@@ -101,7 +101,8 @@ final class ServerProcess {
       if (process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
         System.err.println("Stopped.");
       } else {
-        System.err.println("Process " + process.pid() + " has not stopped yet; see its log.");
+        System.err.println(
+            "Server process " + process.pid() + " has not stopped yet; see the server log.");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -88,7 +88,8 @@ final class SqlCommand implements Callable<Integer> {
       names = "--cluster",
       paramLabel = "NAME",
       description =
-          "The ComputeCluster that runs the statements (default: the Warehouse's default). USE CLUSTER NAME changes it for the statements that follow.")
+          "The ComputeCluster that runs the statements (default: the Warehouse's default). "
+              + "USE CLUSTER NAME changes the cluster for the statements that follow.")
   @Nullable String cluster;
 
   @Option(
@@ -261,7 +262,7 @@ final class SqlCommand implements Callable<Integer> {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "File " + file + " does not exist or is not readable.",
-          "Check the path after -f.");
+          "Check the path of the SQL file after -f.");
     }
     try {
       return Files.readString(file);
@@ -269,7 +270,7 @@ final class SqlCommand implements Callable<Integer> {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The file " + file + " is not valid UTF-8.",
-          "Convert it, for example with iconv -f latin1 -t utf-8.",
+          "Convert the SQL file to UTF-8, for example with iconv -f latin1 -t utf-8.",
           e);
     }
   }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
     name = "token",
     description = {
       "Print the administrator's token, for PyIceberg, JDBC, ADBC and curl.",
-      "With --user, create a token for that user. It is printed only once."
+      "With --user, create a token for that user. The new token is printed only once."
     },
     footer = {
       "",
@@ -60,7 +60,7 @@ final class TokenCommand implements Callable<Integer> {
     JsonNode created = target.client().post("/api/v1/tokens", body);
     // Use standard error, so that standard output contains only the token.
     System.err.printf(
-        "Created token %s for %s, valid until %s. It will not be shown again.%n",
+        "Created token %s for %s, valid until %s. The token will not be shown again.%n",
         created.path("id").asText(),
         created.path("user").asText(),
         Instant.ofEpochMilli(created.path("expiresEpochMillis").asLong()));

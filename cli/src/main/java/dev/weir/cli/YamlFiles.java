@@ -45,8 +45,8 @@ final class YamlFiles {
         throw new WeirException(
             ErrorCode.BAD_REQUEST,
             "The directory " + path + " contains no .yaml, .yml or .json file.",
-            "Specify a file or the directory that contains it. Subdirectories are not "
-                + "searched.");
+            "Specify a YAML or JSON file, or the directory that contains the file. "
+                + "Subdirectories are not searched.");
       }
       throw new WeirException(
           ErrorCode.BAD_REQUEST,

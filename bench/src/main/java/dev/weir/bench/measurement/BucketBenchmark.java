@@ -150,7 +150,8 @@ public final class BucketBenchmark implements Benchmark {
         long fetchedByQuery = rest.metric("weir_file_cache_fetched_bytes_total") - before;
         long read = stats.path("bytesRead").asLong();
         run.report()
-            .progress("  %s fetched %,d bytes, read %,d".formatted(name, fetchedByQuery, read));
+            .progress(
+                "  %s fetched %,d bytes, read %,d bytes".formatted(name, fetchedByQuery, read));
         fetched += fetchedByQuery;
         needed += read;
       }

@@ -67,7 +67,8 @@ public final class ExternalJoinBenchmark implements Benchmark {
       rest.run("DROP TABLE bench_cities");
       rest.run("DROP CONNECTION bench_outside");
       if (!federated.get().toString().equals(local.get().toString())) {
-        throw new IOException("the results differ: " + federated + " and " + local);
+        throw new IOException(
+            "the Weir and PostgreSQL results differ: " + federated + " and " + local);
       }
       addLine(run, rows, samples.get(0), samples.get(1));
     }

@@ -126,7 +126,7 @@ public final class CronSchedule {
               + "\" has "
               + fields.length
               + (fields.length == 1 ? " field" : " fields"),
-          "use five fields: minute, hour, day of month, month, day of week; or @hourly,"
+          "use five cron fields: minute, hour, day of month, month, day of week; or @hourly,"
               + " @daily, @weekly, @monthly, @yearly, @every 5m");
     }
     for (int i = 0; i < fields.length; i++) {

@@ -48,7 +48,7 @@ public sealed interface LoadLocation {
                   "npm:((?:@[a-z0-9._~-]+/)?[a-z0-9._~-]+)@([0-9]+\\.[0-9]+\\.[0-9]+[0-9A-Za-z.+-]*)/(.+)")
               .matcher(source);
       if (!npm.matches()) {
-        throw invalid(source, "use npm:PACKAGE@VERSION/PATH with an exact version");
+        throw invalid(source, "write the source as npm:PACKAGE@VERSION/PATH with an exact version");
       }
       return new NpmFile(npm.group(1), npm.group(2), requireConfined(source, npm.group(3)));
     }
@@ -56,7 +56,8 @@ public sealed interface LoadLocation {
       return new BucketObject(requireConfined(source, source.substring("bucket:".length())));
     }
     if (source.matches("[A-Za-z][A-Za-z0-9+.-]*:.*")) {
-      throw invalid(source, "use npm:PACKAGE@VERSION/PATH, bucket:KEY or a relative path");
+      throw invalid(
+          source, "write the source as npm:PACKAGE@VERSION/PATH, bucket:KEY or a relative path");
     }
     return new LocalFile(requireConfined(source, source));
   }
@@ -64,11 +65,11 @@ public sealed interface LoadLocation {
   private static String requireConfined(String source, String path) {
     for (String segment : path.split("/", -1)) {
       if (segment.equals("..")) {
-        throw invalid(source, "remove the .. segments from the path");
+        throw invalid(source, "remove the .. segments from the load source's path");
       }
     }
     if (path.isEmpty() || path.startsWith("/") || path.indexOf('\\') >= 0) {
-      throw invalid(source, "use a relative path with forward slashes");
+      throw invalid(source, "use a relative path with forward slashes in the load source");
     }
     return path;
   }
