@@ -47,7 +47,7 @@ final class MetaGrpcServers implements AutoCloseable {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
           "the meta service cannot listen on " + config.listen() + ": " + e.getMessage(),
-          "Stop the process that uses the port, or choose another port.",
+          "Stop the process that uses the meta service's port, or choose another port.",
           e);
     }
   }

@@ -161,7 +161,7 @@ public final class ConditionalWrite {
           throw new WeirException(
               ErrorCode.BAD_REQUEST,
               "the idempotency key was already used for a different request",
-              "Use a new key for each request.");
+              "Use a new idempotency key for each request.");
         }
         // A leader may have committed this very write and then failed before responding, so that
         // the write was resent. Do not report that case as the replay of an earlier request: the

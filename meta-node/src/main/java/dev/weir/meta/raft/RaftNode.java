@@ -103,7 +103,7 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
         return new WeirException(
             ErrorCode.PORT_IN_USE,
             "the meta Raft server cannot listen on its port: " + cause.getMessage(),
-            "Stop the process that uses the port, or change the port in the peer list "
+            "Stop the process that uses the Raft port, or change the port in the peer list "
                 + "of every node.",
             e);
       }
@@ -111,14 +111,14 @@ public final class RaftNode implements MetaLog, MetaGroup, AutoCloseable {
         return new WeirException(
             ErrorCode.DATA_FOLDER_IN_USE,
             "the meta log in " + config.dataFolder() + " is in use",
-            "Stop the process that uses it, or choose another data directory.",
+            "Stop the process that uses the data directory, or choose another data directory.",
             e);
       }
     }
     return new WeirException(
         ErrorCode.DATA_FOLDER_UNUSABLE,
         "the meta log in " + config.dataFolder() + " cannot be opened: " + e.getMessage(),
-        "Check that the directory is writable and the disk is not full.",
+        "Check that the data directory is writable and the disk is not full.",
         e);
   }
 

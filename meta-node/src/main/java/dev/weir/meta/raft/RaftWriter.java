@@ -69,7 +69,7 @@ final class RaftWriter {
               + " bytes, but the limit is "
               + RaftSettings.TRANSACTION_BYTES_MAX
               + " bytes",
-          "Split it into several changes.");
+          "Split the change into several smaller requests.");
     }
     Message message = Message.valueOf(ByteString.copyFrom(bytes));
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);

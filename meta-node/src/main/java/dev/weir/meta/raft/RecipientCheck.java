@@ -38,7 +38,8 @@ record RecipientCheck(String self) implements ServerInterceptor {
         } else {
           refused = true;
           call.close(
-              Status.UNAVAILABLE.withDescription("this address now belongs to the node " + self),
+              Status.UNAVAILABLE.withDescription(
+                  "this address now belongs to the meta node " + self),
               new Metadata());
         }
       }

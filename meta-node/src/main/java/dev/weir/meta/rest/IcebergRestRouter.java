@@ -134,7 +134,7 @@ public final class IcebergRestRouter {
     String warehouse = request.query().get("warehouse");
     if (warehouse != null && !warehouse.isEmpty() && !warehouse.equals(request.caller().tenant())) {
       throw new BadRequestException(
-          "Warehouse %s does not exist: omit the parameter, or use %s",
+          "Warehouse %s does not exist: omit the warehouse parameter, or use %s",
           warehouse, request.caller().tenant());
     }
     return ConfigResponse.builder()

@@ -29,7 +29,7 @@ final class MemberMessages {
       throw invalid("a meta group must have 1, 3 or 5 members, not " + members.size());
     }
     if (members.stream().map(Member::getId).distinct().count() != members.size()) {
-      throw invalid("two members have the same ID");
+      throw invalid("two members of the meta group have the same ID");
     }
     return members.stream().map(MemberMessages::member).toList();
   }

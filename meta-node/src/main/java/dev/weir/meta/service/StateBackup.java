@@ -100,7 +100,7 @@ public final class StateBackup {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
           "the catalog in the backup was written by a later release",
-          "Restore it with the release that created it, or a later one.");
+          "Restore the backup with the Weir release that created it, or a later release.");
     }
   }
 }

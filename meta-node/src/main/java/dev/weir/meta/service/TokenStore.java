@@ -188,7 +188,8 @@ public final class TokenStore {
     return write
         .requireAbsent(
             hashKey,
-            () -> new WeirException(ErrorCode.ALREADY_EXISTS, "the token is already in use"))
+            () -> new WeirException(ErrorCode.ALREADY_EXISTS,
+                "a token with the same value already exists"))
         .put(StateKeys.token(tenant, id), record)
         .put(hashKey, TokenPointer.newBuilder().setTenant(tenant).setTokenId(id).build());
   }

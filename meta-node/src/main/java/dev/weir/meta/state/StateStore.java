@@ -115,7 +115,7 @@ public final class StateStore implements AutoCloseable {
       write(state, batch, touchesAccess(transaction));
       applied = position;
     } catch (RocksDBException e) {
-      throw new IOException("cannot write log entry " + index + " to " + folder, e);
+      throw new IOException("cannot write Raft log entry " + index + " to " + folder, e);
     }
     return plan.outcome();
   }
@@ -202,7 +202,7 @@ public final class StateStore implements AutoCloseable {
         throw new WeirException(
             ErrorCode.DATA_FOLDER_IN_USE,
             "the meta state in " + folder + " is in use by another process",
-            "Stop that process, or choose another data directory.",
+            "Stop the process that uses the data directory, or choose another data directory.",
             e);
       }
       throw unusable(folder, e);
@@ -223,7 +223,7 @@ public final class StateStore implements AutoCloseable {
                 + "; this release supports up to "
                 + LAYOUT
                 + ")",
-            "Start the release that wrote it, or a later one.");
+            "Start the Weir release that wrote the meta state, or a later release.");
       }
       return position;
     } catch (InvalidProtocolBufferException e) {
@@ -236,7 +236,7 @@ public final class StateStore implements AutoCloseable {
     return new WeirException(
         ErrorCode.DATA_FOLDER_UNUSABLE,
         "the meta state in " + folder + " cannot be opened: " + cause.getMessage(),
-        "Check that the directory is writable and the disk is not full.",
+        "Check that the data directory is writable and the disk is not full.",
         cause);
   }
 

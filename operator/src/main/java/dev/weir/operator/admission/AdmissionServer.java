@@ -78,7 +78,7 @@ public final class AdmissionServer implements AutoCloseable {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
           "cannot listen for the webhook on " + address + ": " + e.getMessage(),
-          "free the port or configure another one",
+          "free the webhook's port or configure another port",
           e);
     }
     server.setHttpsConfigurator(new HttpsConfigurator(key.context()));

@@ -126,7 +126,7 @@ public final class ObjectApplier {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
           description + " already exists and is not managed by this resource",
-          "rename or delete that object, or give this resource another name");
+          "rename or delete the existing object, or give this resource another name");
     }
     return live;
   }

@@ -118,7 +118,7 @@ public record OperatorConfig(
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "required environment variables are not set: " + String.join(", ", missing),
-          "set them in the operator's Deployment, as charts/weir does, for example "
+          "set the variables in the operator's Deployment, as charts/weir does, for example "
               + IMAGE_REPOSITORY
               + "=registry.example.com/weir");
     }

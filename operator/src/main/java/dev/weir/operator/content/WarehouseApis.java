@@ -105,7 +105,7 @@ public final class WarehouseApis implements AutoCloseable {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
           "Secret \"" + token.name() + "\" with the administrator's token does not exist yet",
-          "the operator creates it with the Warehouse and will retry");
+          "the operator creates the Secret with the Warehouse and will retry");
     }
     return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8).strip();
   }

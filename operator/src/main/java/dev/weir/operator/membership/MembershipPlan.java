@@ -40,7 +40,7 @@ public record MembershipPlan(
     if (group.isEmpty()) {
       return foundedBefore
           ? waiting(atLeast, true, "no meta pod reports a leader")
-          : waiting(desired, false, "the first meta pod has not bootstrapped its group yet");
+          : waiting(desired, false, "the first meta pod has not bootstrapped the meta group yet");
     }
     List<Integer> ordinals = IntStream.range(0, desired).boxed().toList();
     List<Integer> unresponsive = ordinals.stream().filter(i -> !statuses.containsKey(i)).toList();

@@ -110,6 +110,6 @@ public final class ComponentCredentialsReader
     return new WeirException(
         ErrorCode.UNAVAILABLE,
         "Secret \"" + secret + "\" does not exist or is malformed",
-        "the operator creates it with the Warehouse and will retry");
+        "the operator creates the Secret with the Warehouse and will retry");
   }
 }

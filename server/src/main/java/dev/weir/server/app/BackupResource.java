@@ -98,7 +98,7 @@ public final class BackupResource {
       throw new WeirException(
           ErrorCode.RESOURCE_NOT_FOUND,
           "The file " + key + " no longer exists.",
-          "Request a new file list from /api/v1/backup.",
+          "Request a new list of table files from /api/v1/backup.",
           removed);
     }
   }

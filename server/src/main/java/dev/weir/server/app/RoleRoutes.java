@@ -33,7 +33,8 @@ public class RoleRoutes {
                     "The "
                         + role.name().toLowerCase(Locale.ROOT)
                         + " service does not serve this endpoint.",
-                    "Send the request to the Service of the component that serves it."),
+                    "Send the request to the Kubernetes Service of the component that"
+                        + " serves this endpoint."),
                 null));
   }
 

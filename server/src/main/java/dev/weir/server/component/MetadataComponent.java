@@ -54,7 +54,8 @@ public final class MetadataComponent implements AutoCloseable {
       throw new WeirException(
           ErrorCode.DISK_FULL,
           "The query history and the audit log cannot be updated: the disk is almost full.",
-          "Free up space in the data directory. The buffered entries will then be " + "written.");
+          "Free up space in the data directory. The buffered query history and audit"
+              + " entries will then be written.");
     }
     return database;
   }

@@ -58,7 +58,10 @@ public final class ResourceFileWatcher implements AutoCloseable {
     timer.scheduleWithFixedDelay(this::poll, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Returns whether {@code file} is under a watched path, whether or not it exists. */
+  /**
+   * Returns whether {@code file} is a watched path or a direct child of a watched path. The file
+   * need not exist.
+   */
   public boolean covers(Path file) {
     return paths.stream()
         .map(path -> path.toAbsolutePath().normalize())

@@ -172,7 +172,7 @@ final class DescriptionWriter {
           "The description of "
               + subject
               + " is managed by a Table resource, which would revert this change.",
-          "Edit the Table resource in its file, in Git or with kubectl.");
+          "Edit the Table resource in its YAML file, in Git or with kubectl.");
     }
   }
 

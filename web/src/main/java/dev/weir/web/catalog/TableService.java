@@ -133,7 +133,7 @@ public final class TableService {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           relation.qualifiedName() + " is managed by a Table resource, which would undo the drop.",
-          "First change or delete the Table resource in its file, in Git or with kubectl.");
+          "First change or delete the Table resource in its YAML file, in Git or with kubectl.");
     }
     String found = column == null ? null : loaded.metadata().findColumn(column).name();
     return new Droppable(relation.namespace(), relation.name(), found);
@@ -202,7 +202,7 @@ public final class TableService {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'limit' is out of range: " + limit + ".",
-          "Use a number from 1 to " + LIMIT_MAX + ".");
+          "Set 'limit' to a number from 1 to " + LIMIT_MAX + ".");
     }
   }
 }

@@ -121,7 +121,7 @@ final class NotebookRoom {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "You have read-only access to the notebook '" + slug + "'.",
-          "Ask its owner or an administrator, or save a copy.");
+          "Ask the notebook's owner or an administrator for edit access, or save a copy.");
     }
     service.checks().check(edit);
     String id;

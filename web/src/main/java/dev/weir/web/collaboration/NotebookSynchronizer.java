@@ -179,8 +179,8 @@ final class NotebookSynchronizer {
                   + "most %,d.",
               spec.length(),
               SPEC_LENGTH_MAX),
-          "Shorten the notebook or move cells to another notebook. It is saved as soon "
-              + "as it is within the limit.");
+          "Shorten the notebook or move cells to another notebook. Your edits are saved as soon "
+              + "as the notebook is within the size limit.");
     }
     byte[] state = document.edits().size() > EDITS_MAX ? script.state(document) : null;
     ObjectNode resource = store.document(load(caller, slug));

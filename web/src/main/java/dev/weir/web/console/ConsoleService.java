@@ -120,7 +120,7 @@ public final class ConsoleService {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "Invalid tab ID '" + id + "'.",
-          "Use up to 36 letters, digits, '-' and '_'.");
+          "Use up to 36 letters, digits, '-' and '_' for the tab ID.");
     }
     checkLength("name", request.name(), TITLE_MAX);
     checkLength("sql", request.sql(), STATEMENT_MAX);

@@ -293,7 +293,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
                       + resource.getMetadata().getName()
                       + ", but the URL path specifies "
                       + slug.label(),
-                  "use the same namespace and name in both")));
+                  "use the same namespace and name in metadata and in the URL path")));
     }
   }
 }

@@ -51,7 +51,7 @@ public final class FilterOptionService {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'limit' is out of range: " + limit + ".",
-          "Use a number from 1 to " + LIMIT_MAX + ".");
+          "Set 'limit' to a number from 1 to " + LIMIT_MAX + ".");
     }
     LoadedDashboard dashboard = dashboards.load(caller, slug).parsed();
     Filter found = dashboard.filter(filter, ErrorCode.RESOURCE_NOT_FOUND);

@@ -51,7 +51,7 @@ final class SpecChecks {
               Problem.of(
                   path,
                   "chart \"" + item.chart() + "\" overlaps chart \"" + items.get(j).chart() + "\"",
-                  "move one of the charts"));
+                  "move one of the overlapping charts"));
         }
       }
     }

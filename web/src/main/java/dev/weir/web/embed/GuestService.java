@@ -192,7 +192,8 @@ public final class GuestService {
                     new WeirException(
                         ErrorCode.UNAUTHENTICATED,
                         "The link to this embedded dashboard has expired or was revoked.",
-                        "Reload the page, or contact the operator of this site."));
+                        "Reload the page, or contact the owner of the site that embeds"
+                            + " the dashboard."));
     String dashboardPath = "/api/v1/dashboards/" + guest.slug();
     boolean allowed =
         path.equals(dashboardPath)
@@ -211,7 +212,7 @@ public final class GuestService {
                 new WeirException(
                     ErrorCode.UNAUTHENTICATED,
                     "The user who embedded this dashboard no longer has permission to show it.",
-                    "Ask the operator of this site for a new link."));
+                    "Ask the owner of the site that embeds the dashboard for a new link."));
   }
 
   /**
@@ -243,7 +244,7 @@ public final class GuestService {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "Embedding of the dashboard can only be managed by its owner, " + dashboard.owner() + ".",
-          "Ask the owner or an administrator.");
+          "Ask the dashboard's owner or an administrator.");
     }
     return dashboard;
   }
@@ -267,7 +268,7 @@ public final class GuestService {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The dashboard is not shared with the role '" + role + "'.",
-          "Share it with the role first.");
+          "Share the dashboard with the role first.");
     }
     return roleId;
   }

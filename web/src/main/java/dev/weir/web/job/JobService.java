@@ -81,7 +81,8 @@ public final class JobService {
    * Returns a job with its unredacted outputs, which must not be sent to a client without an access
    * check.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND if the job does not exist or belongs to another user
+   * @throws WeirException RESOURCE_NOT_FOUND if the job does not exist in the caller's tenant, or
+   *     if it belongs to another user and the caller is not an administrator of the tenant
    */
   public Job require(Caller caller, String id) {
     return queue

@@ -48,7 +48,7 @@ public final class LineageService {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'depth' is out of range: " + depth + ".",
-          "Use a number from 1 to " + DEPTH_MAX + ".");
+          "Set 'depth' to a number from 1 to " + DEPTH_MAX + ".");
     }
     String table = catalog.findName(caller, namespace, name);
     uses.collect();

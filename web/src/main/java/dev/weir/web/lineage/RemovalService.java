@@ -50,7 +50,8 @@ public final class RemovalService {
                 + " is used by "
                 + names(caller, users)
                 + ".",
-            "Update those objects first, or drop it anyway with force=true.");
+            "Update the dependent objects first, or drop the table, view or column"
+                + " anyway with force=true.");
       }
     }
     tables.drop(caller, target);

@@ -70,6 +70,6 @@ public final class LiveConnectionLimiter {
 
   private static WeirException full(String message) {
     return new WeirException(
-        ErrorCode.QUEUE_FULL, message, "Close an unused connection, or try again later.");
+        ErrorCode.QUEUE_FULL, message, "Close an unused WebSocket connection, or try again later.");
   }
 }

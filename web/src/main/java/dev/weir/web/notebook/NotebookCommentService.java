@@ -133,7 +133,7 @@ public final class NotebookCommentService {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "You cannot delete a comment by " + Ids.name(comment.author()) + ".",
-          "Ask its author or the notebook's owner, " + notebook.owner() + ".");
+          "Ask the comment's author or the notebook's owner, " + notebook.owner() + ".");
     }
     comments.delete(comment);
     notifyChanged(notebook);
@@ -223,7 +223,7 @@ public final class NotebookCommentService {
       if (!notebook.mayRead(person)) {
         throw badRequest(
             person.principal() + " does not have access to the notebook.",
-            "Share the notebook with one of their roles first, or write the name "
+            "Share the notebook with one of the mentioned user's roles first, or write the name "
                 + "without '@'.");
       }
     }

@@ -61,13 +61,14 @@ final class GatewayFailures {
     return readOnly
         ? new WeirException(
             ErrorCode.UNAVAILABLE,
-            "the connection to the gateway was lost; it may be restarting",
+            "the connection to the gateway was lost; the gateway may be restarting",
             "Run the statement again.",
             failure)
         : new WeirException(
             ErrorCode.COMMIT_STATE_UNKNOWN,
             "the connection to the gateway was lost, and the statement may have committed",
-            "Check SHOW SNAPSHOTS before running it again. Writes that run in the background"
+            "Check SHOW SNAPSHOTS before running the statement again. Writes that run"
+                + " in the background"
                 + " resume after a gateway restart.",
             failure);
   }
