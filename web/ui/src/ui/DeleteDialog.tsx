@@ -17,7 +17,7 @@ interface DeleteDialogProps {
 export function DeleteDialog({
   kind,
   title,
-  hint = 'To be able to restore it, download its YAML first.',
+  hint = 'To be able to restore this object, download its YAML first.',
   remove,
   onDeleted,
   onClose,

@@ -182,7 +182,7 @@ export function QueryPanel({ query, fields, onChange }: QueryPanelProps) {
             <button
               key={field.name}
               type="button"
-              title={`${field.type.toLowerCase()}: add it to the chart`}
+              title={`${field.type.toLowerCase()}: add this column to the chart`}
               onClick={() => add(field)}
             >
               <TypeIcon type={field.type} />

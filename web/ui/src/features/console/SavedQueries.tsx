@@ -35,7 +35,7 @@ export function SavedQueries({ onChoose, onClose }: SavedQueriesProps) {
       <div className="saved-find">
         <input
           className="field"
-          placeholder="Find by name, owner or text"
+          placeholder="Find by name, owner or SQL"
           aria-label="Find a saved query"
           value={text}
           onChange={(event) => setText(event.target.value)}
@@ -106,7 +106,7 @@ function SavedRow({ query, onChoose }: { query: SavedQuery; onChoose: () => void
         <DeleteDialog
           kind="saved query"
           title={query.title}
-          hint="Tabs that were opened from it keep their text."
+          hint="Tabs that were opened from this saved query keep their SQL."
           remove={() => deleteSavedQuery(query.id)}
           onDeleted={() => client.invalidateQueries({ queryKey: SAVED_KEY })}
           onClose={() => setDeleting(false)}

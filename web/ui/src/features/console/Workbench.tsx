@@ -102,7 +102,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
           type="button"
           className="btn"
           disabled={running || statements.length !== 1}
-          title="Keeps running if you leave the page. Find it under Activity > Jobs."
+          title="The query keeps running if you leave the page. Find it under Activity > Jobs."
           onClick={() => start(chosen, true)}
         >
           Run in the background

@@ -197,7 +197,7 @@ function CellName({ cell, editable, actions }: CellProps) {
       <input
         className="title-input mono"
         aria-label={`Name of ${cell.name}`}
-        title={`Other cells reference it as ${cell.name.replaceAll('-', '_')}`}
+        title={`Other cells reference this cell as ${cell.name.replaceAll('-', '_')}`}
         value={typed ?? cell.name}
         onChange={(event) => setTyped(event.target.value)}
         maxLength={63}
@@ -313,7 +313,7 @@ function BackgroundState({ run, actions }: { run: CellProgress; actions: CellAct
   const labels = run.state === 'QUEUED' ? ['Waiting for a worker'] : [known, run.message];
   return (
     <>
-      <span className="sm mut tn" role="status" title="Keeps running if you close this page.">
+      <span className="sm mut tn" role="status" title="The cell keeps running if you close this page.">
         {[own ? 'In the background' : `Started by ${run.principal}`, ...labels].filter(Boolean).join(' · ')}
       </span>
       {(own || admin) && (
@@ -360,7 +360,7 @@ function RunSummary({ result, stale }: { result: CellResult; stale: boolean }) {
       {stale ? (
         <span
           className="tag warn"
-          title="This cell, a cell that it reads or a parameter has changed. Run it again."
+          title="This cell, a cell that it reads or a parameter has changed. Run this cell again."
         >
           <Clock size={12} aria-hidden="true" />
           out of date

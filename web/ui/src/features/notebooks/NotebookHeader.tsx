@@ -114,7 +114,7 @@ export function NotebookHeader({ notebook, spec, editor, collaborators, children
             title={
               managed
                 ? 'This notebook is managed by a file, Git or kubectl. Edit it there, or save a copy.'
-                : 'Ask its owner or an administrator for edit permission, or save a copy.'
+                : "Ask the notebook's owner or an administrator for edit permission, or save a copy."
             }
           >
             {managed ? 'read-only, managed externally' : `read-only, owned by ${notebook.owner}`}

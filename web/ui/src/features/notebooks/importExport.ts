@@ -187,7 +187,7 @@ export function fromJupyter(
       (cell_type === 'code' ? fenced('python', whole.replace(/(:\/\/[^\s:/@]*:)\S+@/g, '$1***@')) : whole);
     if (content.length > CELL_CHARACTERS_MAX) {
       throw new Error(
-        `Cell ${i + 1} has ${exact(content.length)} characters; the limit is ${exact(CELL_CHARACTERS_MAX)}. Shorten it first.`,
+        `Cell ${i + 1} has ${exact(content.length)} characters; the limit is ${exact(CELL_CHARACTERS_MAX)}. Shorten the cell first.`,
       );
     }
     cells.push(withText({ name, type: query ? 'Query' : 'Text' }, content));

@@ -34,7 +34,7 @@ export const emptyNotebook = async (title: string): Promise<NotebookSpec> => ({
 export async function importNotebook(client: QueryClient, file: File): Promise<string> {
   if (file.size > FILE_MB_MAX * 1e6) {
     throw new Error(
-      `The file is larger than ${FILE_MB_MAX} MB. Clear its outputs in Jupyter and save it again.`,
+      `The file is larger than ${FILE_MB_MAX} MB. Clear the notebook's outputs in Jupyter and save it again.`,
     );
   }
   const text = await file.text();

@@ -83,6 +83,7 @@ function widths(columns: Column[], width: number): number[] {
 
 /**
  * Returns how many leading columns fit into `width`, with numbers complete and strings possibly truncated.
+ * Returns 1 even if the first column does not fit.
  */
 export function columnsThatFit(columns: Column[], width: number): number {
   let used = 0;

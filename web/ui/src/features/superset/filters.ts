@@ -215,7 +215,7 @@ function replaceOwnRange(chart: FilteredChart, title: string, hasDefault: boolea
   if (hasDefault) chart.params = { ...chart.params, time_range: NO_FILTER };
   chart.changes.push(
     hasDefault
-      ? `its own time range “${own}” does not return when the filter “${title}” is cleared`
+      ? `its own time range “${own}” is not restored when the filter “${title}” is cleared`
       : `the filter “${title}” narrows its own time range “${own}” instead of replacing it`,
   );
 }

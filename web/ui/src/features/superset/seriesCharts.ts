@@ -153,7 +153,7 @@ export function seriesChart(chart: Translation, wanted: ChartType): ChartBody {
   const type =
     wanted === 'Scatter' && !dataset.isTemporal(x) && dataset.storedKind(x) === 'text' ? 'Bar' : wanted;
   if (type !== wanted)
-    chart.notes.push('it is a bar chart, because a scatter chart needs a numeric or time axis');
+    chart.notes.push('it is imported as a bar chart, because a scatter chart needs a numeric or time axis');
   const key = chart.sortKey(chart.sortMetric() ?? first);
   const sortBy = axisSortOf(chart, [...metrics, key.term], series.length === 0 && !dataset.isTemporal(x));
   const hidden = sortBy && !metrics.includes(sortBy) ? [sortBy] : [];

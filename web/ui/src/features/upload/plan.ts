@@ -91,7 +91,7 @@ export function problemOf(columns: PlannedColumn[], target: Target, catalog?: Ca
   if (duplicate) return `Two columns are named “${duplicate.name}”.`;
   const renamed = columns.some((column) => column.name !== column.from);
   const comma = columns.find((column) => column.name.includes(','));
-  return renamed && comma ? `Remove the comma from the name “${comma.name}”.` : undefined;
+  return renamed && comma ? `Remove the comma from the column name “${comma.name}”.` : undefined;
 }
 
 /** The upload options, and a CREATE TABLE to run first if the table's columns differ from the file's. */

@@ -71,7 +71,7 @@ public final class SearchService implements AutoCloseable {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'limit' is out of range: " + limit + ".",
-          "Use a number from 1 to " + LIMIT_MAX + ".");
+          "Set 'limit' to a number from 1 to " + LIMIT_MAX + ".");
     }
     Visible visible = visible(caller);
     String query = text.strip();

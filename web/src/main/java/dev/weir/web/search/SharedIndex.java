@@ -40,7 +40,8 @@ public final class SharedIndex implements AutoCloseable {
     private static State unavailable(WeirException reason) {
       return new State(
           false,
-          reason.getMessage() + " Web servers are using their local indexes until it recovers.");
+          reason.getMessage()
+              + " Web servers are using their local indexes until the search server recovers.");
     }
   }
 

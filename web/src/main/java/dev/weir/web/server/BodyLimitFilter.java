@@ -39,7 +39,7 @@ public class BodyLimitFilter implements ContainerRequestFilter {
     return new WeirException(
         ErrorCode.BODY_TOO_LARGE,
         "The request body is larger than " + BODY_BYTES_MAX / (1024 * 1024) + " MB.",
-        "Load files with './weir load'.");
+        "Send a smaller request body. To load a file, use './weir load'.");
   }
 
   /** Enforces the limit on bodies without a Content-Length. */

@@ -30,7 +30,7 @@ final class IfMatch {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The If-Match header is not a valid version: " + header,
-          "Send the 'version' from the response that you read, or omit the header.",
+          "Set If-Match to the 'version' of the object as you read it, or omit the header.",
           e);
     }
   }

@@ -53,7 +53,7 @@ public class JobEndpoint {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'limit' is out of range: " + limit + ".",
-          "Use a number from 1 to " + LISTED_MAX + ".");
+          "Set 'limit' to a number from 1 to " + LISTED_MAX + ".");
     }
     return jobs.list(Callers.of(request), state(state), limit);
   }

@@ -109,7 +109,9 @@ public final class TokenService {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'lifetimeSeconds' is out of range: " + seconds + ".",
-          "Specify 1 to " + LIFETIME_MAX.toSeconds() + " seconds (ten years).");
+          "Set 'lifetimeSeconds' to between 1 and "
+              + LIFETIME_MAX.toSeconds()
+              + " seconds (ten years).");
     }
     return seconds;
   }

@@ -65,7 +65,7 @@ public final class ExportRunner implements JobHandler {
       if (status.stats().truncated()) {
         throw new WeirException(
             ErrorCode.RESULT_TOO_LARGE,
-            "The result exceeds the row limit, so the exported file would be incomplete.",
+            "The query result exceeds the row limit, so the exported file would be incomplete.",
             "Split the export into several queries with WHERE clauses.");
       }
       run.progress(-1, "writing %,d rows".formatted(status.stats().rowsReturned()));

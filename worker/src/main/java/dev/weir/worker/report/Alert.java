@@ -53,7 +53,7 @@ record Alert(boolean holds, String text) {
               Locale.ROOT,
               "The condition's query exceeds the limit of %,d rows.",
               status.stats().rowsReturned()),
-          "Aggregate in the query, for example with max() or min().");
+          "Aggregate in the condition's query, for example with max() or min().");
     }
     ByteArrayOutputStream rows = new ByteArrayOutputStream();
     try {
@@ -127,7 +127,7 @@ record Alert(boolean holds, String text) {
           "The condition's query returns several numeric columns ("
               + numeric.stream().map(i -> columns.get(i).name()).collect(Collectors.joining(", "))
               + "), but a condition compares one.",
-          "Select only the column to compare, or cast the others to VARCHAR.");
+          "Select only the column to compare, or cast the other numeric columns to VARCHAR.");
     }
     return numeric.isEmpty() ? 0 : numeric.getFirst();
   }
@@ -147,7 +147,7 @@ record Alert(boolean holds, String text) {
               ErrorCode.TYPE_MISMATCH,
               "The condition's query returns \"%s\"%s, which is not a number."
                   .formatted(cell.asText(), where),
-              "Return a number, or NULL for rows that should be skipped.");
+              "Make the condition's query return a number, or NULL for rows to skip.");
     };
   }
 

@@ -56,7 +56,7 @@ final class Audience {
               + address
               + " is a former user or a role member without a user account, and may not read "
               + "any data.",
-          "Remove the address from the report, or create the user and grant it a role.");
+          "Remove the recipient from the report, or create the user and grant it a role.");
     }
     return user.limitedBy(author);
   }

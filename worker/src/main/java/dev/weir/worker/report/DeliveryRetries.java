@@ -57,7 +57,7 @@ final class DeliveryRetries {
           new WeirException(
               summary.code(),
               summary.getMessage() + " Delivery will not be retried.",
-              "Check the recipient's server, then send the report again.",
+              "Check the mail server, webhook or bucket that failed, then send the report again.",
               summary));
     }
     Instant next = now.plus(delay.get()).truncatedTo(ChronoUnit.SECONDS);

@@ -13,8 +13,8 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 /** Classifies SMTP failures by their reply codes (RFC 5321, 3463 and 4954). Pure functions. */
 final class MailFailures {
   private static final String SIZE_HINT =
-      "Show fewer rows or charts, send the report to a bucket, or raise the server's limit"
-          + " (message_size_limit in Postfix).";
+      "Show fewer rows or charts, send the report to a bucket, or raise the mail server's "
+          + "size limit (message_size_limit in Postfix).";
   private static final String RETRY_HINT = "Delivery is retried automatically.";
   private static final int AUTHENTICATION_REQUIRED = 530;
   private static final int STORAGE_EXCEEDED = 552;
@@ -77,9 +77,10 @@ final class MailFailures {
             + code
             + ").",
         oauth
-            ? "Check username and scope in the secret \"mail\", and that the client may send as"
-                + " this user."
-            : "Check the secret \"mail\". If the server has disabled password login, use OAuth2.",
+            ? "Check username and scope in the secret \"mail\", and that the OAuth2 client may "
+                + "send as this user."
+            : "Check the secret \"mail\". If the mail server has disabled password login, "
+                + "use OAuth2.",
         failure);
   }
 
@@ -117,7 +118,7 @@ final class MailFailures {
       return new WeirException(
           ErrorCode.BAD_REQUEST,
           "The mailbox of " + to + " is full: " + reply,
-          "Ask the recipient to free space.",
+          "Ask the recipient to free space in their mailbox.",
           failure);
     }
     if (code == STORAGE_EXCEEDED || TOO_BIG.matcher(reply).lookingAt()) {
@@ -137,7 +138,9 @@ final class MailFailures {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
         "The mail server rejected " + (ofRecipient ? "" : "the email to ") + to + ": " + reply,
-        ofRecipient ? "Check the address." : "Check the sender address and the server's policy.",
+        ofRecipient
+            ? "Check the recipient's email address."
+            : "Check the sender address and the mail server's policy.",
         failure);
   }
 

@@ -73,7 +73,7 @@ final class MailSender {
     if (server == null || settings.mailFrom() == null) {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
-          "No mail server is configured.",
+          "The mail server or the sender address is not configured.",
           "Start Weir with WEIR_MAIL_SERVER=smtp://HOST:587 and WEIR_MAIL_FROM=ADDRESS.");
     }
     if (mail.file() != null && mail.file().bytes().length > FILE_BYTES_MAX) {
@@ -99,7 +99,7 @@ final class MailSender {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "\"" + mail.to() + "\" is not a valid email address: " + MailFailures.reason(e),
-          "Check the address.",
+          "Check the recipient's email address.",
           e);
     } catch (MessagingException e) {
       throw MailFailures.of(server.getHost(), mail.to(), e);

@@ -105,7 +105,7 @@ final class MailTokens {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "The key tokenUrl of the secret \"mail\" is not an https:// URL.",
-          "Set it to the token endpoint of the identity provider.");
+          "Set tokenUrl in the secret \"mail\" to the token endpoint of the identity provider.");
     }
     Map<String, String> form = new LinkedHashMap<>();
     form.put("client_id", secrets.require(MailSender.SECRET, "clientId"));
@@ -157,7 +157,7 @@ final class MailTokens {
               ErrorCode.INVALID_CONFIGURATION,
               message,
               "Check tokenUrl, clientId, clientSecret, scope and refreshToken in the secret"
-                  + " \"mail\"; one of them may have expired.");
+                  + " \"mail\"; the client secret or refresh token may have expired.");
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,

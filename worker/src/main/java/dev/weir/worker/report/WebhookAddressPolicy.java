@@ -97,7 +97,8 @@ final class WebhookAddressPolicy {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "'" + text + "' in the webhook allow list is not a valid IP address or CIDR range.",
-          "Use a form such as chat.example.com, 10.1.2.3 or 10.1.0.0/16.",
+          "Write each webhook allow list entry in a form such as "
+              + "chat.example.com, 10.1.2.3 or 10.1.0.0/16.",
           e);
     }
   }

@@ -62,7 +62,7 @@ final class WebhookClient {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "The webhook address is not a valid URL.",
-          "Use a URL that starts with https://.");
+          "Use a webhook URL that starts with https://.");
     }
     String host = target.host();
     Request request =

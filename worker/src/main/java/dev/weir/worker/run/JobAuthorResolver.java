@@ -42,7 +42,7 @@ public final class JobAuthorResolver {
                     new WeirException(
                         ErrorCode.PERMISSION_DENIED,
                         "The job belongs to " + job.principal() + ", who is no longer a user.",
-                        "Submit it again as another user."));
+                        "Submit the job again as another user."));
     run.errorAccess(OutputAccess.personal(user));
     return user;
   }

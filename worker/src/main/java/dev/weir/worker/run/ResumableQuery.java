@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs a job's statement across gateway failures. The statement is resubmitted if it had no effect,
- * or if its write ID prevents a second commit. Not thread-safe.
+ * if it is idempotent (such as OPTIMIZE TABLE or VACUUM, even after it had an effect), or if its
+ * write ID prevents a second commit. Not thread-safe.
  */
 public final class ResumableQuery {
   private static final Logger LOG = LoggerFactory.getLogger(ResumableQuery.class);
