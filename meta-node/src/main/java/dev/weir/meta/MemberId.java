@@ -51,7 +51,7 @@ public final class MemberId {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
           "cannot read or store the member ID in " + folder + ": " + e.getMessage(),
-          "Check that the directory is readable and writable.",
+          "Check that the meta node's data directory is readable and writable.",
           e);
     }
   }
@@ -61,7 +61,7 @@ public final class MemberId {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
           file + " does not contain a valid member ID",
-          "Restore the ID under which the group knows this node, or give the node an "
+          "Write this node's Raft member ID back into the file named 'member', or give the node an "
               + "empty disk.");
     }
     return id;

@@ -26,7 +26,7 @@ final class MetaConfigValidator {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "meta: " + String.join("; ", problems),
-          "Correct the settings and start again.");
+          "Correct the meta node's settings and start it again.");
     }
   }
 
@@ -72,11 +72,11 @@ final class MetaConfigValidator {
     }
     if (Stream.concat(Stream.of(config.self()), founders.stream())
         .anyMatch(peer -> peer.port() < 1 || peer.port() > PORT_MAX)) {
-      problems.add("every node of a group needs a port from 1 to " + PORT_MAX);
+      problems.add("every node of a Raft group needs a port from 1 to " + PORT_MAX);
     }
     if (config.bootstrap().token() == null) {
       problems.add(
-          "a group requires the bootstrap token to be set to the same value on every node");
+          "a Raft group requires the bootstrap token to be set to the same value on every node");
     }
     return problems;
   }

@@ -65,7 +65,7 @@ final class ChangedKeys {
       throw new WeirException(
           ErrorCode.PRIMARY_KEY_DUPLICATE,
           "the table has two rows with the same key, written by another engine: " + duplicate.get(),
-          "Nothing was written. Copy the table without the duplicates first.");
+          "Nothing was written. Copy the table first, keeping one row per primary key.");
     }
   }
 

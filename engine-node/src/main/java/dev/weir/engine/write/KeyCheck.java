@@ -38,11 +38,11 @@ public final class KeyCheck {
         ? new WeirException(
             ErrorCode.PRIMARY_KEY_NULL,
             where + " no value in " + field.name() + ", which is part of the primary key",
-            "Provide a value for this column in every row; nothing was written.")
+            "Provide a value for each primary key column in every row; nothing was written.")
         : new WeirException(
             ErrorCode.NULL_NOT_ALLOWED,
             where + " no value in " + field.name() + ", which is NOT NULL",
-            "Provide a value for this column in every row; nothing was written.");
+            "Provide a value for each NOT NULL column in every row; nothing was written.");
   }
 
   /**
@@ -130,7 +130,7 @@ public final class KeyCheck {
         inTable
             ? "Nothing was written. To replace rows, use INSERT OR REPLACE or COPY … "
                 + "(ON_CONFLICT replace)."
-            : "Nothing was written. Remove the duplicate, or add columns to the primary " + "key.",
+            : "Nothing was written. Remove the duplicate row, or add columns to the primary key.",
         new DuplicateKey.Found(key));
   }
 

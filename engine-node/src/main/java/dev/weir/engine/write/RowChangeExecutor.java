@@ -119,7 +119,7 @@ public final class RowChangeExecutor {
           "you cannot modify "
               + TableAccess.identifier(relation)
               + " because some of its columns are masked for you",
-          "Ask an administrator for a role without masks.");
+          "Ask an administrator for a role without masks on the table's columns.");
     }
     return relation;
   }
@@ -309,7 +309,7 @@ public final class RowChangeExecutor {
                 + " rows match the "
                 + changed
                 + " keys",
-            "Nothing was written. Copy the table without the duplicates first.");
+            "Nothing was written. Copy the table first, keeping one row per primary key.");
       }
       replacement.commitOnce(
           table,

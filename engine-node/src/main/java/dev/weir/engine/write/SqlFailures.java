@@ -79,7 +79,7 @@ public final class SqlFailures {
     return new WeirException(
         ErrorCode.DISK_FULL,
         "the disk is full",
-        "Nothing was committed. Free some space and try again.",
+        "Nothing was committed. Free some disk space and try again.",
         failure);
   }
 

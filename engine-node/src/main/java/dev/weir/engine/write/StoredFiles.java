@@ -122,7 +122,7 @@ public final class StoredFiles {
           "the table has data files in "
               + file.file().format()
               + ", but Weir can rewrite only Parquet",
-          "Rewrite them as Parquet with the engine that wrote them.");
+          "Rewrite the table's data files as Parquet with the engine that wrote them.");
     }
   }
 
@@ -173,7 +173,8 @@ public final class StoredFiles {
       throw new WeirException(
           ErrorCode.CORRUPT_DATA_FILE,
           "the data file " + key + " of the table is missing",
-          "Restore the file, or roll the table back to a snapshot that has all its files.",
+          "Restore the missing data file, or roll the table back to a snapshot that has all "
+              + "its files.",
           missing);
     }
     return copy;

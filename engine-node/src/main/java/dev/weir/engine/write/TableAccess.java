@@ -164,7 +164,7 @@ public final class TableAccess {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           operation + " is restricted to administrators",
-          "Ask an administrator to do it.");
+          "Ask an administrator to run the statement.");
     }
   }
 

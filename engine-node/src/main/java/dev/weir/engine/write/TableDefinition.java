@@ -101,7 +101,7 @@ public record TableDefinition(
       throw new WeirException(
           ErrorCode.PRIMARY_KEY_MISSING,
           "the table has no primary key",
-          "Every table needs one: add PRIMARY KEY (column, …). A load can generate a "
+          "Every table needs a primary key: add PRIMARY KEY (column, …). A load can generate a "
               + "key with GENERATE_KEY id.");
     }
     List<Types.NestedField> fields = new ArrayList<>();

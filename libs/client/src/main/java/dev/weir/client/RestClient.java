@@ -220,7 +220,7 @@ public final class RestClient implements AutoCloseable {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
           baseUrl + withoutQuery(path) + " did not return JSON.",
-          "Check whether another service is listening at this address.",
+          "Check whether another service is listening at the server's URL instead of Weir.",
           e);
     }
   }

@@ -42,7 +42,7 @@ public final class Mounts {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           file + " cannot be read: " + e.getMessage(),
-          "Give the pod's user permission to read it.",
+          "Give the pod's user permission to read the mounted file.",
           e);
     }
   }

@@ -54,7 +54,7 @@ public enum Role {
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
         "WEIR_ROLE has an invalid value: '" + name + "'",
-        "Set it to one of "
+        "Set WEIR_ROLE to one of "
             + Arrays.stream(values()).map(role -> role.name().toLowerCase(Locale.ROOT)).toList()
             + ".");
   }

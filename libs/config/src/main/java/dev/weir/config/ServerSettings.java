@@ -107,7 +107,8 @@ public final class ServerSettings {
     return new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
         "The configuration is invalid: " + String.join("; ", problems),
-        "Correct these variables and files. In a cluster, the operator sets them from the Warehouse.");
+        "Correct the invalid environment variables and mounted files. In a cluster, the "
+            + "operator sets them from the Warehouse.");
   }
 
   public ServerConfig config() {

@@ -120,11 +120,11 @@ public final class ContentWriter {
           ErrorCode.PERMISSION_DENIED,
           "The " + summary.key().kind().label() + " is not shared with you.",
           recreated
-              ? "It was shared with a deleted role that had the same name as your role. "
+              ? "The object was shared with a deleted role that had the same name as your role. "
                   + "Ask "
                   + summary.owner()
-                  + " to remove the role and add it again."
-              : "Ask its owner, " + summary.owner() + ", or an administrator for access.");
+                  + " to remove the role from the object's grants and add it again."
+              : "Ask the object's owner, " + summary.owner() + ", or an administrator for access.");
     }
   }
 
@@ -237,7 +237,8 @@ public final class ContentWriter {
               + "' belongs to "
               + old.summary().owner()
               + ".",
-          "Ask the owner or an administrator, or save it under another name.");
+          "Ask the owner or an administrator to make the change, or save the object under "
+              + "another name.");
     }
   }
 
@@ -253,6 +254,6 @@ public final class ContentWriter {
     return new WeirException(
         ErrorCode.COMMIT_CONFLICT,
         "The " + key.kind().label() + " '" + key.slug() + "' was changed concurrently.",
-        "Reload it, reapply your change, and send the new version as If-Match.");
+        "Reload the object, reapply your change, and send the new version as If-Match.");
   }
 }

@@ -137,7 +137,7 @@ public final class JdbcStatements {
             "A value contains the character U+0000 (NUL) at position "
                 + (text.indexOf(NUL) + 1)
                 + ", which the metadata database cannot store.",
-            "Remove the character and try again. In SQL, write chr(0) instead.");
+            "Remove the NUL character and try again. In SQL, write chr(0) instead.");
       }
       statement.setObject(i + 1, values[i]);
     }

@@ -211,7 +211,7 @@ public final class NotebookDocumentRepository {
       throw new WeirException(
           ErrorCode.QUEUE_FULL,
           "The notebook has too many unsaved changes.",
-          "The notebook page shows why it cannot be saved. Fix that problem, or undo "
+          "The notebook page shows why the notebook cannot be saved. Fix that problem, or undo "
               + "the change that caused it.");
     }
     int unused =

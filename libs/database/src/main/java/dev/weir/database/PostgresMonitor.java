@@ -80,7 +80,7 @@ final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery("SELECT pg_is_in_recovery()")) {
       if (row.next() && row.getBoolean(1)) {
-        throw new SQLException("The server is a read-only standby.");
+        throw new SQLException("The PostgreSQL server is a read-only standby.");
       }
     }
   }

@@ -148,7 +148,7 @@ public record DataDirectory(Path root) {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
           "The file " + versionFile() + " does not contain a valid data directory format version.",
-          "Restore the directory from a backup, or specify another one with --data.");
+          "Restore the data directory from a backup, or specify another one with --data.");
     }
     int format = Integer.parseInt(words[1]);
     if (format != FORMAT) {
@@ -157,10 +157,10 @@ public record DataDirectory(Path root) {
           "The data directory %s has format %d; this Weir version reads format %d."
               .formatted(root, format, FORMAT),
           format > FORMAT
-              ? "It was written by a newer Weir version. Use that version, or specify "
-                  + "another directory with --data."
-              : "It was written by an older Weir version. Export its tables with that "
-                  + "version, or specify another directory.");
+              ? "The data directory was written by a newer Weir version. Use that version, "
+                  + "or specify another directory with --data."
+              : "The data directory was written by an older Weir version. Export its tables "
+                  + "with that version, or specify another directory.");
     }
   }
 

@@ -42,7 +42,7 @@ public final class DataDirectoryLock implements AutoCloseable {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
           "The data directory " + folder.root() + " cannot be locked: " + e.getMessage(),
-          "Check that the directory is writable and that its file system supports locks.",
+          "Check that the data directory is writable and that its file system supports locks.",
           e);
     }
   }
@@ -77,7 +77,7 @@ public final class DataDirectoryLock implements AutoCloseable {
     return new WeirException(
         ErrorCode.DATA_FOLDER_IN_USE,
         "The data directory " + folder.root() + " is in use by " + holder + ".",
-        "Use that server (./weir status), stop it (./weir down), or specify another "
+        "Use the running Weir server (./weir status), stop it (./weir down), or specify another "
             + "directory with --data.");
   }
 

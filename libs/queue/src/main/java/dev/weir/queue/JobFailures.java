@@ -55,7 +55,7 @@ public final class JobFailures {
                     + job.attemptsMax()
                     + ". The job may have been partly completed.",
                 "Check the worker's log and the data that the job changes, then restart"
-                    + " it with ./weir jobs retry "
+                    + " the job with ./weir jobs retry "
                     + job.id()
                     + "."),
             null)

@@ -54,7 +54,7 @@ final class EscapeStrings {
   private static SqlSyntaxException invalid(Token token, String message) {
     return new SqlSyntaxException(
         message,
-        "Correct the escape, or write a backslash as \\\\.",
+        "Correct the escape sequence, or write a backslash as \\\\.",
         token.start(),
         token.length());
   }

@@ -127,7 +127,8 @@ public record Token(Kind kind, String source, int start, int end) {
   }
 
   private SqlSyntaxException unclosed(String message, int openerLength, String closer) {
-    return new SqlSyntaxException(message, "Close it with " + closer + ".", start, openerLength);
+    return new SqlSyntaxException(
+        message, "Add the missing closing " + closer + ".", start, openerLength);
   }
 
   private static String shortened(String text) {

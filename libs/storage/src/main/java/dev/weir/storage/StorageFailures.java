@@ -45,7 +45,7 @@ public final class StorageFailures {
       return new WeirException(
           ErrorCode.CORRUPT_DATA_FILE,
           action + " failed: object " + missing.getFile() + " is missing from the store",
-          "Restore the object, or read an older snapshot of the table.",
+          "Restore the missing file in the object store, or read an older snapshot of the table.",
           failure);
     }
     if (find(failure, StoreUnreachableException.class)

@@ -162,7 +162,8 @@ public final class Compaction {
               + written
               + " live rows, but their manifests record "
               + (rows - deletedMax),
-          "Nothing was changed. Check SHOW FILES and restore the incomplete file.");
+          "Nothing was changed. Check SHOW FILES and restore the data file whose row count "
+              + "is wrong.");
     }
   }
 

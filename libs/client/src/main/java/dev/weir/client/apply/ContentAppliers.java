@@ -141,7 +141,7 @@ public final class ContentAppliers {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
         resource.label() + " is not a content resource",
-        "this kind is reconciled by the operator, or by the process itself in "
+        "this resource kind is reconciled by the operator, or by the Weir server in "
             + "standalone mode");
   }
 }

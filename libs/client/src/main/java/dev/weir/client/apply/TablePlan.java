@@ -110,7 +110,8 @@ record TablePlan(List<String> statements, List<String> problems) {
     List<String> statements = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     if (!stored.path("kind").asText("TABLE").equals("TABLE")) {
-      return new TablePlan(List.of(), List.of("a view with this name exists; drop or rename it"));
+      return new TablePlan(
+          List.of(), List.of("a view with the table's name exists; drop or rename the view"));
     }
     Map<String, JsonNode> present = new HashMap<>();
     stored

@@ -32,7 +32,7 @@ public record FetchedFile(Path path, boolean temporary) implements AutoCloseable
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           "The file " + path + " does not exist.",
-          "Check spec.load of the Table.");
+          "Check the file path in spec.load of the Table resource.");
     }
     if (load.sha256() != null && !sha256(path).equals(load.sha256())) {
       throw new WeirException(
@@ -42,7 +42,7 @@ public record FetchedFile(Path path, boolean temporary) implements AutoCloseable
               + " does not match the checksum in the Table: its SHA-256 is "
               + sha256(path)
               + ".",
-          "Download the file again, or correct sha256 in the Table.");
+          "Download the file again, or correct sha256 in spec.load of the Table resource.");
     }
   }
 

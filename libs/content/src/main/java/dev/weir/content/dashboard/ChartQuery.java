@@ -116,7 +116,7 @@ public final class ChartQuery {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'rowsMax' is out of range: " + requested + ".",
-          "Use a number from 1 to " + ROWS_MAX + ", or omit the field.");
+          "Use a number from 1 to " + ROWS_MAX + ", or omit 'rowsMax'.");
     }
     return requested;
   }

@@ -38,7 +38,7 @@ public final class TrustedCertificates {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           file + " contains no readable certificates: " + e.getMessage(),
-          "Write the server's CA certificate to this file in PEM format.",
+          "Write the server's CA certificate to the CA file in PEM format.",
           e);
     }
   }

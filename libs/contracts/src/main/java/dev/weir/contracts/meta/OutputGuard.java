@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class OutputGuard {
   /** Replaces the text of an error that the viewer may not see. */
   public static final String HIDDEN_ERROR =
-      "The message is hidden, because it may contain data that you may not read.";
+      "The error message is hidden, because it may contain data that you may not read.";
 
   private static final String HINT =
-      "Run it again with your own permissions, or ask an administrator.";
+      "Run the query again with your own permissions, or ask an administrator.";
 
   /** Maximum number of table and view names in one Resolve call to the meta service. */
   private static final int NAMES_MAX = 1_000;

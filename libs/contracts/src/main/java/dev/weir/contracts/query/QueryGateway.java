@@ -31,7 +31,7 @@ public interface QueryGateway {
     throw new WeirException(
         ErrorCode.STATEMENT_NOT_SUPPORTED,
         "This server has no workers to run the statement in the background.",
-        "Run it without 'async', or submit it to the warehouse's web service.");
+        "Run the statement without 'async', or submit it to the warehouse's web service.");
   }
 
   /**

@@ -82,7 +82,7 @@ public final class BackupLocationLock implements AutoCloseable {
             + ": "
             + new String(store.readRange(KEY, 0, 1_000), StandardCharsets.UTF_8)
             + ".",
-        "Wait for it to finish. If it was killed, try again in ten minutes.");
+        "Wait for the other backup to finish. If it was killed, try again in ten minutes.");
   }
 
   private static String hostName() {

@@ -131,7 +131,8 @@ final class TabularDocumentWriter {
     } catch (InterruptedException e) {
       writing.cancel(true);
       Thread.currentThread().interrupt();
-      throw new WeirException(ErrorCode.CANCELLED, "Writing the file was interrupted.", null, e);
+      throw new WeirException(
+          ErrorCode.CANCELLED, "Writing the CSV or Excel file was interrupted.", null, e);
     }
   }
 }

@@ -132,7 +132,7 @@ public final class ResultFile implements AutoCloseable {
       if (String.valueOf(e.getMessage()).contains("No space left")) {
         throw new WeirException(
             ErrorCode.DISK_FULL,
-            "Writing the file failed: the disk is full.",
+            "Writing the result file failed: the disk is full.",
             "Free up space in the server's temporary directory, or select fewer rows.",
             e);
       }

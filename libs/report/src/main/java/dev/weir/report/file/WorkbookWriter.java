@@ -258,7 +258,7 @@ final class WorkbookWriter implements AutoCloseable {
           ErrorCode.VALUE_ERROR,
           "A string in row %,d has %,d characters, but an Excel cell is limited to %,d."
               .formatted(row, text.length(), CELL_CHARS_MAX),
-          "Export to CSV or Parquet, or omit the column.");
+          "Export to CSV or Parquet, or omit the column that has the long string.");
     }
     shortenedCells++;
     return shorten(text);

@@ -41,8 +41,8 @@ public final class ObjectStores {
       throw new WeirException(
           ErrorCode.DATA_FOLDER_UNUSABLE,
           "directory " + folder + " cannot be used as an object store: " + failure,
-          "Check that it is a directory that this user can write to, on a disk with "
-              + "free space.",
+          "Check that the object store's path is a directory that this user can write to, "
+              + "on a disk with free space.",
           failure);
     }
   }

@@ -34,7 +34,7 @@ final class StorageConfigCheck {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "invalid storage settings: " + String.join("; ", problems),
-          "Correct these settings and start again.");
+          "Correct the storage settings and start Weir again.");
     }
   }
 

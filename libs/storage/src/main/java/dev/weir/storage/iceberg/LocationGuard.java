@@ -101,7 +101,7 @@ public record LocationGuard(String table, String location) implements Serializab
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "table " + table + " references data files outside of its folder, which Weir does not read",
-        "Rewrite the files under the table's location with the engine that committed "
+        "Rewrite the external data files into the table's location with the engine that committed "
             + "them, or roll back to a snapshot without them.");
   }
 }

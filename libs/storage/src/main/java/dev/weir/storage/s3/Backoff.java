@@ -28,7 +28,7 @@ final class Backoff {
       Thread.sleep(delay(attempt));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while waiting to retry a request");
+      throw new InterruptedIOException("interrupted while waiting to retry an S3 request");
     }
   }
 }

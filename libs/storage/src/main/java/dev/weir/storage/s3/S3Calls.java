@@ -101,7 +101,7 @@ final class S3Calls {
       if (failure.getCause() instanceof RequestFailedException givenUp) {
         throw givenUp;
       }
-      throw new InterruptedIOException("interrupted while waiting to repeat a request");
+      throw new InterruptedIOException("interrupted while waiting to retry an S3 request");
     }
   }
 

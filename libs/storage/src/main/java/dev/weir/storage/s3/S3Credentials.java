@@ -54,7 +54,7 @@ final class S3Credentials {
       throw new WeirException(
           ErrorCode.INVALID_CONFIGURATION,
           "the S3 credential " + name + " is missing",
-          "Set the credential, or specify another source in credentials-ref.");
+          "Set the missing S3 credential, or specify another source in credentials-ref.");
     }
     return value;
   }

@@ -160,7 +160,7 @@ final class S3Upload extends ObjectStore.Upload {
     } catch (InterruptedException interrupted) {
       sending.cancel(true);
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while uploading a part");
+      throw new InterruptedIOException("interrupted while uploading a part to S3");
     } catch (ExecutionException failure) {
       throw S3Failures.translate(key.key(), failure.getCause());
     }
