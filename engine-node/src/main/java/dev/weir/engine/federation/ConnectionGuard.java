@@ -61,7 +61,9 @@ final class ConnectionGuard {
               + "reserved names such as default, main and system.");
     }
     if (settings.type() == null || settings.host() == null || settings.database() == null) {
-      throw invalid("a connection needs type, host and database", "Add the missing fields.");
+      throw invalid(
+          "a connection needs type, host and database",
+          "Set type, host and database in the connection.");
     }
     if (!HOST.matcher(settings.host()).matches()
         && !IPV6_ADDRESS.matcher(settings.host()).matches()) {
@@ -72,7 +74,7 @@ final class ConnectionGuard {
     if (settings.connectionsMax() < 1 || settings.rowsMax() < 1 || settings.timeoutSeconds() < 1) {
       throw invalid(
           "connectionsMax, rowsMax and timeoutSeconds must be at least 1",
-          "Omit a limit to use its default.");
+          "Omit connectionsMax, rowsMax or timeoutSeconds to use its default.");
     }
     Set<String> allowed = settings.type().dialect().allowedProperties();
     for (String property : new TreeSet<>(settings.properties().keySet())) {

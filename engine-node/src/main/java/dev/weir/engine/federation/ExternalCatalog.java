@@ -48,7 +48,7 @@ public record ExternalCatalog(String server, Map<TableName, ExternalTableColumns
               + settings.name()
               + " has more than "
               + TABLES_MAX
-              + " tables that its user may read",
+              + " tables that the database user may read",
           "List only the schemas you need in the connection, or grant the database user"
               + " fewer privileges.");
     }

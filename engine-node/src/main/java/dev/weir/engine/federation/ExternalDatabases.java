@@ -167,11 +167,11 @@ public final class ExternalDatabases {
                         + " has no "
                         + key
                         + " on this node",
-                    "In standalone mode, write it to the file secrets/"
+                    "In standalone mode, write the secret's value to the file secrets/"
                         + secret
                         + "/"
                         + key
-                        + " in the data directory. In a cluster, it is read from the Secret "
+                        + " in the data directory. In a cluster, the value is read from the Secret "
                         + "within two minutes."));
   }
 

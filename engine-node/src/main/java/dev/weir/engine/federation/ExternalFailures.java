@@ -35,36 +35,39 @@ final class ExternalFailures {
       return failure(
           ErrorCode.VALUE_ERROR,
           "a value in " + database + " cannot be read: " + text,
-          "Exclude the row with a filter, or convert the column in a view in the database.");
+          "Exclude the row with a filter, or convert the column in a view in the external"
+              + " database.");
     }
     return switch (state) {
       case "42P01", "42S02", "3F000" ->
           failure(
               ErrorCode.TABLE_NOT_FOUND,
               "the table no longer exists in " + database + ": " + text,
-              "Apply the Connection again to refresh the catalog.");
+              "Apply the Connection resource again to refresh the catalog.");
       case "42703", "42S22" ->
           failure(
               ErrorCode.COLUMN_NOT_FOUND,
               "a column no longer exists in " + database + ": " + text,
-              "Apply the Connection again to refresh the catalog.");
+              "Apply the Connection resource again to refresh the catalog.");
       case "42501" ->
           failure(
               ErrorCode.PERMISSION_DENIED,
               database + " denied read access: " + text,
-              "In that database, grant SELECT to the user named in the secret.");
+              "In the external database, grant SELECT to the user named in the connection's"
+                  + " secret.");
       case "57014" ->
           failure(
               ErrorCode.DEADLINE_EXCEEDED,
               database + " cancelled the query: " + text,
-              "Filter on columns of the table, or raise the statement timeout in that "
+              "Filter on columns of the table, or raise the statement timeout in the external "
                   + "database.");
       default ->
           failure(
               ErrorCode.UNAVAILABLE,
               database + " cannot be read: " + text,
               state.startsWith("08")
-                  ? "Check host, port and requireTls, and that this node can reach the "
+                  ? "Check the connection's host, port and requireTls, and that this node can"
+                      + " reach the "
                       + "database."
                   : null);
     };

@@ -182,7 +182,7 @@ public final class AdmissionController {
             "the deadline passed while the query waited for a compute node of cluster "
                 + cluster.name(),
             "The cluster has no node that accepts queries. Check its status, or "
-                + "increase the timeout.")
+                + "increase the statement timeout.")
         : new WeirException(
             ErrorCode.DEADLINE_EXCEEDED,
             "the deadline passed while the query waited for a free slot; the cluster's "
@@ -190,7 +190,7 @@ public final class AdmissionController {
                 + slots,
             "Try again when the cluster is less busy, or "
                 + (cluster.definition() == null
-                    ? "increase the timeout."
+                    ? "increase the statement timeout."
                     : "raise " + cluster.field("concurrentQueriesMax") + "."));
   }
 

@@ -36,7 +36,7 @@ final class LimitErrors {
               + rowsMax
               + " rows, the limit set by "
               + limits.field("resultRowsMax"),
-          "Add a LIMIT or a filter, use another cluster, or raise the limit.");
+          "Add a LIMIT or a filter, use another cluster, or raise the cluster's result row limit.");
     }
   }
 
@@ -95,7 +95,8 @@ final class LimitErrors {
     return new WeirException(
         failure.code(),
         failure.getMessage() + "; " + String.join(" and ", fields),
-        "Read fewer rows or columns, use another cluster, or raise the limit.",
+        "Read fewer rows or columns, use another cluster, or raise the cluster's memory or spill"
+            + " limit.",
         failure);
   }
 

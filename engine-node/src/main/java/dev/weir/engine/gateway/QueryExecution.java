@@ -430,7 +430,7 @@ final class QueryExecution implements AutoCloseable {
                     new WeirException(
                         ErrorCode.DEADLINE_EXCEEDED,
                         "the query exceeded its deadline",
-                        "Read less data, or increase the timeout.")),
+                        "Read less data, or increase the statement timeout.")),
         Math.max(0, millis),
         TimeUnit.MILLISECONDS);
   }

@@ -110,7 +110,7 @@ public final class BucketObjects {
         throw new WeirException(
             ErrorCode.DEADLINE_EXCEEDED,
             "the deadline passed while the object " + key + " was being read",
-            "Nothing was committed. Increase the timeout.");
+            "Nothing was committed. Increase the statement timeout.");
       }
       return super.read(to, offset, length);
     }

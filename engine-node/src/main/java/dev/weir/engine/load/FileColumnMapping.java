@@ -42,7 +42,7 @@ final class FileColumnMapping {
         throw new WeirException(
             ErrorCode.PRIMARY_KEY_NULL,
             "the file has no column " + key + ", which is part of the primary key",
-            "Load a file that has this column, or generate it with "
+            "Load a file that has the primary key column, or generate the column with "
                 + FileOption.GENERATE_KEY.with(key, options.tool())
                 + ".");
       }
@@ -54,7 +54,8 @@ final class FileColumnMapping {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
         "cannot generate the key column " + key + ": the file already has it",
-        "Omit " + FileOption.GENERATE_KEY.name(options.tool()) + ", or specify another column.");
+        "Omit " + FileOption.GENERATE_KEY.name(options.tool()) + ", or specify a key column that"
+            + " the file does not have.");
   }
 
   private static Map<String, Types.NestedField> byName(List<String> columns, TableLayout layout) {

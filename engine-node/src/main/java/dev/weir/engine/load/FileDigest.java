@@ -29,7 +29,7 @@ final class FileDigest {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           "the file " + fileName + " does not match the expected checksum: its SHA-256 is " + found,
-          "Correct the file or the sha256 option.");
+          "Load the intended file, or correct the checksum in the sha256 option.");
     }
   }
 

@@ -30,7 +30,7 @@ final class GeneratedKey {
               + " is "
               + SqlTypeNames.of(column.type())
               + ", but a generated key must be BIGINT",
-          "Generate the key in a BIGINT column, or load a file that contains the key.");
+          "Generate the key in a BIGINT column, or load a file that contains the key column.");
     }
     long greatest = 0;
     if (table.currentSnapshot() == null) {
@@ -46,7 +46,7 @@ final class GeneratedKey {
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
             "cannot generate keys: a data file has no upper bound for the column " + column.name(),
-            "Load a file that contains the key.");
+            "Load a file that contains the key column.");
       }
       long upper = Conversions.<Long>fromByteBuffer(column.type(), bound);
       greatest = Math.max(greatest, upper);

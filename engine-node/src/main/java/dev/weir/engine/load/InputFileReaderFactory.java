@@ -75,7 +75,8 @@ record InputFileReaderFactory(
         throw new WeirException(
             ErrorCode.STATEMENT_NOT_SUPPORTED,
             FileOption.ON_ERROR.with("report", options.tool()) + " is not supported for Parquet",
-            "Omit the option: a Parquet file is loaded completely or not at all.");
+            "Omit the option that skips unreadable rows: a Parquet file is loaded completely or"
+                + " not at all.");
       }
       return new ParquetReader(run, connection, file);
     }

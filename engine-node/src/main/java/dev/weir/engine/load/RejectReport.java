@@ -64,7 +64,8 @@ final class RejectReport implements RowFile.RejectListener {
               rowsMax,
               line,
               reason),
-          "Nothing was loaded. Check that the columns and options match the file.");
+          "Nothing was loaded. Check that the table's columns and the load options match the"
+              + " file.");
     }
     if (out == null) {
       out = Files.newBufferedWriter(file);

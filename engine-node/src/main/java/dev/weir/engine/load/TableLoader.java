@@ -224,7 +224,7 @@ public final class TableLoader {
           throw new WeirException(
               ErrorCode.ALREADY_EXISTS,
               "the table " + name + " already exists",
-              "Append to it, replace it, or choose another name.");
+              "Append to the existing table, replace it, or choose another table name.");
       case REPLACE -> {
         access.require(name, RelationKind.TABLE, Privilege.DROP, context);
         yield true;

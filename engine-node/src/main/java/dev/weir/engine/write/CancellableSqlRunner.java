@@ -123,7 +123,7 @@ public final class CancellableSqlRunner {
           throw new WeirException(
               ErrorCode.DEADLINE_EXCEEDED,
               "the deadline passed while the statement was writing",
-              "Nothing was committed. Increase the timeout or write fewer rows.");
+              "Nothing was committed. Increase the statement timeout or write fewer rows.");
         }
       }
     } catch (InterruptedException cancelled) {

@@ -24,7 +24,8 @@ final class CastFailures {
         ErrorCode.TYPE_MISMATCH,
         "column %s is %s, but the value to write is %s"
             .formatted(field.name(), SqlTypeNames.of(field.type()), sourceType),
-        "Cast the value in the statement, or change the order of the columns.",
+        "Cast the value to the column's type, or list the values in the order of the target"
+            + " columns.",
         failure);
   }
 

@@ -119,7 +119,7 @@ public final class DuckErrors {
           "Free up space on the disk that holds the spill directory, or read fewer rows.";
       case CORRUPT_DATA_FILE ->
           "A data file of the table is missing or corrupt. Restore the file, or read an"
-              + " older snapshot with AT.";
+              + " older snapshot with an AT clause.";
       default -> null;
     };
   }

@@ -176,7 +176,7 @@ public final class ExternalTableFetcher {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,
           "the columns of " + table.name() + " have changed in the database",
-          "Run the statement again. If the error persists, apply the Connection again.");
+          "Run the statement again. If the error persists, apply the Connection resource again.");
     }
   }
 

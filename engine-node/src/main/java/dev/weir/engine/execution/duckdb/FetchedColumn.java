@@ -147,7 +147,9 @@ final class FetchedColumn {
     return Optional.of(
         conversion != Conversion.INVALID_DATE_TO_NULL
             ? column
-                + " has numbers that were rounded to DOUBLE, about 15 digits. For exact values, cast it to a decimal type of at most 38 digits in a view in the database."
+                + " has numbers that were rounded to DOUBLE, about 15 digits. For exact values,"
+                + " cast the column to a decimal type of at most 38 digits in a view in the"
+                + " external database."
             : column + " has invalid dates, such as 0000-00-00, which are read as NULL.");
   }
 
@@ -226,6 +228,7 @@ final class FetchedColumn {
             + table
             + " has a value that does not fit "
             + SqlTypeNames.of(source.type()),
-        "Exclude the row with a filter, or cast the column to text in a view in the database.");
+        "Exclude the row with a filter, or cast the column to text in a view in the external"
+            + " database.");
   }
 }

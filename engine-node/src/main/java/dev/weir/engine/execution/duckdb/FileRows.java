@@ -224,7 +224,8 @@ public record FileRows(
                 + " cannot be read: it has row-level deletes and a column with the reserved "
                 + "name "
                 + name,
-            "Rename the column, or compact the table with the engine that deleted the rows.");
+            "Rename the column that has the reserved name, or compact the table with the engine"
+                + " that deleted the rows.");
       }
     }
     return " ANTI JOIN read_parquet("

@@ -55,7 +55,7 @@ final class InPlaceFileLocator implements DataFileLocator {
     return new WeirException(
         ErrorCode.CORRUPT_DATA_FILE,
         message,
-        "Read an older snapshot with AT, or restore the file.",
+        "Read an older snapshot with an AT clause, or restore the table's data file.",
         cause);
   }
 

@@ -95,7 +95,7 @@ public final class ParquetNames {
               + " of "
               + table.name()
               + " has renamed nested fields, which cannot be read from files without field ids",
-          "Rewrite those files with the engine that added them.");
+          "Rewrite the data files that have no field ids with the engine that added them.");
     }
     return name;
   }

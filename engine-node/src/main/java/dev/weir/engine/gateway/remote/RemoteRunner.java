@@ -167,7 +167,7 @@ final class RemoteRunner implements StatementRunner {
           new WeirException(
               ErrorCode.DEADLINE_EXCEEDED,
               "the query exceeded its deadline",
-              "Read less data, or increase the timeout.",
+              "Read less data, or increase the statement timeout.",
               e);
       case RESOURCE_EXHAUSTED, UNIMPLEMENTED, INVALID_ARGUMENT ->
           new WeirException(

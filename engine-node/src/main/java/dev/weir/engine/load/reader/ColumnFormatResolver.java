@@ -138,7 +138,7 @@ final class ColumnFormatResolver {
     if (column.hasOnlyPlaceholders(closest) || !column.hasFewMismatches(closest)) {
       return placeholderWarning(problem, column);
     }
-    String advice = "Correct the value, or leave out such rows with ";
+    String advice = "Correct the value to match the other values, or leave out such rows with ";
     return FileNotes.warning(
         problem + advice + with(FileOption.ON_ERROR, "report") + ".", FileOption.ON_ERROR);
   }
@@ -170,10 +170,11 @@ final class ColumnFormatResolver {
     LocatedValue cause = column.firstWord() == null ? first : column.firstWord();
     String problem =
         describeValue(name, cause)
-            + "makes the column text; it is %s in %s. ".formatted(otherType, otherFile);
+            + "makes the column text; the column is %s in %s. ".formatted(otherType, otherFile);
     return ColumnProfile.isPlaceholder(cause.value())
         ? placeholderWarning(problem, column)
-        : FileNotes.warning(problem + "Correct the file, or create the table first.", null);
+        : FileNotes.warning(problem + "Correct the value so that the column has the same type in"
+            + " all files, or create the table first to choose the column's type.", null);
   }
 
   private FileNote placeholderWarning(String problem, ColumnProfile column) {
@@ -181,7 +182,10 @@ final class ColumnFormatResolver {
     markers.addAll(column.placeholders());
     FileOption option = markers.size() > 1 ? FileOption.NULL_VALUES : FileOption.NULL;
     return FileNotes.warning(
-        problem + "If it means NULL, specify " + with(option, String.join(",", markers)) + ".",
+        problem
+            + "If the value means NULL, specify "
+            + with(option, String.join(",", markers))
+            + ".",
         option);
   }
 
@@ -200,7 +204,8 @@ final class ColumnFormatResolver {
       }
     } else if (local != null && (isNew || column.hasZone())) {
       String problem = describeValue(name, local) + "has no UTC offset, but other values have one";
-      String advice = ". Specify its time zone, for example " + option + ".";
+      String advice = ". Specify the time zone of values without an offset, for"
+          + " example " + option + ".";
       // If all other values are in UTC, UTC is the only plausible time zone.
       boolean ambiguous = isNew && (shifted != null || !column.hasZone());
       notes.add(

@@ -86,7 +86,7 @@ record JsonObjects(
             ErrorCode.TOO_MANY_COLUMNS,
             FileNotes.positionPrefix(parser.currentTokenLocation().getLineNr(), "")
                 + "the objects have more than %d different keys".formatted(KEYS_MAX),
-            "Nothing was loaded. Each key becomes a column; write one object for each row.");
+            "Nothing was loaded. Each key becomes a column; write one JSON object for each row.");
       }
       parser.nextToken();
       parser.skipChildren();

@@ -44,7 +44,7 @@ final class PrecisionLoss {
   private static String rounded(ColumnFormat format, String exactType) {
     return "is rounded: the column is "
         + format.type()
-        + ". To keep all digits, load it into a "
+        + ". To keep all digits, load the value into a "
         + (exactType.isEmpty() ? "column with a larger scale." : exactType + " column.");
   }
 
@@ -103,7 +103,7 @@ final class PrecisionLoss {
     return ("falls into a clock change of the time zone %s and is read with the offset before"
                 + " the change.")
             .formatted(format.zone())
-        + " Add the offset to the value.";
+        + " Include the UTC offset in the timestamp, such as +01:00.";
   }
 
   private static boolean hasFraction(String text) {

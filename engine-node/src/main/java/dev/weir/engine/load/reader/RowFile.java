@@ -276,7 +276,7 @@ public final class RowFile {
     SuspectRows.SuspectRow suspect =
         profile == null ? null : profile.suspectRows().find(rows.row().line());
     if (suspect != null) {
-      return " It looks like " + suspect.kind() + ". " + suspect.advice(tool);
+      return " The row looks like " + suspect.kind() + ". " + suspect.advice(tool);
     }
     if (nullOption != null) {
       return " If the value means NULL, specify " + nullOption + ".";
@@ -288,7 +288,7 @@ public final class RowFile {
     long footer = isShort ? rows.countRemaining(FOOTER_ROWS_MAX) + 1 : Long.MAX_VALUE;
     return footer > FOOTER_ROWS_MAX
         ? ""
-        : " If a footer begins here, leave it out with "
+        : " If a footer begins at this line, leave it out with "
             + FileOption.SKIP_FOOTER.with(Long.toString(options.skipFooter() + footer), tool)
             + ".";
   }

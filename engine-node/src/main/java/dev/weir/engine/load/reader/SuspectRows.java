@@ -39,7 +39,7 @@ final class SuspectRows {
    */
   record SuspectRow(long line, String text, String kind, FileOption option, String value) {
     String advice(FileOption.Tool tool) {
-      return "Leave it out with " + option.with(value, tool) + ".";
+      return "Leave the row out with " + option.with(value, tool) + ".";
     }
   }
 
@@ -203,7 +203,9 @@ final class SuspectRows {
     for (SuspectRow suspect : suspects.values()) {
       String keep =
           suspect.option() == FileOption.TOTALS
-              ? " If it is data, specify " + FileOption.TOTALS.with("keep", options.tool()) + "."
+              ? " If the row is data, specify "
+                  + FileOption.TOTALS.with("keep", options.tool())
+                  + "."
               : "";
       notes.add(
           FileNotes.warning(

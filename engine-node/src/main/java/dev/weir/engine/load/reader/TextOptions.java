@@ -185,7 +185,7 @@ public record TextOptions(
             FileOption.HEADER_LINE.name(tool)
                 + " contradicts "
                 + FileOption.HEADER.with("false", tool),
-            "Specify only one of them.");
+            "Specify either a header line or that the file has no header, not both.");
       }
       return line;
     }

@@ -50,7 +50,7 @@ final class Workbook implements RowOrigin {
         throw new WeirException(
             ErrorCode.BAD_INPUT_FILE,
             "the workbook is password-protected or in the legacy .xls format",
-            "Nothing was loaded. Save it without a password as .xlsx.");
+            "Nothing was loaded. Save the workbook without a password as .xlsx.");
       }
     }
     try (WorkbookArchive archive = WorkbookArchive.open(file)) {
@@ -162,7 +162,8 @@ final class Workbook implements RowOrigin {
         : new WeirException(
             ErrorCode.BAD_INPUT_FILE,
             "the file is not an .xlsx workbook, or it is damaged",
-            "Nothing was loaded. Save it again as .xlsx or CSV; extract a zip archive first.",
+            "Nothing was loaded. Save the file again as .xlsx or CSV. If it is a zip archive,"
+                + " extract it first.",
             failure);
   }
 }

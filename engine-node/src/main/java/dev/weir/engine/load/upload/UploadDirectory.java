@@ -114,7 +114,7 @@ public final class UploadDirectory {
           ? known
           : new WeirException(
               ErrorCode.BAD_INPUT_FILE,
-              "The body is not a complete tar archive with at least one file.",
+              "The request body is not a complete tar archive with at least one file.",
               "Nothing was loaded. Send an uncompressed archive: tar -cf - a.csv b.csv.",
               failure);
     }
@@ -213,7 +213,7 @@ public final class UploadDirectory {
       throw new WeirException(
           ErrorCode.BAD_INPUT_FILE,
           "The file is larger than " + bytesMax + " bytes.",
-          "Split it and load the parts one after the other.");
+          "Split it and load the smaller files one after the other.");
     }
   }
 }

@@ -55,7 +55,7 @@ final class BulkIngest {
       throw new WeirException(
           ErrorCode.TABLE_NOT_FOUND,
           "table " + table + " does not exist",
-          "Use the ingest mode create.");
+          "Use the ingest mode 'create' to create the table.");
     }
     TableExistsOption existing = definition.getIfExists();
     if (target.isPresent() && modeName(existing).equals("fail")) {
@@ -95,7 +95,7 @@ final class BulkIngest {
     if (command.hasCatalog() && !command.getCatalog().equals(FlightMetadataCalls.CATALOG)) {
       throw notSupported(
           "catalog " + command.getCatalog() + " does not exist",
-          "Omit the catalog, or use the catalog weir.");
+          "Omit the catalog, or use the catalog named 'weir'.");
     }
   }
 

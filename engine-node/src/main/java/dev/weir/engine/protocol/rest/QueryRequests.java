@@ -75,7 +75,7 @@ final class QueryRequests {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "Only queries can be warmed, but one of the statements is " + statement.kind() + ".",
-          "Remove that statement from 'queries'.");
+          "Remove statements other than SELECT from 'queries'.");
     }
   }
 
@@ -163,7 +163,7 @@ final class QueryRequests {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'" + field + "' must not be negative.",
-          "Omit the field to use the default.");
+          "Specify a non-negative number, or omit the field to use its default.");
     }
     return value == null ? 0 : value;
   }
