@@ -126,7 +126,8 @@ export class JupyterSession {
     const code = codeOf(sql);
     for (const [, name = ''] of code.matchAll(/(?<![:\w]):(\w+)/g))
       if (this.variables.has(name)) notes.push(`the parameter \`:${name}\` is not translated`);
-    if (/;\s*[^\s;]/.test(code)) notes.push('it has several statements, but a cell runs one; split it into several cells');
+    if (/;\s*[^\s;]/.test(code))
+      notes.push('it has several statements, but a cell runs one; split it into several cells');
     const expanded = pieces.join('').replace(TEMPLATE, (template, name: string) => {
       const value = this.variables.get(name)?.value;
       if (value !== undefined) notes.push(`\`${name}\` is replaced with its value`);

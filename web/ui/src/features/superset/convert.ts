@@ -163,7 +163,9 @@ class Converter {
     if (type !== 'HEADER' && type !== 'MARKDOWN')
       this.notes.push(`A component of type ${type} is not imported`);
     else if (this.isFull)
-      this.notes.push(`A text component is not imported: a dashboard has at most ${CHARTS_MAX} charts and texts`);
+      this.notes.push(
+        `A text component is not imported: a dashboard has at most ${CHARTS_MAX} charts and texts`,
+      );
     else if (text.trim()) {
       if (text.length > TEXT_MAX) this.notes.push('A text component is truncated to 10,000 characters');
       this.specs.set(named, { name: named.name, type: 'Text', text: shortened(text, TEXT_MAX) });

@@ -56,7 +56,9 @@ export function histogram(chart: Translation): ChartBody {
     : { name: 'number_of_rows', sql: 'frequency' };
   const series = label ? [{ name: label.name, sql: 'label' }] : [];
   if (label)
-    chart.notes.push('it is imported as a bar chart with the start of each bin on its axis, because it has series');
+    chart.notes.push(
+      'it is imported as a bar chart with the start of each bin on its axis, because it has series',
+    );
   return {
     type: label || normalized ? 'Bar' : 'Histogram',
     sql: accumulated.select([{ name: measured.name, sql: 'bin_start' }, ...series, y], 'ORDER BY 1, 2').sql,

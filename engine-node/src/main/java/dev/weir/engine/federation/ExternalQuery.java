@@ -103,8 +103,8 @@ public record ExternalQuery(String sql, List<Object> parameters) {
 
     @Override
     public @Nullable Condition not(@Nullable Condition result) {
-      return null; // not pushed down: negating a predicate that matches extra rows would omit
-                   // needed rows
+      // Not pushed down: negating a predicate that matches extra rows would omit needed rows.
+      return null;
     }
 
     @Override

@@ -54,7 +54,9 @@ final class FileColumnMapping {
     return new WeirException(
         ErrorCode.BAD_REQUEST,
         "cannot generate the key column " + key + ": the file already has it",
-        "Omit " + FileOption.GENERATE_KEY.name(options.tool()) + ", or specify a key column that"
+        "Omit "
+            + FileOption.GENERATE_KEY.name(options.tool())
+            + ", or specify a key column that"
             + " the file does not have.");
   }
 

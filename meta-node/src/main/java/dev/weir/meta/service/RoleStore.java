@@ -176,8 +176,8 @@ public final class RoleStore {
           "Add SELECT, or remove the row filter and column masks.");
     }
     if (grant.getColumnMasksMap().values().stream().anyMatch(String::isBlank)) {
-      throw invalid(grant,
-          "has an empty column mask", "Use NULL as the mask to hide the column's values.");
+      throw invalid(
+          grant, "has an empty column mask", "Use NULL as the mask to hide the column's values.");
     }
     return GrantRecord.newBuilder()
         .setObject(grant.getObject())

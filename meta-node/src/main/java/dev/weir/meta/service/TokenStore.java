@@ -188,8 +188,9 @@ public final class TokenStore {
     return write
         .requireAbsent(
             hashKey,
-            () -> new WeirException(ErrorCode.ALREADY_EXISTS,
-                "a token with the same value already exists"))
+            () ->
+                new WeirException(
+                    ErrorCode.ALREADY_EXISTS, "a token with the same value already exists"))
         .put(StateKeys.token(tenant, id), record)
         .put(hashKey, TokenPointer.newBuilder().setTenant(tenant).setTokenId(id).build());
   }

@@ -97,7 +97,7 @@ public final class ThumbnailService implements AutoCloseable {
    */
   @SuppressWarnings(
       "ArrayRecordComponent") // Instances are never compared, so it does not matter that arrays
-                              // compare by identity.
+  // compare by identity.
   private record Thumbnail(
       long version,
       List<String> tables,

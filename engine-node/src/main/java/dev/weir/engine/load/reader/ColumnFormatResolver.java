@@ -173,8 +173,11 @@ final class ColumnFormatResolver {
             + "makes the column text; the column is %s in %s. ".formatted(otherType, otherFile);
     return ColumnProfile.isPlaceholder(cause.value())
         ? placeholderWarning(problem, column)
-        : FileNotes.warning(problem + "Correct the value so that the column has the same type in"
-            + " all files, or create the table first to choose the column's type.", null);
+        : FileNotes.warning(
+            problem
+                + "Correct the value so that the column has the same type in"
+                + " all files, or create the table first to choose the column's type.",
+            null);
   }
 
   private FileNote placeholderWarning(String problem, ColumnProfile column) {
@@ -204,8 +207,8 @@ final class ColumnFormatResolver {
       }
     } else if (local != null && (isNew || column.hasZone())) {
       String problem = describeValue(name, local) + "has no UTC offset, but other values have one";
-      String advice = ". Specify the time zone of values without an offset, for"
-          + " example " + option + ".";
+      String advice =
+          ". Specify the time zone of values without an offset, for" + " example " + option + ".";
       // If all other values are in UTC, UTC is the only plausible time zone.
       boolean ambiguous = isNew && (shifted != null || !column.hasZone());
       notes.add(

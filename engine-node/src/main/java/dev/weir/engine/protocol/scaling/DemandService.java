@@ -34,7 +34,8 @@ public final class DemandService extends DemandServiceGrpc.DemandServiceImplBase
       call.onError(
           Status.RESOURCE_EXHAUSTED
               .withDescription(
-                  WATCHERS_MAX + " clients are already watching the demand for compute nodes,"
+                  WATCHERS_MAX
+                      + " clients are already watching the demand for compute nodes,"
                       + " which is the limit")
               .asRuntimeException());
       return;

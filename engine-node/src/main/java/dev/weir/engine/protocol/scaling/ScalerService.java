@@ -62,8 +62,8 @@ final class ScalerService extends ExternalScalerGrpc.ExternalScalerImplBase {
     if (!slots.tryAcquire()) {
       call.onError(
           Status.RESOURCE_EXHAUSTED
-              .withDescription(STREAMS_MAX + " KEDA scaler streams are already open, which is the"
-                  + " limit")
+              .withDescription(
+                  STREAMS_MAX + " KEDA scaler streams are already open, which is the" + " limit")
               .asRuntimeException());
       return;
     }

@@ -10,7 +10,5 @@ import java.util.List;
  * @param bytes file content
  * @param notices sentences that describe data omitted from the file, for the accompanying message
  */
-@SuppressWarnings(
-    "ArrayRecordComponent") // Instances are never compared, so it does not matter that arrays
-                            // compare by identity.
+@SuppressWarnings("ArrayRecordComponent") // instances are never compared
 public record Document(String name, String type, byte[] bytes, List<String> notices) {}

@@ -65,8 +65,7 @@ public final class LocalClusters {
       throw new WeirException(
           ErrorCode.ALREADY_EXISTS,
           layout.folder() + " already exists but does not contain a complete cluster",
-          "If no other process is starting this cluster, delete its directory and "
-              + "try again.",
+          "If no other process is starting this cluster, delete its directory and " + "try again.",
           e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
