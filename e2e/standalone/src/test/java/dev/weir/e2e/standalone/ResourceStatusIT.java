@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ResourceStatusIT {
   @Test
   void shouldListDisabledComponents(RunningWeir weir) {
-    assertThat(weir.succeed("get", "warehouse").out()).contains("off: redis, search, mail");
+    assertThat(weir.succeed("get", "warehouse").out())
+        .contains("disabled components: redis, search, mail");
     assertThat(weir.succeed("get", "warehouse", "local", "-o", "json").out())
         .contains("disabledComponents", "WEIR_MAIL_SERVER", "reports, alerts and failure notices");
   }
