@@ -142,7 +142,7 @@ final class ComputeEndpoint extends ComputeServiceGrpc.ComputeServiceImplBase
     try {
       bytes = files.apply(range);
     } catch (RuntimeException e) {
-      LOG.error("compute.lend", e);
+      LOG.error("failed to read a cached file range for another compute node", e);
       bytes = null;
     }
     if (bytes == null) {

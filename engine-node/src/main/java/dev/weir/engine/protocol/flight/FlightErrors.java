@@ -31,7 +31,7 @@ final class FlightErrors {
       case FlightRuntimeException translated -> translated;
       case WeirException known -> translate(known);
       default -> {
-        LOG.error("flight.unexpected_failure", failure);
+        LOG.error("a Flight SQL call failed with an unexpected internal error", failure);
         yield translate(
             new WeirException(
                 ErrorCode.INTERNAL,

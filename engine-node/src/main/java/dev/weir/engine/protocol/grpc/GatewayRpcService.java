@@ -332,7 +332,7 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
     if (e instanceof WeirException known) {
       return known;
     }
-    LOG.error("query_door.defect", e);
+    LOG.error("a gateway gRPC call failed with an unexpected internal error", e);
     return new WeirException(
         ErrorCode.INTERNAL,
         "the gateway failed with an internal error: " + e.getClass().getSimpleName(),
