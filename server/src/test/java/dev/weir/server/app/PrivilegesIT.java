@@ -233,8 +233,7 @@ class PrivilegesIT {
     assertThat(entry.path("min")).isEmpty();
     assertThat(entry.path("max")).isEmpty();
 
-    // And Iceberg REST clients, which would read the data files unfiltered, are told to use SQL
-    // instead
+    // And Iceberg REST clients, which would read the data files unfiltered, are directed to SQL
     HttpResponse<String> loaded = user.get("/iceberg/v1/namespaces/partly/tables/orders");
     assertThat(loaded.statusCode()).isEqualTo(403);
     assertThat(loaded.body()).contains("SQL").doesNotContain("metadata-location");
