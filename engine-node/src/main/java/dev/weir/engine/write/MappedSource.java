@@ -3,7 +3,6 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
-import dev.weir.engine.execution.duckdb.FieldMapping;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
@@ -82,8 +81,7 @@ public class MappedSource implements WriteSource {
             .map(
                 field -> {
                   Column column = columns.get(field.name());
-                  String value =
-                      column == null ? FieldMapping.writeDefault(field) : column.expression();
+                  String value = column == null ? layout.defaultSql(field) : column.expression();
                   return "CAST("
                       + value
                       + " AS "
@@ -205,7 +203,7 @@ public class MappedSource implements WriteSource {
       conditions.add(
           "CAST(CAST(%s AS %s) AS VARCHAR) = %s"
               .formatted(
-                  column == null ? FieldMapping.writeDefault(field) : column.expression(),
+                  column == null ? layout.defaultSql(field) : column.expression(),
                   SqlTypeNames.of(field.type()),
                   SqlText.string(key.values().get(i))));
     }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The definition of a table to create. Immutable.
  *
- * @param schema the schema, with the primary key as its identifier fields
+ * @param schema the schema, with the primary key, if any, as its identifier fields
  * @param partitioning the partition spec
  * @param sortOrder the primary key, followed by the statement's ORDER BY columns
  * @param properties the Iceberg table properties
@@ -97,13 +97,6 @@ public record TableDefinition(
   private static TableDefinition of(List<Column> columns, TableClauses clauses) {
     requireDistinct(columns.stream().map(Column::name).toList());
     List<String> key = exactNames(clauses.primaryKey(), columns, "the primary key");
-    if (key.isEmpty()) {
-      throw new WeirException(
-          ErrorCode.PRIMARY_KEY_MISSING,
-          "the table has no primary key",
-          "Every table needs a primary key: add PRIMARY KEY (column, …). A load can generate a "
-              + "key with GENERATE_KEY id.");
-    }
     List<Types.NestedField> fields = new ArrayList<>();
     Set<Integer> keyIds = new HashSet<>();
     int id = 0;

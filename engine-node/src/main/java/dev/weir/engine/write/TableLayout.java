@@ -2,7 +2,9 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.analyzer.resolve.DistinctColumns;
+import dev.weir.engine.execution.duckdb.FieldMapping;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +30,12 @@ import org.apache.iceberg.util.PropertyUtil;
  *
  * @param schema the table's current schema
  * @param partitioning the partition spec; each file holds rows of one partition
- * @param keyColumns the primary key columns in order; empty for another engine's table without a
- *     key
+ * @param keyColumns the primary key columns in order; empty for a table without a key
  * @param orderBy the ORDER BY terms of every file, key first; empty for no sorting
  * @param fileBytes the target file size
  * @param rowGroupRows the number of rows per row group
  * @param pageVersion the Parquet data page version, {@code V1} or {@code V2}
+ * @param defaults the default expressions of the columns
  */
 public record TableLayout(
     Schema schema,
@@ -42,7 +44,8 @@ public record TableLayout(
     List<String> orderBy,
     long fileBytes,
     int rowGroupRows,
-    String pageVersion) {
+    String pageVersion,
+    ColumnDefaults defaults) {
   /** The table property for the number of rows per row group. */
   static final String ROW_GROUP_ROWS = "weir.row-group-rows";
 
@@ -51,6 +54,26 @@ public record TableLayout(
 
   static final int ROW_GROUP_ROWS_DEFAULT = 122_880;
   static final long FILE_BYTES_DEFAULT = 500_000_000L;
+
+  /** Creates a layout without column defaults. */
+  public TableLayout(
+      Schema schema,
+      PartitionSpec partitioning,
+      List<String> keyColumns,
+      List<String> orderBy,
+      long fileBytes,
+      int rowGroupRows,
+      String pageVersion) {
+    this(
+        schema,
+        partitioning,
+        keyColumns,
+        orderBy,
+        fileBytes,
+        rowGroupRows,
+        pageVersion,
+        ColumnDefaults.NONE);
+  }
 
   /**
    * @throws WeirException STATEMENT_NOT_SUPPORTED if Weir can only read the table: its column names
@@ -68,7 +91,8 @@ public record TableLayout(
         PropertyUtil.propertyAsLong(
             properties, TableProperties.WRITE_TARGET_FILE_SIZE_BYTES, FILE_BYTES_DEFAULT),
         PropertyUtil.propertyAsInt(properties, ROW_GROUP_ROWS, ROW_GROUP_ROWS_DEFAULT),
-        properties.getOrDefault(PAGE_VERSION, "v1").equalsIgnoreCase("v2") ? "V2" : "V1");
+        properties.getOrDefault(PAGE_VERSION, "v1").equalsIgnoreCase("v2") ? "V2" : "V1",
+        ColumnDefaults.of(table.schema(), properties));
   }
 
   private static void requireMicroseconds(Table table) {
@@ -79,8 +103,7 @@ public record TableLayout(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "cannot write to a table with nanosecond timestamps: Weir would truncate them"
               + " to microseconds",
-          "Write to the table with the engine that created it, or copy it: CREATE TABLE"
-              + " … PRIMARY KEY (…) AS SELECT.");
+          "Write to the table with the engine that created it, or copy it: CREATE TABLE … AS SELECT.");
     }
   }
 
@@ -97,12 +120,14 @@ public record TableLayout(
             orderBy,
             fileBytes,
             rowGroupRows,
-            pageVersion)
+            pageVersion,
+            defaults)
         : this;
   }
 
   TableLayout withRowGroupRows(int rows) {
-    return new TableLayout(schema, partitioning, keyColumns, orderBy, fileBytes, rows, pageVersion);
+    return new TableLayout(
+        schema, partitioning, keyColumns, orderBy, fileBytes, rows, pageVersion, defaults);
   }
 
   // Iceberg stores the key columns as a set, so their order is taken from the sort order.
@@ -174,5 +199,18 @@ public record TableLayout(
 
   public boolean isKey(Types.NestedField field) {
     return schema.identifierFieldIds().contains(field.fieldId());
+  }
+
+  /**
+   * Returns the SQL for the value of a column that a new row omits: its default, or NULL. The
+   * caller casts it to the column's type. It may be volatile, as {@code uuid()} is.
+   *
+   * @throws WeirException if the stored default is invalid
+   */
+  public String defaultSql(Types.NestedField field) {
+    String expression = defaults.find(field);
+    return expression == null
+        ? FieldMapping.writeDefault(field)
+        : DefaultExpressions.sql(field.name(), field.type(), expression);
   }
 }

@@ -6,7 +6,6 @@ import dev.weir.engine.analyzer.command.DataCommand.Conflict;
 import dev.weir.engine.analyzer.command.DataCommand.Insert;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
-import dev.weir.engine.execution.duckdb.FieldMapping;
 import dev.weir.sql.SqlText;
 import java.util.HashSet;
 import java.util.List;
@@ -146,7 +145,7 @@ record UpsertStatement(
    */
   private String given(Types.NestedField field) {
     int index = columns.indexOf(field.name());
-    String value = index < 0 ? FieldMapping.writeDefault(field) : columnAlias(index);
+    String value = index < 0 ? layout.defaultSql(field) : columnAlias(index);
     return layout.isKey(field) || index < 0 || rows.isValuesList()
         ? "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ")"
         : value;
