@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.ConnectionCommand;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.analyzer.command.SetCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
@@ -160,6 +161,11 @@ public final class CommandDispatcher implements CommandRunner {
       case AccessCommand change -> accessStatements.run(change, context);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);
       case SetCommand set -> CommandResults.status("max_threads = " + set.maxThreads());
+      case SessionCommand session ->
+          throw new WeirException(
+              ErrorCode.STATEMENT_NOT_SUPPORTED,
+              session.kind() + " needs a session, and this request has none",
+              "Use the CLI, the console or Flight SQL, or send a session ID with the request.");
       default -> throw new IllegalArgumentException("unknown command kind: " + command.kind());
     };
   }

@@ -48,16 +48,23 @@ final class QueryRequestEncoder {
   }
 
   static CallerName caller(Caller caller) {
-    return CallerName.newBuilder()
-        .setTenant(caller.tenant())
-        .setPrincipal(caller.principal())
-        .setDisplayName(caller.displayName())
-        .addAllRoles(caller.roles())
-        .setAdmin(caller.admin())
-        .setId(caller.id())
-        .putAllRoleRevisions(caller.roleRevisions())
-        .addAllLimitedBy(caller.limitedBy())
-        .build();
+    CallerName.Builder name =
+        CallerName.newBuilder()
+            .setTenant(caller.tenant())
+            .setPrincipal(caller.principal())
+            .setDisplayName(caller.displayName())
+            .addAllRoles(caller.roles())
+            .setAdmin(caller.admin())
+            .setId(caller.id())
+            .putAllRoleRevisions(caller.roleRevisions())
+            .addAllLimitedBy(caller.limitedBy());
+    if (caller.session() != null) {
+      name.setSession(caller.session());
+    }
+    if (caller.transaction() != null) {
+      name.setTransaction(caller.transaction());
+    }
+    return name.build();
   }
 
   private static Source source(Origin origin) {

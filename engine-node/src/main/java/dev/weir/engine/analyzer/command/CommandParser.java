@@ -18,9 +18,9 @@ public final class CommandParser {
       "Sessions cannot change SQL engine settings. Configure limits on the " + "ComputeCluster.";
   private static final String NO_EXTERNAL_ACCESS =
       "Sessions can only access tables. Load files with ./weir load TABLE FILE.";
-  private static final String ONE_STATEMENT =
-      "Omit BEGIN and COMMIT: every statement runs in its own transaction and commits "
-          + "atomically.";
+  static final String NO_SAVEPOINTS =
+      "A failed statement changes nothing and leaves the transaction open. ROLLBACK undoes the "
+          + "whole transaction.";
 
   /** Leading keywords of unsupported statements, each with a hint that names an alternative. */
   private static final Map<String, String> UNSUPPORTED_HINTS =
@@ -43,12 +43,8 @@ public final class CommandParser {
               "VACUUM TABLE deletes orphan files; OPTIMIZE TABLE merges small data files."),
           Map.entry(
               "ANALYZE", "ANALYZE is not needed: statistics are stored with every data file."),
-          Map.entry("BEGIN", ONE_STATEMENT),
-          Map.entry("START", ONE_STATEMENT),
-          Map.entry("COMMIT", ONE_STATEMENT),
-          Map.entry("END", ONE_STATEMENT),
-          Map.entry("ROLLBACK", ONE_STATEMENT),
-          Map.entry("ABORT", ONE_STATEMENT),
+          Map.entry("SAVEPOINT", NO_SAVEPOINTS),
+          Map.entry("RELEASE", NO_SAVEPOINTS),
           Map.entry(
               "PREPARE",
               "Use ? or $1 placeholders and send the parameter values with the statement."),
@@ -99,6 +95,10 @@ public final class CommandParser {
       case "DESCRIBE", "DESC" -> ShowParser.describe(reader);
       case "GRANT", "REVOKE" -> AccessParser.grantOrRevoke(reader);
       case "SET" -> set(reader);
+      case "BEGIN", "START" -> SessionParser.begin(reader);
+      case "COMMIT", "END" -> SessionParser.end(reader, SessionCommand.COMMIT);
+      case "ROLLBACK", "ABORT" -> SessionParser.end(reader, SessionCommand.ROLLBACK);
+      case "DISCARD" -> SessionParser.discard(reader);
       case "USE" -> use(reader);
       case "TEST" -> ConnectionParser.test(reader);
       default -> {

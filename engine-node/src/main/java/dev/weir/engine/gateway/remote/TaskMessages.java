@@ -63,13 +63,20 @@ final class TaskMessages {
   }
 
   private static TaskCaller message(Caller caller) {
-    return TaskCaller.newBuilder()
-        .setTenant(caller.tenant())
-        .setPrincipal(caller.principal())
-        .setDisplayName(caller.displayName())
-        .addAllRoles(caller.roles())
-        .setAdmin(caller.admin())
-        .build();
+    TaskCaller.Builder message =
+        TaskCaller.newBuilder()
+            .setTenant(caller.tenant())
+            .setPrincipal(caller.principal())
+            .setDisplayName(caller.displayName())
+            .addAllRoles(caller.roles())
+            .setAdmin(caller.admin());
+    if (caller.session() != null) {
+      message.setSession(caller.session());
+    }
+    if (caller.transaction() != null) {
+      message.setTransaction(caller.transaction());
+    }
+    return message.build();
   }
 
   private static Filter message(TableFilter filter) {
@@ -87,11 +94,13 @@ final class TaskMessages {
     QueryRequest request =
         new QueryRequest(
                 new Caller(
-                    caller.getTenant(),
-                    caller.getPrincipal(),
-                    caller.getDisplayName(),
-                    List.copyOf(caller.getRolesList()),
-                    caller.getAdmin()),
+                        caller.getTenant(),
+                        caller.getPrincipal(),
+                        caller.getDisplayName(),
+                        List.copyOf(caller.getRolesList()),
+                        caller.getAdmin())
+                    .withSession(caller.hasSession() ? caller.getSession() : null)
+                    .withTransaction(caller.hasTransaction() ? caller.getTransaction() : null),
                 task.getSql(),
                 TaskValues.values(task.getParametersList()),
                 task.getFiltersList().stream().map(TaskMessages::filter).toList(),

@@ -70,7 +70,9 @@ final class QueryRequestDecoder {
             name.getId(),
             name.getRoleRevisionsMap(),
             List.copyOf(name.getLimitedByList()),
-            "");
+            "",
+            name.hasSession() ? name.getSession() : null,
+            name.hasTransaction() ? name.getTransaction() : null);
   }
 
   private static Origin origin(Source source) {

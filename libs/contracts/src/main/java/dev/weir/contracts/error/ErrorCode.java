@@ -77,6 +77,8 @@ public enum ErrorCode {
   PERMISSION_DENIED(403),
   /** A concurrent commit won. The statement had no effect and can be retried. */
   COMMIT_CONFLICT(409),
+  /** The transaction is unknown, has ended, or was rolled back after the idle timeout. */
+  TRANSACTION_NOT_FOUND(404),
   /**
    * The outcome of a commit is unknown, because the connection was lost after the commit was sent.
    */

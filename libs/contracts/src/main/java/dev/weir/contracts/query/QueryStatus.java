@@ -41,6 +41,18 @@ public record QueryStatus(
    */
   public static final String USE_CLUSTER_KIND = "USE CLUSTER";
 
+  /**
+   * The {@link #statementKind} of BEGIN. The result is one row with the column {@code transaction};
+   * the client sends that ID with its later statements.
+   */
+  public static final String BEGIN_KIND = "BEGIN";
+
+  /** The {@link #statementKind} of COMMIT, which ends the transaction even if it fails. */
+  public static final String COMMIT_KIND = "COMMIT";
+
+  /** The {@link #statementKind} of ROLLBACK, which ends the transaction even if it fails. */
+  public static final String ROLLBACK_KIND = "ROLLBACK";
+
   /** Accepts null warnings, because statuses stored by an earlier version have none. */
   public QueryStatus {
     warnings = warnings == null ? List.of() : List.copyOf(warnings);
