@@ -56,7 +56,6 @@ import dev.weir.engine.write.maintenance.OrphanSweep;
 import dev.weir.engine.write.maintenance.Vacuum;
 import dev.weir.storage.ObjectStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -104,7 +103,8 @@ public final class DataStatementExecutor implements AutoCloseable {
     this.sessions = sessions;
     this.uploads = uploads;
     this.bucket = new BucketObjects(store, uploads);
-    this.writer = new TableWriter(new WriteEnginePool(config), staging, store, sessions);
+    this.writer =
+        new TableWriter(new WriteEnginePool(config, sessions::connect), staging, store, sessions);
     this.replacement = new RowReplacement(writer);
     this.changes = new RowChangeExecutor(writer, replacement, catalogs, access, sessions);
     this.upserts = new UpsertExecutor(replacement, catalogs, sessions, config.commitAttemptsMax());
@@ -185,9 +185,7 @@ public final class DataStatementExecutor implements AutoCloseable {
                         "the parameter rows of the batch are no longer available",
                         "Send the batch again."));
     try (StagedWork work = writer.begin(context)) {
-      // Copy the upload to the staging directory, because DuckDB sessions cannot read files outside
-      // it.
-      Path file = Files.copy(upload.file(), work.newPath("parameters"));
+      Path file = work.include(upload.file());
       CancellableSqlRunner run = new CancellableSqlRunner(context, progress);
       List<Map.Entry<String, String>> columns;
       try (WriteEnginePool.Lease lease = writer.engine().lease()) {
@@ -323,15 +321,13 @@ public final class DataStatementExecutor implements AutoCloseable {
 
   /** Previews how a file would be loaded. */
   public FilePreview preview(FileUpload request, Upload file) throws InterruptedException {
-    return previews.of(request, file);
+    try (SessionOpener.Reservation memory = sessions.reserve(file.id(), null)) {
+      return previews.of(request, file);
+    }
   }
 
   @Override
   public void close() throws IOException {
-    try {
-      staging.close();
-    } finally {
-      writer.engine().close();
-    }
+    staging.close();
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +47,10 @@ final class FileSource extends MappedSource {
 
   /** Returns the error for a file that is corrupt or not in its declared format. */
   static WeirException unreadable(Path file, SQLException failure) {
-    String message =
-        SqlFailures.messageOf(failure).replace(file.toString(), String.valueOf(file.getFileName()));
+    // DuckDB reads the file through a link in the staging directory and quotes that path.
+    String directory =
+        "(?<=[\"'])/[^\"']*/(?=" + Pattern.quote(file.getFileName().toString()) + ")";
+    String message = SqlFailures.messageOf(failure).replaceAll(directory, "");
     return new WeirException(
         ErrorCode.BAD_INPUT_FILE,
         "the file cannot be read: " + message,

@@ -78,7 +78,11 @@ record InputFileReaderFactory(
             "Omit the option that skips unreadable rows: a Parquet file is loaded completely or"
                 + " not at all.");
       }
-      return new ParquetReader(run, connection, file);
+      try {
+        return new ParquetReader(run, connection, work.include(file));
+      } catch (IOException failure) {
+        throw SqlFailures.of(failure);
+      }
     }
     TextOptions text = TextOptions.of(options.text(), options.tool());
     RowFile rows =

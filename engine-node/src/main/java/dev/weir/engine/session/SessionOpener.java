@@ -1,11 +1,15 @@
 package dev.weir.engine.session;
 
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import java.sql.SQLException;
 import java.util.List;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens SQL sessions: resolves the tables that a statement reads, checks the caller's privileges
@@ -29,6 +33,25 @@ public interface SessionOpener {
    * and reads no data files.
    */
   SqlSession openEmpty(QueryContext context, String selectSql);
+
+  /**
+   * Opens a connection for Weir's own SQL. It can access the staging directory and the local data
+   * files. The caller must close it.
+   */
+  DuckDBConnection connect() throws SQLException;
+
+  /**
+   * Reserves memory and spill space for all sessions and connections of a write statement.
+   *
+   * @param cluster the ComputeCluster whose limits apply; null to apply only the node's limits
+   */
+  Reservation reserve(String queryId, @Nullable ClusterDefinition cluster);
+
+  /** The memory and spill space of one statement, released on close. */
+  interface Reservation extends AutoCloseable {
+    @Override
+    void close();
+  }
 
   /**
    * Finds the rows of a data file that delete files have removed.

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlText;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,9 +37,9 @@ final class PartitionSql {
   /**
    * Registers the hash functions that the partition expressions in {@code terms} call. Idempotent.
    */
-  static void registerFunctions(DuckDBConnection connection, List<String> terms)
+  static synchronized void registerFunctions(DuckDBConnection connection, List<String> terms)
       throws SQLException {
-    if (terms.stream().noneMatch(term -> term.startsWith(HASH))) {
+    if (terms.stream().noneMatch(term -> term.startsWith(HASH)) || isRegistered(connection)) {
       return;
     }
     var unused =
@@ -58,6 +59,15 @@ final class PartitionSql {
     // The driver retains every function ever registered, even for closed databases, which would
     // leak memory.
     DuckDBDriver.clearFunctionsRegistry();
+  }
+
+  /** The functions belong to the DuckDB instance, where other writes may be calling them. */
+  private static boolean isRegistered(DuckDBConnection connection) {
+    try (Statement statement = connection.createStatement()) {
+      return statement.execute("SELECT " + HASH_TEXT + "('')");
+    } catch (SQLException unknownFunction) {
+      return false;
+    }
   }
 
   private static @Nullable Long hash(@Nullable String value) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,6 +29,19 @@ public final class StagedWork implements AutoCloseable {
   /** Returns an unused path in the directory. */
   public Path newPath(String name) {
     return folder.resolve(name + "-" + next.incrementAndGet());
+  }
+
+  /**
+   * Makes a local file readable by DuckDB, which cannot access arbitrary directories. The file is
+   * linked into this directory under its own name, or copied if it is on another file system.
+   */
+  public Path include(Path file) throws IOException {
+    Path included = Files.createDirectory(newPath("input")).resolve(file.getFileName());
+    try {
+      return Files.createLink(included, file);
+    } catch (FileSystemException | UnsupportedOperationException notLinkable) {
+      return Files.copy(file, included);
+    }
   }
 
   /**

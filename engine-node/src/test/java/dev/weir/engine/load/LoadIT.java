@@ -2,11 +2,12 @@ package dev.weir.engine.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.load.upload.Upload;
+import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.engine.write.WeirExceptionAssert;
 import dev.weir.storage.PutCondition;
@@ -333,8 +334,10 @@ class LoadIT {
 
   @Test
   void shouldRejectALoadThatExceedsTheMemoryLimit() throws Exception {
-    try (TestingStatements small =
-        new TestingStatements(folder.resolve("small"), LoadIT::littleMemory)) {
+    ClusterDefinition little =
+        ClusterDefinition.newBuilder().setMemoryBytes(32L << 20).setSpillBytes(1L << 20).build();
+    try (TestingStatements small = new TestingStatements(folder.resolve("small"));
+        SessionOpener.Reservation limit = small.engine().sessions().reserve("load", little)) {
       Path file =
           parquet(
               small,
@@ -348,19 +351,6 @@ class LoadIT {
       assertThat(small.leftovers()).isEmpty();
       small.run("CREATE TABLE t (id INTEGER PRIMARY KEY)");
     }
-  }
-
-  private static WriteConfig littleMemory(WriteConfig config) {
-    return new WriteConfig(
-        config.stagingFolder(),
-        config.spillFolder(),
-        config.importFolders(),
-        config.threads(),
-        32L << 20,
-        1L << 20,
-        config.commitAttemptsMax(),
-        config.orphanAgeMillis(),
-        config.rejectsMax());
   }
 
   private Path file(String name, String text) throws IOException {

@@ -13,7 +13,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -154,7 +156,16 @@ class FileMetricsIT {
   @BeforeContainer
   static void open() throws IOException {
     folder = Files.createTempDirectory("weir-metrics");
-    engine = new WriteEnginePool(WriteConfig.defaults(folder, 2, 256L << 20));
+    engine =
+        new WriteEnginePool(WriteConfig.defaults(folder, 2, 256L << 20), FileMetricsIT::connect);
+  }
+
+  private static DuckDBConnection connect() throws SQLException {
+    DuckDBConnection connection = (DuckDBConnection) DriverManager.getConnection("jdbc:duckdb:");
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET TimeZone = 'UTC'");
+    }
+    return connection;
   }
 
   @AfterContainer

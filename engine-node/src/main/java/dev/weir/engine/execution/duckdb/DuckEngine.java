@@ -109,7 +109,8 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
         "SET enable_external_access = false",
         "SET allowed_configs = ['search_path', 'enable_profiling', 'enable_progress_bar', "
             + "'enable_progress_bar_print', 'streaming_buffer_size', 'TimeZone', "
-            + "'memory_limit', 'operator_memory_limit', 'max_temp_directory_size']",
+            + "'memory_limit', 'operator_memory_limit', 'max_temp_directory_size', "
+            + "'jdbc_stream_results']",
         "SET lock_configuration = true");
   }
 
@@ -136,6 +137,21 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
     }
     synchronized (idle) {
       borrowed++;
+    }
+    return connection;
+  }
+
+  /**
+   * Opens a connection outside the pool. Its results are materialized, so one statement may run
+   * while the result of another is open. The caller must close it.
+   */
+  DuckDBConnection connect() throws SQLException {
+    DuckDBConnection connection =
+        DriverManager.getConnection(url, properties).unwrap(DuckDBConnection.class);
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET enable_progress_bar = true");
+      statement.execute("SET enable_progress_bar_print = false");
+      statement.execute("SET SESSION jdbc_stream_results = false");
     }
     return connection;
   }

@@ -129,7 +129,12 @@ public final class DuckSession implements SqlSession {
    *     limits
    */
   public void claim(@Nullable ClusterDefinition cluster) {
-    claim = engine.budget().claim(cluster);
+    claim(engine.budget().claim(cluster));
+  }
+
+  /** Holds {@code granted} until the session is closed. */
+  void claim(ResourceBudget.Claim granted) {
+    claim = granted;
     if (claim.limitsMemory()) {
       try (Statement statement = connection.createStatement()) {
         statement.execute("SET operator_memory_limit = '" + claim.memoryBytes() + "B'");

@@ -3,6 +3,7 @@ package dev.weir.engine.execution.duckdb;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.Dialect;
@@ -43,6 +44,7 @@ import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
+import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,8 +109,18 @@ public final class DuckSessions implements SessionOpener {
   public SqlSession open(QueryContext context, String selectSql) {
     ParsedStatement statement = parser.apply(selectSql);
     DuckSession session = open(context, statement, resolve(context, statement));
-    session.claim(null);
+    session.claim(engine.budget().claimWithin(context.queryId()));
     return session;
+  }
+
+  @Override
+  public DuckDBConnection connect() throws SQLException {
+    return engine.connect();
+  }
+
+  @Override
+  public Reservation reserve(String queryId, @Nullable ClusterDefinition cluster) {
+    return engine.budget().claim(queryId, cluster)::close;
   }
 
   @Override

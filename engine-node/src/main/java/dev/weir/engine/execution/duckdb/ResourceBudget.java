@@ -40,7 +40,10 @@ final class ResourceBudget {
   final class Claim implements AutoCloseable {
     private final ClusterDefinition cluster;
 
-    private Claim(ClusterDefinition cluster) {
+    private final @Nullable String queryId;
+
+    private Claim(ClusterDefinition cluster, @Nullable String queryId) {
+      this.queryId = queryId;
       this.cluster = cluster;
     }
 
@@ -82,11 +85,31 @@ final class ResourceBudget {
    *
    * @param cluster null if only the node's limits apply
    */
-  synchronized Claim claim(@Nullable ClusterDefinition cluster) {
-    Claim claim = new Claim(cluster == null ? ClusterDefinition.getDefaultInstance() : cluster);
+  Claim claim(@Nullable ClusterDefinition cluster) {
+    return claim(null, cluster);
+  }
+
+  /**
+   * Like {@link #claim(ClusterDefinition)}, for a statement that consists of several operations.
+   */
+  synchronized Claim claim(@Nullable String queryId, @Nullable ClusterDefinition cluster) {
+    Claim claim =
+        new Claim(cluster == null ? ClusterDefinition.getDefaultInstance() : cluster, queryId);
     claims.add(claim);
     apply();
     return claim;
+  }
+
+  /**
+   * Returns a claim for one operation of a statement. If the statement has a claim, the operation
+   * has the same limits and reserves nothing more.
+   */
+  synchronized Claim claimWithin(String queryId) {
+    return claims.stream()
+        .filter(claim -> queryId.equals(claim.queryId))
+        .findAny()
+        .map(claim -> new Claim(claim.cluster, null))
+        .orElseGet(() -> claim(null));
   }
 
   private synchronized void release(Claim claim) {
