@@ -4,7 +4,9 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -62,6 +64,23 @@ public interface SessionOpener {
    *     DISK_FULL, UNAVAILABLE
    */
   String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes);
+
+  /**
+   * Makes columns of data files available locally, through the file cache if the store is remote.
+   *
+   * @param columns the field IDs of the top-level columns to read
+   * @throws dev.weir.contracts.error.WeirException DISK_FULL if the columns do not fit in the
+   *     cache, CORRUPT_DATA_FILE, DEADLINE_EXCEEDED, UNAVAILABLE
+   */
+  LocalFiles lease(List<DataFile> files, Set<Integer> columns, Instant deadline);
+
+  /**
+   * Local copies of data files.
+   *
+   * @param paths one path per data file, in order
+   * @param release lets the cache evict the copies; must be called exactly once
+   */
+  record LocalFiles(List<String> paths, Runnable release) {}
 
   /**
    * Returns the SQL predicate over the table's columns that selects the rows visible under the

@@ -32,6 +32,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,6 +133,15 @@ public final class DuckSessions implements SessionOpener {
   @Override
   public String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
     return scans.deletedRows(table, file, deletes);
+  }
+
+  @Override
+  public LocalFiles lease(List<DataFile> files, Set<Integer> columns, Instant deadline) {
+    DataFileLocator.Lease lease =
+        locator.lease(files.stream().map(file -> new FileRead(file, columns)).toList(), deadline);
+    return new LocalFiles(
+        files.stream().map(file -> lease.pathsOf(file.location()).getFirst()).toList(),
+        lease::close);
   }
 
   @Override

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param table the table that owns the files
  * @param columns columns to read: table columns or row lineage columns
- * @param withFile whether to add each row's file path as the column {@link #FILE}
+ * @param withFile whether to add the columns {@link #FILE} and {@link #POSITION}
  * @param matchesSchema tests whether files with IDs already match the table's column names and
  *     types, and so need no mapping
  */
@@ -40,6 +40,9 @@ public record FileRows(
     Predicate<List<FileRows.Source>> matchesSchema) {
   /** Name of the column that holds the path of a row's file. */
   public static final String FILE = "weir_file";
+
+  /** Name of the column that holds a row's zero-based position in its file. */
+  public static final String POSITION = "weir_position";
 
   /** DuckDB's virtual columns for a file's index in a scan and a row's index in its file. */
   private static final List<String> INDEX_COLUMNS = List.of("file_index", "file_row_number");
@@ -80,10 +83,11 @@ public record FileRows(
     }
     boolean plain =
         kinds.size() == 1
+            && !withFile
             && kinds.containsKey(new Kind(List.of(), false, List.of()))
             && columns.stream().noneMatch(field -> isRowLineage(field) || hasNanoseconds(field));
     return plain
-        ? read(files)
+        ? read(files, NestedField::name)
         : kinds.entrySet().stream()
             .map(kind -> select(kind.getKey(), kind.getValue()))
             .collect(Collectors.joining(" UNION ALL ", "(", ")"));
@@ -91,6 +95,9 @@ public record FileRows(
 
   private String select(Kind kind, List<Source> files) {
     NameMapping mapping = kind.names().isEmpty() ? null : ParquetNames.mapping(table);
+    if (kind.deletes() || withFile) {
+      requireIndexColumns(kind.names());
+    }
     String selected =
         columns.stream()
             .map(
@@ -106,20 +113,45 @@ public record FileRows(
             .collect(Collectors.joining(", "));
     return "SELECT "
         + selected
-        + (withFile ? ", " + FILE : "")
+        + (withFile ? ", " + FILE + ", weir_rows.file_row_number AS " + POSITION : "")
         + " FROM "
-        + (mapping == null ? read(files) : read(files, ""))
+        + (mapping == null ? read(files, FileRows::scanName) : read(files, ""))
         + " AS weir_rows"
         + (kind.deletes() ? withoutDeleted(files) : "");
   }
 
   /** Returns the scan of files that have field IDs. */
-  private String read(List<Source> files) {
+  private String read(List<Source> files, Function<NestedField, String> names) {
+    boolean renamed = columns.stream().anyMatch(field -> !names.apply(field).equals(field.name()));
     return read(
         files,
-        matchesSchema.test(files)
+        !renamed && matchesSchema.test(files)
             ? ""
-            : ", schema = " + FieldMapping.of(columns, NestedField::name));
+            : ", schema = " + FieldMapping.of(columns, names));
+  }
+
+  /** Returns a column's name within a scan, which must not hide one of DuckDB's virtual columns. */
+  private static String scanName(NestedField field) {
+    return isIndexColumn(field.name()) ? "weir_field_" + field.fieldId() : field.name();
+  }
+
+  private static boolean isIndexColumn(String name) {
+    return INDEX_COLUMNS.stream().anyMatch(name::equalsIgnoreCase);
+  }
+
+  /** Refuses files without field IDs whose columns hide DuckDB's virtual columns. */
+  private void requireIndexColumns(List<String> names) {
+    for (String name : names) {
+      if (isIndexColumn(name)) {
+        throw new WeirException(
+            ErrorCode.STATEMENT_NOT_SUPPORTED,
+            "rows of table "
+                + table.name()
+                + " cannot be identified: a data file without field IDs has a column with the reserved name "
+                + name,
+            "Copy the table with CREATE TABLE … AS SELECT, or compact it with the engine that added the file.");
+      }
+    }
   }
 
   private String read(List<Source> files, String schema) {
@@ -141,7 +173,7 @@ public record FileRows(
   private String columnById(NestedField field, List<Source> files, Kind kind) {
     return kind.fromPartition().contains(field)
         ? "CAST(" + partitionValues(field, files) + " AS " + SqlTypeNames.of(field.type()) + ")"
-        : truncateNanos(field, SqlText.name(field.name()));
+        : truncateNanos(field, SqlText.name(scanName(field)));
   }
 
   /** Returns the expression for a column in files that lack field IDs. */
@@ -215,19 +247,6 @@ public record FileRows(
    * file and its deleted rows share a file index.
    */
   private String withoutDeleted(List<Source> files) {
-    for (String name : INDEX_COLUMNS) {
-      if (table.schema().columns().stream().anyMatch(c -> c.name().equalsIgnoreCase(name))) {
-        throw new WeirException(
-            ErrorCode.STATEMENT_NOT_SUPPORTED,
-            "table "
-                + table.name()
-                + " cannot be read: it has row-level deletes and a column with the reserved "
-                + "name "
-                + name,
-            "Rename the column that has the reserved name, or compact the table with the engine"
-                + " that deleted the rows.");
-      }
-    }
     return " ANTI JOIN read_parquet("
         + SqlText.strings(files.stream().map(Source::deleted).toList())
         + ") AS weir_deleted ON weir_rows.file_index = weir_deleted.file_index"

@@ -196,17 +196,11 @@ class DeletedRowsIT {
   }
 
   @Test
-  void shouldReportUnsupportedDeletes() {
+  void shouldApplyDeletesWhenAColumnIsNamedLikeAVirtualColumn() {
     warehouse.table("clash", required(1, "file_row_number", Types.LongType.get()));
-    DataFile file = warehouse.insert("clash", "VALUES (1::BIGINT), (2)");
+    DataFile file = warehouse.insert("clash", "VALUES (7::BIGINT), (0)");
     deletes.byPosition("clash", file, List.of(0L));
 
-    assertThatThrownBy(() -> engine.rows("SELECT count(*) FROM clash"))
-        .isInstanceOfSatisfying(
-            WeirException.class,
-            e -> {
-              assertThat(e.code()).isEqualTo(ErrorCode.STATEMENT_NOT_SUPPORTED);
-              assertThat(e.getMessage()).contains("file_row_number");
-            });
+    assertThat(engine.rows("SELECT * FROM clash")).containsExactly("0");
   }
 }
