@@ -47,6 +47,7 @@ import dev.weir.engine.write.TableCreator;
 import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TableLayout;
 import dev.weir.engine.write.TableWriter;
+import dev.weir.engine.write.TransactionRebase;
 import dev.weir.engine.write.UpsertExecutor;
 import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.engine.write.WriteEnginePool;
@@ -106,8 +107,8 @@ public final class DataStatementExecutor implements AutoCloseable {
     this.writer =
         new TableWriter(new WriteEnginePool(config, sessions::connect), staging, store, sessions);
     this.replacement = new RowReplacement(writer);
-    this.changes = new RowChangeExecutor(writer, replacement, catalogs, access, sessions);
-    this.upserts = new UpsertExecutor(replacement, catalogs, sessions, config.commitAttemptsMax());
+    this.changes = new RowChangeExecutor(writer, catalogs, access, sessions);
+    this.upserts = new UpsertExecutor(writer.commits(), replacement, catalogs, sessions);
     this.compaction = new Compaction(writer, catalogs, access);
     this.creation = new TableCreator(catalogs, access);
     this.previews = new FilePreviewer(writer, catalogs, access);
@@ -148,6 +149,11 @@ public final class DataStatementExecutor implements AutoCloseable {
    */
   public Vacuum vacuum() {
     return new Vacuum(store, catalogs, access);
+  }
+
+  /** Returns the step of COMMIT that adapts a transaction to concurrent commits. */
+  public TransactionRebase rebase() {
+    return new TransactionRebase(writer);
   }
 
   public TableCreator creation() {

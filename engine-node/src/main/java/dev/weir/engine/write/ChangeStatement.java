@@ -9,20 +9,14 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
-import org.apache.iceberg.PartitionSpec;
-import org.apache.iceberg.Schema;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.apache.iceberg.types.Type;
-import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A DELETE (no assignments) or UPDATE, bound to the table's current layout.
  *
- * @param check the row policy that the updated rows must satisfy
  * @param rows the parameter rows of a batch execution; null for a single execution
  */
 record ChangeStatement(
@@ -31,59 +25,67 @@ record ChangeStatement(
     List<Assignment> assignments,
     @Nullable SqlSlice where,
     TableLayout layout,
-    RowPolicyCheck check,
-    @Nullable ParameterRows rows) {
+    @Nullable ParameterRows rows)
+    implements RowChanges {
 
-  boolean isUpdate() {
+  @Override
+  public boolean writesRows() {
     return !assignments.isEmpty();
   }
 
-  /** Returns whether the statement assigns to a primary key column. */
-  boolean changesKey() {
+  @Override
+  public boolean changesKey() {
     return assignments.stream().anyMatch(each -> layout.isKey(layout.column(each.column())));
   }
 
-  /**
-   * Returns a query for the keys of the affected rows, followed by the complete new rows for an
-   * UPDATE.
-   */
-  ComposedSql query() {
+  @Override
+  public ComposedSql query() {
     ComposedSql query = new ComposedSql(rows);
     String table = SqlText.name(alias == null ? name.name() : alias);
     String keys =
         layout.identityColumns().stream()
             .map(column -> table + "." + SqlText.name(column))
             .collect(Collectors.joining(", "));
-    query.add("SELECT " + keys);
+    query.add("SELECT " + (writesRows() ? UPDATE : DELETE) + ", " + keys);
     if (!assignments.isEmpty()) {
       addRow(query, table);
     }
     if (rows != null) {
       query.add(", " + ParameterRows.NUMBER);
     }
-    query.add(" FROM " + SqlText.table(name.namespace().levels(), name.name()) + " AS " + table);
+    String target = SqlText.table(name.namespace().levels(), name.name());
+    // Identical rows of a table without a key are told apart by number.
+    boolean numbered = rows != null && layout.keyColumns().isEmpty();
+    query.add(
+        " FROM "
+            + (numbered
+                ? "(SELECT *, row_number() OVER () AS weir_row FROM " + target + ")"
+                : target)
+            + " AS "
+            + table);
     if (rows != null) {
       query.add(", " + rows.placeholder());
     }
     if (where != null) {
       query.add(" WHERE (").add(where).add("\n)");
     }
-    if (rows != null || layout.keyColumns().isEmpty()) {
+    if (rows != null) {
       // Emulates sequential execution: if two parameter rows match the same table row, the later
       // one wins.
-      String latest = rows == null ? "" : " ORDER BY " + ParameterRows.NUMBER + " DESC";
-      query.add(" QUALIFY row_number() OVER (PARTITION BY " + keys + latest + ") = 1");
+      query.add(
+          " QUALIFY row_number() OVER (PARTITION BY "
+              + (numbered ? table + ".weir_row" : keys)
+              + " ORDER BY "
+              + ParameterRows.NUMBER
+              + " DESC) = 1");
     }
     return query;
   }
 
-  /**
-   * Returns the target table column of each column of {@link #query}; null for the leading key
-   * columns.
-   */
-  List<@Nullable String> changedColumns() {
+  @Override
+  public List<@Nullable String> changedColumns() {
     List<@Nullable String> columns =
-        new ArrayList<>(Collections.nCopies(layout.identityColumns().size(), null));
+        new ArrayList<>(Collections.nCopies(1 + layout.identityColumns().size(), null));
     if (!assignments.isEmpty()) {
       layout.schema().columns().forEach(field -> columns.add(field.name()));
     }
@@ -121,35 +123,5 @@ record ChangeStatement(
       }
     }
     return values;
-  }
-
-  /**
-   * Returns the layout of the temporary files that hold the keys and new values of the changed rows
-   * until the table's data files are rewritten.
-   */
-  TableLayout stagedLayout() {
-    List<Types.NestedField> fields = new ArrayList<>();
-    AtomicInteger id = new AtomicInteger(layout.schema().highestFieldId());
-    List<String> identity = layout.identityColumns();
-    for (int i = 0; i < identity.size(); i++) {
-      Type type =
-          TypeUtil.assignFreshIds(layout.column(identity.get(i)).type(), id::incrementAndGet);
-      fields.add(Types.NestedField.optional(id.incrementAndGet(), KeyedRewrite.keyName(i), type));
-    }
-    List<String> order =
-        layout.keyColumns().isEmpty()
-            ? List.of()
-            : fields.stream().map(field -> SqlText.name(field.name())).toList();
-    if (!assignments.isEmpty()) {
-      fields.addAll(layout.schema().columns());
-    }
-    return new TableLayout(
-        new Schema(fields),
-        PartitionSpec.unpartitioned(),
-        List.of(),
-        order,
-        Long.MAX_VALUE / 2,
-        layout.rowGroupRows(),
-        layout.pageVersion());
   }
 }

@@ -121,19 +121,15 @@ public final class DataFileWriter {
     return " WHERE " + ROW_NUMBER + " >= " + first + " AND " + ROW_NUMBER + " < " + (first + rows);
   }
 
-  /**
-   * Writes the rows of a query to one file, preserving their order.
-   *
-   * @return the file size in bytes
-   */
-  static long stage(
+  /** Writes the rows of a query to one file, preserving their order. */
+  static Statistics stage(
       CancellableSqlRunner run,
       DuckDBConnection connection,
       String rows,
       TableLayout layout,
       Path target)
       throws SQLException, InterruptedException {
-    return copy(run, connection, rows, layout, target, "").getFirst().bytes();
+    return copy(run, connection, rows, layout, target, "").getFirst();
   }
 
   /** Writes a contiguous range of rows from a staged file to a separate file. */

@@ -4,6 +4,7 @@ import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -11,14 +12,19 @@ import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.MetricsConfig;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.SortOrder;
 import org.apache.iceberg.Table;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves staged data files to the table's location, so that a commit can reference them.
  * Thread-safe.
  */
 public final class FilePublisher {
+  private static final Logger LOG = LoggerFactory.getLogger(FilePublisher.class);
+
   private final ObjectStore store;
 
   FilePublisher(ObjectStore store) {
@@ -29,7 +35,17 @@ public final class FilePublisher {
    * Moves the files to the table's data directory. Their object keys are first recorded in a
    * journal, so that the files can be cleaned up if the process is killed.
    */
-  public List<DataFile> publish(
+  public List<DataFile> publish(WriteScope scope, List<WrittenFile> files) {
+    try {
+      return files.isEmpty()
+          ? List.of()
+          : publish(scope.table(), files, scope.context().queryId(), scope.work());
+    } catch (IOException failure) {
+      throw SqlFailures.of(failure);
+    }
+  }
+
+  private List<DataFile> publish(
       Table table, List<WrittenFile> files, String queryId, StagedWork work) throws IOException {
     MetricsConfig metrics = MetricsConfig.forTable(table);
     List<String> locations = new ArrayList<>();
@@ -51,7 +67,7 @@ public final class FilePublisher {
         published.add(publish(table, files.get(i), locations.get(i), metrics));
       }
     } catch (IOException failure) {
-      withdraw(published);
+      withdrawQuietly(published.stream().map(DataFile::location).toList());
       throw failure;
     }
     return published;
@@ -59,7 +75,7 @@ public final class FilePublisher {
 
   private DataFile publish(Table table, WrittenFile file, String location, MetricsConfig metrics)
       throws IOException {
-    store.moveFile(store.keyOf(location), file.path(), PutCondition.IF_ABSENT);
+    move(file.path(), location);
     SortOrder order = table.sortOrder();
     DataFiles.Builder data = DataFiles.builder(file.partitioning());
     if (file.partition() != null) {
@@ -74,8 +90,35 @@ public final class FilePublisher {
         .build();
   }
 
-  /** Deletes files that were moved to the table's location but not committed. */
-  void withdraw(List<DataFile> files) throws IOException {
-    store.delete(files.stream().map(file -> store.keyOf(file.location())).toList());
+  /** Chooses the location of a delete file for a data file, and records it in the journal. */
+  String newDeleteLocation(WriteScope scope, DataFile data, FileFormat format) throws IOException {
+    Table table = scope.table();
+    String name =
+        format.addExtension(scope.context().queryId() + "-" + UUID.randomUUID() + "-deletes");
+    PartitionSpec spec = table.specs().get(data.specId());
+    String location =
+        spec.isUnpartitioned()
+            ? table.locationProvider().newDataLocation(name)
+            : table.locationProvider().newDataLocation(spec, data.partition(), name);
+    LocationGuard.of(table).require(location);
+    scope.work().journal(List.of(store.keyOf(location)));
+    return location;
+  }
+
+  /** Moves a staged file to a location that is in the journal. */
+  void move(Path staged, String location) throws IOException {
+    store.moveFile(store.keyOf(location), staged, PutCondition.IF_ABSENT);
+  }
+
+  /** Deletes files that were published but not committed. Any that remain are left for VACUUM. */
+  public void withdrawQuietly(List<String> locations) {
+    if (locations.isEmpty()) {
+      return;
+    }
+    try {
+      store.delete(locations.stream().map(store::keyOf).toList());
+    } catch (IOException failure) {
+      LOG.warn("cannot delete uncommitted files: count=" + locations.size(), failure);
+    }
   }
 }

@@ -95,32 +95,6 @@ public final class KeyCheck {
         rows -> firstKey(rows, key));
   }
 
-  /** Returns a key that occurs in both relations, if any. */
-  static Optional<DuplicateKey> inBoth(
-      CancellableSqlRunner run,
-      DuckDBConnection connection,
-      String one,
-      String other,
-      List<String> key)
-      throws SQLException, InterruptedException {
-    String keys = SqlText.names(key);
-    return first(
-        run,
-        connection,
-        "SELECT "
-            + keys
-            + " FROM "
-            + one
-            + " SEMI JOIN (SELECT "
-            + keys
-            + " FROM "
-            + other
-            + ") AS weir_other USING ("
-            + keys
-            + ") LIMIT 1",
-        key);
-  }
-
   static WeirException duplicate(DuplicateKey key, boolean inTable) {
     return new WeirException(
         ErrorCode.PRIMARY_KEY_DUPLICATE,

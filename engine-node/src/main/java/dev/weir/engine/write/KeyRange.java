@@ -43,6 +43,13 @@ final class KeyRange {
     return range;
   }
 
+  /** Returns the range of the files' primary keys, which is empty if they have none. */
+  static Expression ofKeys(List<WrittenFile> files, TableLayout layout) {
+    return layout.keyColumns().isEmpty() || files.isEmpty()
+        ? Expressions.alwaysFalse()
+        : of(files, layout.keyColumns().stream().map(layout::column).toList());
+  }
+
   private static Object first(Comparator<Object> order, @Nullable Object a, Object b) {
     return a == null || order.compare(b, a) < 0 ? b : a;
   }

@@ -3,10 +3,8 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.util.function.Consumer;
-import org.apache.iceberg.OverwriteFiles;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
-import org.apache.iceberg.expressions.Expressions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,29 +58,20 @@ public record LoadRecord(@Nullable String id) {
   }
 
   /**
-   * Atomically commits an overwrite and the load ID. Fails if any rows were added since the
-   * overwrite's base snapshot, because they could be from a concurrent attempt of this load.
+   * Atomically commits a snapshot and the load ID.
    *
-   * @param queryId the load's query ID
-   * @param changes configures the overwrite, including the snapshot from which conflicts are
+   * @param table a table from {@link CommitLoop}, so that a concurrent attempt of the same load is
    *     detected
+   * @param queryId the load's query ID
+   * @param snapshot commits the snapshot to the table that it is given
    */
-  void commit(Table table, String queryId, Consumer<OverwriteFiles> changes) {
+  void commit(Table table, String queryId, Consumer<Table> snapshot) {
     if (id == null) {
-      OverwriteFiles overwrite =
-          table.newOverwrite().scanManifestsWith(ManifestExecutors.of(table));
-      changes.accept(overwrite);
-      overwrite.commit();
+      snapshot.accept(table);
       return;
     }
     Transaction transaction = table.newTransaction();
-    OverwriteFiles overwrite =
-        transaction.newOverwrite().scanManifestsWith(ManifestExecutors.of(table));
-    changes.accept(overwrite);
-    overwrite
-        .conflictDetectionFilter(Expressions.alwaysTrue())
-        .validateNoConflictingData()
-        .commit();
+    snapshot.accept(transaction.table());
     writeTo(transaction, queryId);
     transaction.commitTransaction();
   }

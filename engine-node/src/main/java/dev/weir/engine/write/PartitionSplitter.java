@@ -66,11 +66,12 @@ public final class PartitionSplitter {
     order.addAll(layout.orderBy());
     long bytes =
         DataFileWriter.stage(
-            run,
-            connection,
-            "SELECT * FROM " + written + " ORDER BY " + String.join(", ", order),
-            layout.withRowGroupRows(rowGroupRows(layout, rows / groups.size())),
-            staged);
+                run,
+                connection,
+                "SELECT * FROM " + written + " ORDER BY " + String.join(", ", order),
+                layout.withRowGroupRows(rowGroupRows(layout, rows / groups.size())),
+                staged)
+            .bytes();
     for (WrittenFile file : files) {
       Files.delete(file.path());
     }

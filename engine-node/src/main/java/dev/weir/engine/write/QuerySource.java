@@ -12,10 +12,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.util.SnapshotUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,15 +52,32 @@ public final class QuerySource {
     }
 
     /**
-     * Returns whether the query reads the table at exactly this snapshot.
+     * Returns the snapshot at which the query reads the table, or null if the table had none.
+     * Refreshes the table if it was loaded before that snapshot.
      *
-     * @param snapshot null if the table has no snapshot
+     * @throws RowConflictException if the table's schema or history has changed since it was loaded
      */
-    boolean isPinnedTo(TableIdentifier name, @Nullable Snapshot snapshot) {
-      String id = snapshot == null ? null : Long.toString(snapshot.snapshotId());
-      return session.tables().stream()
-          .filter(table -> table.name().equalsIgnoreCase(name.toString()))
-          .anyMatch(table -> Objects.equals(table.snapshotId(), id));
+    @Nullable Snapshot snapshotOf(TableIdentifier name, Table table) {
+      Set<String> read =
+          session.tables().stream()
+              .filter(pinned -> pinned.name().equalsIgnoreCase(name.toString()))
+              .map(pinned -> Objects.requireNonNullElse(pinned.snapshotId(), ""))
+              .collect(Collectors.toSet());
+      Snapshot loaded = table.currentSnapshot();
+      if (read.equals(Set.of(loaded == null ? "" : Long.toString(loaded.snapshotId())))) {
+        return loaded;
+      }
+      Schema schema = table.schema();
+      CommitLoop.refresh(table);
+      if (table.schema().sameSchema(schema)) {
+        // Any older snapshot that the query reads comes from an AT clause.
+        for (Snapshot snapshot : SnapshotUtil.currentAncestors(table)) {
+          if (read.contains(Long.toString(snapshot.snapshotId()))) {
+            return snapshot;
+          }
+        }
+      }
+      throw new RowConflictException("changed the table while the statement was planned");
     }
 
     /**

@@ -11,46 +11,37 @@ import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
-import dev.weir.engine.write.KeyedRewrite.Keys;
-import dev.weir.engine.write.KeyedRewrite.Outcome;
 import dev.weir.engine.write.QuerySource.OpenQuery;
-import java.io.IOException;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.iceberg.DeleteFiles;
-import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.apache.iceberg.exceptions.CommitFailedException;
+import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types;
-import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes DELETE and UPDATE with copy-on-write. The WHERE condition runs as a query with the
- * caller's privileges and yields the keys of the affected rows. The data files that contain those
- * keys are rewritten in one commit. If the table changed concurrently, the commit fails and the
- * whole statement is retried. Thread-safe.
+ * Executes DELETE, UPDATE and MERGE. A query with the caller's privileges yields the identities of
+ * the affected rows and their new values. One commit removes the old rows and adds the new ones. If
+ * one of those rows changed concurrently, the statement runs again. Thread-safe.
  */
 public final class RowChangeExecutor {
   private final TableWriter writer;
-  private final RowReplacement replacement;
+
   private final CatalogProvider catalogs;
   private final TableAccess access;
   private final SessionOpener sessions;
 
   public RowChangeExecutor(
-      TableWriter writer,
-      RowReplacement replacement,
-      CatalogProvider catalogs,
-      TableAccess access,
-      SessionOpener sessions) {
+      TableWriter writer, CatalogProvider catalogs, TableAccess access, SessionOpener sessions) {
+
     this.writer = writer;
-    this.replacement = replacement;
+
     this.catalogs = catalogs;
     this.access = access;
     this.sessions = sessions;
@@ -105,7 +96,8 @@ public final class RowChangeExecutor {
         relation, update.alias(), update.assignments(), update.where(), rows, context, progress);
   }
 
-  private Relation require(TableIdentifier name, Privilege privilege, QueryContext context) {
+  /** Returns the target table after checking that the caller may change its rows. */
+  public Relation require(TableIdentifier name, Privilege privilege, QueryContext context) {
     if (context.request().asOf() != null) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -128,55 +120,48 @@ public final class RowChangeExecutor {
       throws InterruptedException {
     TableIdentifier name = TableAccess.identifier(relation);
     Table table = VerifiedCommits.load(catalogs, name, context);
-    Snapshot base = table.currentSnapshot();
-    if (base == null) {
+    try {
+      return writer.commits().commit(table, pinned -> deleteAll(pinned, context));
+    } catch (RuntimeException failure) {
+      throw CommitFailures.of(failure, "delete the rows of " + name);
+    }
+  }
+
+  private WriteResult deleteAll(Table table, QueryContext context) throws InterruptedException {
+    if (table.currentSnapshot() == null) {
       return WriteResult.EMPTY;
     }
-    long rows = countRows(table, base, context);
-    IcebergCatalogCalls.run(
-        "delete the rows of " + name,
-        () -> {
-          DeleteFiles delete =
-              table
-                  .newDelete()
-                  .scanManifestsWith(ManifestExecutors.of(table))
-                  .deleteFromRowFilter(Expressions.alwaysTrue());
-          WriteId.of(context).recordIn(delete, rows);
-          delete.commit();
-        });
+    long rows = countRows(table, context);
+    DeleteFiles delete =
+        table
+            .newDelete()
+            .scanManifestsWith(ManifestExecutors.of(table))
+            .deleteFromRowFilter(Expressions.alwaysTrue());
+    WriteId.of(context).recordIn(delete, rows);
+    delete.commit();
     return WriteResult.of(rows, List.of());
   }
 
-  private long countRows(Table table, Snapshot base, QueryContext context)
-      throws InterruptedException {
+  private long countRows(Table table, QueryContext context) throws InterruptedException {
     long rows = 0;
-    List<FileScanTask> changed = new ArrayList<>();
-    for (FileScanTask file : StoredFiles.plan(table, base.snapshotId(), Expressions.alwaysTrue())) {
-      if (file.deletes().isEmpty()) {
+    try (StagedWork work = writer.begin(context)) {
+      WriteScope scope = new WriteScope(writer, table, context, work);
+      for (LiveFile file :
+          TableVersion.of(table, table.currentSnapshot(), Expressions.alwaysTrue()).all()) {
         rows += file.file().recordCount();
-      } else {
-        changed.add(file);
+        if (!file.deletes().isEmpty()) {
+          String deleted = "SELECT count(*) FROM (" + scope.deletedPositions(file) + ")";
+          rows -=
+              scope.<Long>sql(
+                  connection ->
+                      scope
+                          .run()
+                          .query(
+                              connection, deleted, count -> count.next() ? count.getLong(1) : 0));
+        }
       }
     }
-    if (changed.isEmpty()) {
-      return rows;
-    }
-    List<Types.NestedField> any = List.of(table.schema().columns().getFirst());
-    try (StagedWork work = writer.begin(context);
-        WriteEnginePool.Lease lease = writer.engine().lease()) {
-      String relation =
-          StoredFiles.relation(table, writer.stored().fetch(table, changed, work), any, false);
-      return rows
-          + new CancellableSqlRunner(context, (done, bytes, percent) -> {})
-              .query(
-                  lease.connection(),
-                  "SELECT count(*) FROM " + relation,
-                  count -> count.next() ? count.getLong(1) : 0);
-    } catch (SQLException failure) {
-      throw SqlFailures.of(failure, writer.config().stagingFolder());
-    } catch (IOException failure) {
-      throw SqlFailures.of(failure);
-    }
+    return rows;
   }
 
   private WriteResult change(
@@ -189,138 +174,144 @@ public final class RowChangeExecutor {
       Progress progress)
       throws InterruptedException {
     TableIdentifier name = TableAccess.identifier(relation);
-    RowPolicyCheck check = RowPolicyCheck.of(relation, sessions);
-    for (int attempt = 1; ; attempt++) {
-      Table table = VerifiedCommits.load(catalogs, name, context);
-      TableLayout layout = TableLayout.of(table);
-      ChangeStatement statement =
-          new ChangeStatement(name, alias, assignments, where, layout, check, rows);
-      try {
-        return changeOnce(table, statement, context, progress);
-      } catch (RuntimeException failure) {
-        if (!CommitFailures.isConflict(failure) || attempt >= writer.config().commitAttemptsMax()) {
-          throw CommitFailures.of(failure, "commit to " + name);
-        }
-      }
-    }
+    return execute(
+        relation,
+        layout -> new ChangeStatement(name, alias, assignments, where, layout, rows),
+        context,
+        progress);
   }
 
-  private WriteResult changeOnce(
-      Table table, ChangeStatement statement, QueryContext context, Progress progress)
+  /**
+   * Executes a statement in one commit.
+   *
+   * @param relation the target, from {@link #require}
+   * @param statement binds the statement to the table's layout; called for each run
+   */
+  public WriteResult execute(
+      Relation relation,
+      Function<TableLayout, RowChanges> statement,
+      QueryContext context,
+      Progress progress)
       throws InterruptedException {
+    TableIdentifier name = TableAccess.identifier(relation);
+    RowPolicyCheck check = RowPolicyCheck.of(relation, sessions);
+    return writer
+        .commits()
+        .untilNoConflict(
+            () -> VerifiedCommits.load(catalogs, name, context),
+            table ->
+                executeOnce(
+                    table, statement.apply(TableLayout.of(table)), check, context, progress));
+  }
+
+  private WriteResult executeOnce(
+      Table table,
+      RowChanges statement,
+      RowPolicyCheck check,
+      QueryContext context,
+      Progress progress)
+      throws InterruptedException {
+    TableLayout layout = TableLayout.of(table);
+    TableLayout staged = StagedChanges.layoutOf(layout, statement.writesRows());
     ComposedSql text = statement.query();
     QueryContext bound = text.bind(context);
     CancellableSqlRunner run = new CancellableSqlRunner(bound, progress);
-    TableLayout staged = statement.stagedLayout();
     try (StagedWork work = writer.begin(context)) {
+      Snapshot base;
       List<WrittenFile> rows;
       OpenQuery query = QuerySource.open(sessions, bound, text, run);
       try (MappedSource source =
           query.mapTo(staged.schema().columns().stream().map(Types.NestedField::name).toList())) {
-        query.reportLineage(progress, statement.name(), false, statement.changedColumns());
-        Snapshot base = table.currentSnapshot();
-        if (base == null) {
-          return WriteResult.EMPTY;
+        query.reportLineage(progress, check.table(), false, statement.changedColumns());
+        base = query.snapshotOf(check.table(), table);
+        try {
+          rows =
+              DataFileWriter.write(
+                  run, source.connection(), source.query(staged), staged, work.newPath("changes"));
+        } catch (SQLException failure) {
+          throw source.explain(run, staged, failure);
         }
-        if (!query.isPinnedTo(statement.name(), base)) {
-          throw new CommitFailedException("the table has changed since the statement was planned");
-        }
-        rows = stage(run, source, staged, work);
-        if (rows.isEmpty()) {
-          return WriteResult.EMPTY;
-        }
-        requireNotNull(run, source, rows, statement);
       }
-      return rewrite(run, table, statement, rows, context, work);
-    } catch (SQLException failure) {
-      throw SqlFailures.of(failure, writer.config().stagingFolder());
-    } catch (IOException failure) {
-      throw SqlFailures.of(failure);
+      return rows.isEmpty()
+          ? WriteResult.EMPTY
+          : apply(
+              new WriteScope(writer, table, context, work),
+              layout,
+              base,
+              statement,
+              new StagedChanges(layout, staged, rows),
+              check);
     }
   }
 
-  private static List<WrittenFile> stage(
-      CancellableSqlRunner run, MappedSource source, TableLayout staged, StagedWork work)
+  private WriteResult apply(
+      WriteScope scope,
+      TableLayout layout,
+      @Nullable Snapshot base,
+      RowChanges statement,
+      StagedChanges changes,
+      RowPolicyCheck check)
       throws InterruptedException {
-    try {
-      return DataFileWriter.write(
-          run, source.connection(), source.query(staged), staged, work.newPath("changes"));
-    } catch (SQLException failure) {
-      throw source.explain(run, staged, failure);
+    Optional<DuplicateKey> repeated = changes.findRepeatedKey(scope);
+    if (repeated.isPresent()) {
+      throw statement.changedTwice(repeated.get());
     }
+    long oldRows = statement.changesKey() ? changes.countOldRows(scope) : changes.rows();
+    Expression range = oldRows == 0 ? Expressions.alwaysFalse() : changes.oldRange();
+    TableVersion version = TableVersion.of(scope.table(), base, range);
+    RowPositions removed = new RowLocator(scope, layout).find(version.all(), changes.oldRows());
+    requireAllFound(removed.rows(), oldRows);
+
+    List<WrittenFile> files =
+        statement.writesRows()
+            ? changes.writeNewRows(
+                scope, removed.files().keySet().stream().map(version::require).toList())
+            : List.of();
+    Optional<Types.NestedField> nulls = KeyCheck.columnWithNulls(files, layout);
+    if (nulls.isPresent()) {
+      throw KeyCheck.nullValue(nulls.get(), layout.isKey(nulls.get()), 0);
+    }
+    writer.requireVisible(check, files, layout, scope.context());
+    String newKeys =
+        statement.changesKey() ? TableWriter.retainKeys(files, layout, scope.work()) : null;
+    if (newKeys != null) {
+      writer.requireUnique(scope.run(), files, layout);
+      range = Expressions.or(range, KeyRange.ofKeys(files, layout));
+      version = TableVersion.of(scope.table(), base, range);
+    }
+    PendingRows pending =
+        new PendingRows(layout, range, version, removed, newKeys, PendingRows.OnNewKey.CONFLICT);
+    pending.requireNewKeysAbsent(scope);
+    files =
+        writer.split(
+            scope.run(),
+            files,
+            oldRows == 0 ? layout : layout.withRowLineage(scope.table()),
+            scope.work());
+    boolean unused = new RowCommit(scope, pending).commit(files, changes.rows(), LoadRecord.NONE);
+    return WriteResult.of(changes.rows(), files);
   }
 
-  private static void requireNotNull(
-      CancellableSqlRunner run,
-      MappedSource source,
-      List<WrittenFile> rows,
-      ChangeStatement statement)
-      throws InterruptedException {
-    TableLayout layout = statement.layout();
-    Optional<Types.NestedField> missing = KeyCheck.columnWithNulls(rows, layout);
-    if (missing.isPresent()) {
-      Types.NestedField field = missing.get();
-      long row = source.firstNull(run, layout, field.name());
-      throw KeyCheck.nullValue(field, layout.isKey(field), row);
+  private static void requireAllFound(long found, long expected) {
+    if (found > expected) {
+      throw new WeirException(
+          ErrorCode.PRIMARY_KEY_DUPLICATE,
+          "the table has rows with the same key, written by another engine: "
+              + found
+              + " rows match the "
+              + expected
+              + " keys",
+          "Nothing was written. Copy the table first, keeping one row per primary key.");
     }
-  }
-
-  private WriteResult rewrite(
-      CancellableSqlRunner run,
-      Table table,
-      ChangeStatement statement,
-      List<WrittenFile> rows,
-      QueryContext context,
-      StagedWork work)
-      throws SQLException, IOException, InterruptedException {
-    TableLayout layout = statement.layout();
-    Snapshot base = table.currentSnapshot();
-    List<Types.NestedField> oldKey = new ArrayList<>();
-    List<Types.NestedField> stagedColumns = statement.stagedLayout().schema().columns();
-    for (int i = 0; i < layout.identityColumns().size(); i++) {
-      oldKey.add(stagedColumns.get(i));
-    }
-    String changes = StoredFiles.writtenRelation(rows.stream().map(WrittenFile::path).toList());
-    boolean update = statement.isUpdate();
-    Keys keys = new Keys(changes, ChangedKeys.range(rows, oldKey, layout), update ? changes : null);
-    try (WriteEnginePool.Lease lease = writer.engine().lease()) {
-      DuckDBConnection connection = lease.connection();
-      boolean keyed = !layout.keyColumns().isEmpty();
-      if (keyed) {
-        ChangedKeys.requireUniqueOldKeys(run, connection, rows, oldKey);
-      }
-      if (update) {
-        statement.check().require(run, connection, rows, layout.identityColumns());
-      }
-      if (statement.changesKey()) {
-        ChangedKeys.requireUniqueNewKeys(
-            writer, run, connection, table, base.snapshotId(), statement, rows, changes, work);
-      }
-      Outcome outcome =
-          replacement
-              .rewrite()
-              .rewrite(run, connection, table, base.snapshotId(), layout, keys, work);
-      long changed = TableWriter.rowsOf(rows);
-      if (keyed && outcome.rows() != changed) {
-        throw new WeirException(
-            ErrorCode.PRIMARY_KEY_DUPLICATE,
-            "the table has rows with the same key, written by another engine: "
-                + outcome.rows()
-                + " rows match the "
-                + changed
-                + " keys",
-            "Nothing was written. Copy the table first, keeping one row per primary key.");
-      }
-      replacement.commitOnce(
-          table,
-          base,
-          outcome,
-          List.of(),
-          Expressions.alwaysTrue(),
-          LoadRecord.NONE,
-          context,
-          work);
-      return WriteResult.of(outcome.rows(), outcome.written());
+    if (found < expected) {
+      throw new WeirException(
+          ErrorCode.CORRUPT_DATA_FILE,
+          "only "
+              + found
+              + " of the "
+              + expected
+              + " rows to change were found in the table's data files",
+          "Nothing was written. Another engine may have written a NULL key or wrong column bounds; copy the table with CREATE TABLE … AS SELECT.");
     }
   }
 }

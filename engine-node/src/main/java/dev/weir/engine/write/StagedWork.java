@@ -44,6 +44,20 @@ public final class StagedWork implements AutoCloseable {
     }
   }
 
+  /** Returns a second path with the content of a staged file, which survives moving that file. */
+  Path retain(Path file) {
+    Path link = newPath("retained");
+    try {
+      try {
+        return Files.createLink(link, file);
+      } catch (UnsupportedOperationException | FileSystemException noHardLinks) {
+        return Files.copy(file, link);
+      }
+    } catch (IOException failure) {
+      throw SqlFailures.of(failure);
+    }
+  }
+
   /**
    * Records object keys in the journal before the objects are created, so that they can be cleaned
    * up after a crash. The record is durable when this method returns.

@@ -118,14 +118,8 @@ public final class StatementParameters {
     }
     TargetTable target = target(name, privilege, context);
     ChangeStatement statement =
-        new ChangeStatement(
-            target.name(),
-            alias,
-            assignments,
-            where,
-            target.layout(),
-            new RowPolicyCheck(target.name(), ""),
-            null);
+        new ChangeStatement(target.name(), alias, assignments, where, target.layout(), null);
+
     return inferTypes(statement.query(), assigned(assignments, target.layout()), context);
   }
 

@@ -6,7 +6,6 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
-import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.engine.execution.duckdb.FileRows.Source;
 import dev.weir.engine.execution.duckdb.ParquetNames;
 import dev.weir.engine.session.SessionOpener;
@@ -19,12 +18,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.iceberg.DataFile;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.HasTableOperations;
@@ -32,20 +33,29 @@ import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableScan;
 import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.expressions.InclusiveMetricsEvaluator;
 import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.types.Types;
+import org.apache.iceberg.util.ContentFileUtil;
 import org.apache.iceberg.util.DeleteFileSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans and fetches a table's existing data files so that DuckDB can read them during a write.
  * Thread-safe.
  */
 public final class StoredFiles {
+  /**
+   * How long a write waits for the file cache before it downloads the files itself. The write's own
+   * query may be holding the cache space.
+   */
+  private static final Duration CACHE_TIMEOUT = Duration.ofMinutes(1);
+
   private final ObjectStore store;
   private final SessionOpener sessions;
 
   /**
-   * @param sessions resolves the deleted rows of a file
+   * @param sessions provides the file cache and the deleted rows of a file
    */
   StoredFiles(ObjectStore store, SessionOpener sessions) {
     this.store = store;
@@ -53,22 +63,23 @@ public final class StoredFiles {
   }
 
   /**
-   * Returns the files of a snapshot that may contain rows matching {@code filter}.
+   * Returns the files of a snapshot that may contain rows matching {@code filter}, which refers to
+   * the table's current schema.
    *
    * @throws WeirException PERMISSION_DENIED if a file is outside the table's location,
    *     STATEMENT_NOT_SUPPORTED if a file is not Parquet
    */
   public static List<FileScanTask> plan(Table table, long snapshotId, Expression filter) {
-    List<FileScanTask> files = new ArrayList<>();
-    try (CloseableIterable<FileScanTask> planned =
-        LocationGuard.planFiles(scan(table, snapshotId).filter(filter))) {
-      for (FileScanTask file : planned) {
-        requireParquet(file);
-        files.add(file);
-      }
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
+    if (filter.op() == Expression.Operation.FALSE) {
+      return List.of();
     }
+    // A filtered scan would bind the filter to the snapshot's schema, which may lack a column.
+    InclusiveMetricsEvaluator bounds = new InclusiveMetricsEvaluator(table.schema(), filter, true);
+    List<FileScanTask> files =
+        all(table, table.snapshot(snapshotId)).stream()
+            .filter(task -> bounds.eval(task.file()))
+            .toList();
+    files.forEach(StoredFiles::requireParquet);
     return files;
   }
 
@@ -85,13 +96,13 @@ public final class StoredFiles {
   }
 
   /** Returns the delete files that apply only to the removed data files. */
-  public static DeleteFileSet obsoleteDeletes(
-      Table table, Snapshot snapshot, Collection<FileScanTask> removed) {
+  static DeleteFileSet obsoleteDeletes(
+      Table table, Snapshot snapshot, Collection<LiveFile> removed) {
     DeleteFileSet deletes = DeleteFileSet.create();
     removed.forEach(file -> deletes.addAll(file.deletes()));
-    if (!deletes.isEmpty()) {
+    if (!deletes.stream().allMatch(ContentFileUtil::isFileScoped)) {
       Set<String> removedLocations =
-          removed.stream().map(file -> file.file().location()).collect(Collectors.toSet());
+          removed.stream().map(LiveFile::location).collect(Collectors.toSet());
       for (FileScanTask file : all(table, snapshot)) {
         if (!removedLocations.contains(file.file().location())) {
           file.deletes().forEach(deletes::remove);
@@ -101,17 +112,11 @@ public final class StoredFiles {
     return deletes;
   }
 
-  /**
-   * Creates a scan that returns all delete files of each data file, which are needed because whole
-   * files are rewritten. Without {@code ignoreResiduals}, Iceberg would omit the equality deletes
-   * whose bounds do not match the scan's filter.
-   */
   private static TableScan scan(Table table, long snapshotId) {
     return table
         .newScan()
         .useSnapshot(snapshotId)
         .includeColumnStats()
-        .ignoreResiduals()
         .planWith(ManifestExecutors.of(table));
   }
 
@@ -126,26 +131,67 @@ public final class StoredFiles {
     }
   }
 
-  /**
-   * Returns the files as local sources, downloading them into {@code work} if the store is remote.
-   */
-  public List<Source> fetch(Table table, Collection<FileScanTask> files, StagedWork work)
+  /** Makes columns of the files readable. The caller must close the result. */
+  StoredRows open(WriteScope scope, List<LiveFile> files, List<Types.NestedField> columns)
       throws IOException {
-    ResolvedTable resolved = resolved(table);
-    List<Source> sources = new ArrayList<>(files.size());
-    for (FileScanTask file : files) {
-      Path path = localPath(file.file().location(), work);
-      List<String> names = ParquetNames.ofFileWithoutIds(path);
-      sources.add(
-          new Source(
-              file.file(),
-              List.of(path.toString()),
-              names == null ? List.of() : names,
-              file.deletes().isEmpty()
-                  ? null
-                  : sessions.deletedRows(resolved, file.file(), file.deletes())));
+    // Resolve the deletes first: they need cache space too, and waiting for it under a lease could
+    // deadlock.
+    List<@Nullable String> deleted = new ArrayList<>();
+    for (LiveFile file : files) {
+      deleted.add(file.deletes().isEmpty() ? null : deletedRows(scope.table(), file));
     }
-    return sources;
+    SessionOpener.LocalFiles local =
+        localFiles(scope, files.stream().map(LiveFile::file).toList(), columns);
+    try {
+      List<Source> sources = new ArrayList<>(files.size());
+      for (int i = 0; i < files.size(); i++) {
+        String path = local.paths().get(i);
+        List<String> names = ParquetNames.ofFileWithoutIds(Path.of(path));
+        sources.add(
+            new Source(
+                files.get(i).file(),
+                List.of(path),
+                names == null ? List.of() : names,
+                deleted.get(i)));
+      }
+      return new StoredRows(resolved(scope.table()), columns, sources, local.release());
+    } catch (IOException | RuntimeException failure) {
+      local.release().run();
+      throw failure;
+    }
+  }
+
+  /** Returns the path of a local file that lists the positions of a data file's deleted rows. */
+  String deletedRows(Table table, LiveFile file) {
+    return sessions.deletedRows(resolved(table), file.file(), file.deletes());
+  }
+
+  private SessionOpener.LocalFiles localFiles(
+      WriteScope scope, List<DataFile> files, List<Types.NestedField> columns) throws IOException {
+    Set<Integer> ids = columns.stream().map(Types.NestedField::fieldId).collect(Collectors.toSet());
+    try {
+      return sessions.lease(files, ids, Instant.now().plus(CACHE_TIMEOUT));
+    } catch (WeirException failure) {
+      if (failure.code() != ErrorCode.DISK_FULL && failure.code() != ErrorCode.DEADLINE_EXCEEDED) {
+        throw failure;
+      }
+    }
+    Path folder = Files.createDirectories(scope.work().newPath("fetched"));
+    List<String> paths = new ArrayList<>();
+    for (DataFile file : files) {
+      paths.add(
+          download(store.keyOf(file.location()), folder.resolve(paths.size() + ".parquet"))
+              .toString());
+    }
+    return new SessionOpener.LocalFiles(
+        paths,
+        () -> {
+          try {
+            StagingArea.deleteDirectory(folder);
+          } catch (IOException failure) {
+            throw SqlFailures.of(failure);
+          }
+        });
   }
 
   private static ResolvedTable resolved(Table table) {
@@ -158,15 +204,7 @@ public final class StoredFiles {
         table.currentSnapshot());
   }
 
-  /** Returns the local path of a file, downloading it into {@code work} if the store is remote. */
-  Path localPath(String location, StagedWork work) throws IOException {
-    String key = store.keyOf(location);
-    Optional<Path> inPlace = store.localPath(key);
-    return inPlace.isPresent() ? inPlace.get() : fetch(key, work);
-  }
-
-  private Path fetch(String key, StagedWork work) throws IOException {
-    Path copy = work.newPath("fetched");
+  private Path download(String key, Path copy) throws IOException {
     try (InputStream content = store.open(key, 0)) {
       Files.copy(content, copy);
     } catch (NoSuchFileException missing) {
@@ -178,17 +216,6 @@ public final class StoredFiles {
           missing);
     }
     return copy;
-  }
-
-  /**
-   * Returns SQL for a relation with the live rows of stored files.
-   *
-   * @param files at least one file
-   * @param withFile whether to include the {@link FileRows#FILE} column
-   */
-  public static String relation(
-      Table table, List<Source> files, List<Types.NestedField> columns, boolean withFile) {
-    return new FileRows(resolved(table), columns, withFile, some -> false).of(files);
   }
 
   /**

@@ -188,7 +188,7 @@ public record TableLayout(
 
   /**
    * Returns the columns that identify a row: the primary key, or all columns if there is none.
-   * Identical rows are then changed together, which is correct because no condition can distinguish
+   * Identical rows are interchangeable, so a statement only needs to change the right number of
    * them.
    */
   List<String> identityColumns() {

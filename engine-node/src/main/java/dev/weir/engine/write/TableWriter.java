@@ -3,21 +3,17 @@ package dev.weir.engine.write;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.execution.duckdb.FileRows.Source;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.storage.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DataFile;
-import org.apache.iceberg.FileScanTask;
-import org.apache.iceberg.OverwriteFiles;
-import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
@@ -35,6 +31,7 @@ public final class TableWriter {
   private final StagingArea staging;
   private final StoredFiles stored;
   private final FilePublisher publisher;
+  private final CommitLoop commits;
 
   public TableWriter(
       WriteEnginePool engine, StagingArea staging, ObjectStore store, SessionOpener sessions) {
@@ -42,9 +39,14 @@ public final class TableWriter {
     this.staging = staging;
     this.stored = new StoredFiles(store, sessions);
     this.publisher = new FilePublisher(store);
+    this.commits = new CommitLoop(engine.config().commitAttemptsMax());
   }
 
-  public StoredFiles stored() {
+  public CommitLoop commits() {
+    return commits;
+  }
+
+  StoredFiles stored() {
     return stored;
   }
 
@@ -92,9 +94,22 @@ public final class TableWriter {
         record.commitWithoutRows(table, context.queryId());
         return WriteResult.EMPTY;
       }
-      return commitAppend(table, layout, files, record, context, work)
+      WriteScope scope = new WriteScope(this, table, context, work);
+      Expression range = KeyRange.ofKeys(files, layout);
+      PendingRows pending =
+          new PendingRows(
+              layout,
+              range,
+              TableVersion.of(table, table.currentSnapshot(), range),
+              RowPositions.NONE,
+              retainKeys(files, layout, work),
+              PendingRows.OnNewKey.FAIL);
+      pending.requireNewKeysAbsent(scope);
+      return new RowCommit(scope, pending).commit(files, rowsOf(files), record)
           ? WriteResult.of(rowsOf(files), files)
           : WriteResult.EMPTY;
+    } catch (RuntimeException failure) {
+      throw CommitFailures.of(failure, "commit to " + table.name());
     }
   }
 
@@ -110,10 +125,11 @@ public final class TableWriter {
     TableLayout layout = TableLayout.of(table);
     try (StagedWork work = begin(context)) {
       List<WrittenFile> files = write(source, layout, work, context, progress);
-      List<DataFile> published = publisher.publish(table, files, context.queryId(), work);
-      commitOrWithdraw(
-          published,
+      List<DataFile> published =
+          publisher.publish(new WriteScope(this, table, context, work), files);
+      return withdrawOnFailure(
           work,
+          () -> published.stream().map(DataFile::location).toList(),
           () -> {
             // A background statement needs a snapshot even if it writes no rows, because the
             // snapshot records its write ID, which prevents a second execution.
@@ -127,10 +143,8 @@ public final class TableWriter {
             }
             record.writeTo(creation, context.queryId());
             creation.commitTransaction();
+            return WriteResult.of(rowsOf(files), files);
           });
-      return WriteResult.of(rowsOf(files), files);
-    } catch (IOException failure) {
-      throw SqlFailures.of(failure);
     }
   }
 
@@ -162,15 +176,19 @@ public final class TableWriter {
       long row = source.firstNull(run, layout, field.name());
       throw KeyCheck.nullValue(field, layout.isKey(field), row);
     }
-    if (!layout.keyColumns().isEmpty() && !source.keyIsUnique() && !files.isEmpty()) {
+    if (!layout.keyColumns().isEmpty() && !source.keyIsUnique()) {
       requireUnique(run, files, layout);
     }
-    return layout.partitioning().isUnpartitioned() ? files : split(run, files, layout, work);
+    return split(run, files, layout, work);
   }
 
-  private List<WrittenFile> split(
+  /** Splits files by partition. */
+  List<WrittenFile> split(
       CancellableSqlRunner run, List<WrittenFile> files, TableLayout layout, StagedWork work)
       throws InterruptedException {
+    if (layout.partitioning().isUnpartitioned()) {
+      return files;
+    }
     try (WriteEnginePool.Lease lease = engine.lease()) {
       return PartitionSplitter.split(
           run, lease.connection(), files, layout, work.newPath("partitions"));
@@ -181,8 +199,12 @@ public final class TableWriter {
     }
   }
 
-  private void requireUnique(CancellableSqlRunner run, List<WrittenFile> files, TableLayout layout)
+  /** Checks that sorted files, not yet split by partition, have no key twice. */
+  void requireUnique(CancellableSqlRunner run, List<WrittenFile> files, TableLayout layout)
       throws InterruptedException {
+    if (rowsOf(files) < 2) {
+      return;
+    }
     try (WriteEnginePool.Lease lease = engine.lease()) {
       DuckDBConnection connection = lease.connection();
       List<Path> paths = files.stream().map(WrittenFile::path).toList();
@@ -196,7 +218,8 @@ public final class TableWriter {
     }
   }
 
-  private void requireVisible(
+  /** Checks the rows against the caller's row filter. */
+  void requireVisible(
       RowPolicyCheck check, List<WrittenFile> files, TableLayout layout, QueryContext context)
       throws InterruptedException {
     if (check.filter().isEmpty()) {
@@ -219,131 +242,33 @@ public final class TableWriter {
   }
 
   /**
-   * Commits, retrying on conflicts. Returns false, having added nothing, if the load was already
-   * committed.
+   * Returns a relation with the primary keys of staged files, which stays readable after the files
+   * are published. Returns null if there are no keys.
    */
-  private boolean commitAppend(
-      Table table,
-      TableLayout layout,
-      List<WrittenFile> files,
-      LoadRecord record,
-      QueryContext context,
-      StagedWork work)
-      throws InterruptedException {
-    List<Types.NestedField> key = layout.keyColumns().stream().map(layout::column).toList();
-    Expression range = KeyRange.of(files, key);
-    List<Path> paths = files.stream().map(WrittenFile::path).toList();
-    List<DataFile> published = List.of();
-    RuntimeException conflict = null;
-    try {
-      for (int attempt = 0; attempt < config().commitAttemptsMax(); attempt++) {
-        if (attempt > 0) {
-          table.refresh();
-          if (record.isCommitted(table)) {
-            publisher.withdraw(published);
-            return false;
-          }
-        }
-        Snapshot base = table.currentSnapshot();
-        requireKeysAbsent(table, base, range, layout, paths, context, work);
-        if (published.isEmpty()) {
-          published = publisher.publish(table, files, context.queryId(), work);
-          paths = new ArrayList<>();
-          for (DataFile file : published) {
-            paths.add(stored.localPath(file.location(), work));
-          }
-        }
-        List<DataFile> added = published;
-        try {
-          record.commit(
-              table,
-              context.queryId(),
-              append -> {
-                added.forEach(append::addFile);
-                WriteId.of(context).recordIn(append, rowsOf(files));
-                validate(append, base, record, key.isEmpty() ? null : range);
-              });
-          return true;
-        } catch (CommitStateUnknownException unknown) {
-          published = List.of();
-          work.retainJournal();
-          throw unknown;
-        } catch (RuntimeException failure) {
-          if (!CommitFailures.isConflict(failure)) {
-            throw failure;
-          }
-          conflict = failure;
-        }
-      }
-      throw conflict == null ? new IllegalStateException("no commit was attempted") : conflict;
-    } catch (IOException failure) {
-      withdraw(published, failure);
-      throw SqlFailures.of(failure);
-    } catch (RuntimeException failure) {
-      withdraw(published, failure);
-      throw CommitFailures.of(failure, "commit to " + table.name());
-    } catch (InterruptedException cancelled) {
-      withdraw(published, cancelled);
-      throw cancelled;
+  static @Nullable String retainKeys(List<WrittenFile> files, TableLayout layout, StagedWork work) {
+    if (layout.keyColumns().isEmpty() || files.isEmpty()) {
+      return null;
     }
-  }
-
-  private static void validate(
-      OverwriteFiles append,
-      @Nullable Snapshot base,
-      LoadRecord record,
-      @Nullable Expression range) {
-    if (range != null) {
-      append.conflictDetectionFilter(range).validateNoConflictingData();
-    }
-    if (base != null && (range != null || record.id() != null)) {
-      append.validateFromSnapshot(base.snapshotId());
-    }
-  }
-
-  private void requireKeysAbsent(
-      Table table,
-      @Nullable Snapshot base,
-      Expression range,
-      TableLayout layout,
-      List<Path> paths,
-      QueryContext context,
-      StagedWork work)
-      throws IOException, InterruptedException {
-    if (base == null || layout.keyColumns().isEmpty()) {
-      return;
-    }
-    List<FileScanTask> overlapping = StoredFiles.plan(table, base.snapshotId(), range);
-    if (overlapping.isEmpty()) {
-      return;
-    }
-    List<Source> stored = this.stored.fetch(table, overlapping, work);
-    List<Types.NestedField> key = layout.keyColumns().stream().map(layout::column).toList();
-    try (WriteEnginePool.Lease lease = engine.lease()) {
-      DuckDBConnection connection = lease.connection();
-      KeyCheck.inBoth(
-              new CancellableSqlRunner(context, (rows, bytes, percent) -> {}),
-              connection,
-              StoredFiles.writtenRelation(paths),
-              StoredFiles.relation(table, stored, key, false),
-              layout.keyColumns())
-          .ifPresent(
-              duplicate -> {
-                throw KeyCheck.duplicate(duplicate, true);
-              });
-    } catch (SQLException failure) {
-      throw SqlFailures.of(failure, config().stagingFolder());
-    }
+    List<Path> links = files.stream().map(file -> work.retain(file.path())).toList();
+    return "(SELECT "
+        + RowLocator.asKeys(layout.keyColumns())
+        + " FROM "
+        + StoredFiles.writtenRelation(links)
+        + ")";
   }
 
   /**
-   * Runs a commit of files that are already in the object store. If the commit fails, the files are
-   * deleted. If its outcome is unknown, they stay in the statement's journal, to be checked at the
-   * next server start.
+   * Runs a step that commits files in the object store. If it fails, the files are deleted, except
+   * during an object store outage, when they are left for VACUUM. If its outcome is unknown, they
+   * stay in the statement's journal, to be checked at the next server start.
+   *
+   * @param locations supplies the files that have been published so far
    */
-  public void commitOrWithdraw(List<DataFile> published, StagedWork work, Runnable commit) {
+  public <T> T withdrawOnFailure(
+      StagedWork work, Supplier<List<String>> locations, TableCreator.Step<T> commit)
+      throws InterruptedException {
     try {
-      commit.run();
+      return commit.run();
     } catch (CommitStateUnknownException unknown) {
       try {
         work.retainJournal();
@@ -351,24 +276,11 @@ public final class TableWriter {
         unknown.addSuppressed(failure);
       }
       throw unknown;
-    } catch (RuntimeException failure) {
-      withdraw(published, failure);
+    } catch (RuntimeException | InterruptedException failure) {
+      if (!CommitFailures.isStoreUnreachableFromCatalog(failure)) {
+        publisher.withdrawQuietly(locations.get());
+      }
       throw failure;
-    }
-  }
-
-  /**
-   * Deletes the files of a failed statement. During an object store outage they are left for
-   * VACUUM.
-   */
-  void withdraw(List<DataFile> published, Exception cause) {
-    if (CommitFailures.isStoreUnreachableFromCatalog(cause)) {
-      return;
-    }
-    try {
-      publisher.withdraw(published);
-    } catch (IOException failure) {
-      cause.addSuppressed(failure);
     }
   }
 }

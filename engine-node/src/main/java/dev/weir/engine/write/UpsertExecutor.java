@@ -9,46 +9,30 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.QuerySource.OpenQuery;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.types.Types;
 
 /**
  * Executes INSERT … ON CONFLICT. A query joins the new rows with the table to compute the resulting
- * rows. These replace the rows with the same keys in one commit. If the table changed concurrently,
- * the whole statement is retried. Thread-safe.
+ * rows. These replace the rows with the same keys in one commit. If one of those rows changed
+ * concurrently, the statement runs again. Thread-safe.
  */
 public final class UpsertExecutor {
-  private static final int LOCK_STRIPES = 64;
-
-  /**
-   * Striped locks that serialize this process's upserts to the same table, which would otherwise
-   * conflict.
-   */
-  private final List<Lock> locks =
-      Stream.generate(() -> (Lock) new ReentrantLock(true)).limit(LOCK_STRIPES).toList();
-
+  private final CommitLoop commits;
   private final RowReplacement replacement;
   private final CatalogProvider catalogs;
   private final SessionOpener sessions;
-  private final int attemptsMax;
 
-  /**
-   * @param attemptsMax the maximum number of attempts when commits conflict
-   */
   public UpsertExecutor(
+      CommitLoop commits,
       RowReplacement replacement,
       CatalogProvider catalogs,
-      SessionOpener sessions,
-      int attemptsMax) {
+      SessionOpener sessions) {
+    this.commits = commits;
     this.replacement = replacement;
     this.catalogs = catalogs;
     this.sessions = sessions;
-    this.attemptsMax = attemptsMax;
   }
 
   public WriteResult run(Insert insert, Relation relation, QueryContext context, Progress progress)
@@ -58,30 +42,15 @@ public final class UpsertExecutor {
       TableAccess.requirePrivilege(relation, Privilege.UPDATE, context.caller());
     }
     RowPolicyCheck.requireUnrestricted(relation);
-    Lock lock = locks.get(Math.floorMod(name.hashCode(), LOCK_STRIPES));
-    lock.lockInterruptibly();
-    try {
-      return runUntilCommitted(name, insert, context, progress);
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private WriteResult runUntilCommitted(
-      TableIdentifier name, Insert insert, QueryContext context, Progress progress)
-      throws InterruptedException {
-    for (int attempt = 1; ; attempt++) {
-      Table table = VerifiedCommits.load(catalogs, name, context);
-      try {
-        return runOnce(table, name, insert, context, progress);
-      } catch (WeirException failure) {
-        throw new InsertRows(insert, TableLayout.of(table)).explain(failure, sessions, context);
-      } catch (RuntimeException failure) {
-        if (!CommitFailures.isConflict(failure) || attempt >= attemptsMax) {
-          throw CommitFailures.of(failure, "commit to " + name);
-        }
-      }
-    }
+    return commits.untilNoConflict(
+        () -> VerifiedCommits.load(catalogs, name, context),
+        table -> {
+          try {
+            return runOnce(table, name, insert, context, progress);
+          } catch (WeirException failure) {
+            throw new InsertRows(insert, TableLayout.of(table)).explain(failure, sessions, context);
+          }
+        });
   }
 
   private WriteResult runOnce(
@@ -103,10 +72,8 @@ public final class UpsertExecutor {
     List<String> all = layout.schema().columns().stream().map(Types.NestedField::name).toList();
     try (MappedSource source = query.mapTo(all)) {
       query.reportLineage(progress, name, false, all);
-      if (!query.isPinnedTo(name, table.currentSnapshot())) {
-        throw new CommitFailedException("the table has changed since the statement was planned");
-      }
-      return replacement.replaceIfUnchanged(table, source, bound, progress);
+      return replacement.replaceIfUnchanged(
+          table, query.snapshotOf(name, table), source, bound, progress);
     }
   }
 

@@ -11,39 +11,33 @@ import dev.weir.engine.write.CancellableSqlRunner;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.CommitFailures;
 import dev.weir.engine.write.DataFileWriter;
-import dev.weir.engine.write.ManifestExecutors;
+import dev.weir.engine.write.LiveFile;
 import dev.weir.engine.write.PartitionSplitter;
 import dev.weir.engine.write.RowPolicyCheck;
-import dev.weir.engine.write.SqlFailures;
 import dev.weir.engine.write.StagedWork;
 import dev.weir.engine.write.StoredFiles;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableLayout;
 import dev.weir.engine.write.TableWriter;
 import dev.weir.engine.write.VerifiedCommits;
-import dev.weir.engine.write.WriteEnginePool;
+import dev.weir.engine.write.WriteScope;
 import dev.weir.engine.write.WrittenFile;
-import java.io.IOException;
-import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.FileScanTask;
-import org.apache.iceberg.RewriteFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.duckdb.DuckDBConnection;
 
 /**
- * Rewrites small data files, and files with deletes written by other engines, as large sorted
- * files. Each group of files is one commit that changes no rows, so groups completed before a
- * failure or cancellation stay committed. Files that are modified concurrently are left for the
- * next run. Thread-safe.
+ * Rewrites small data files and files with deletes as large sorted files. Each group of files is
+ * one commit that changes no rows, so groups completed before a failure or cancellation stay
+ * committed. Rows that are deleted while a group is rewritten are deleted from the new files too,
+ * so concurrent writers do not starve the compaction. Thread-safe.
  */
 public final class Compaction {
   private final TableWriter writer;
@@ -81,64 +75,57 @@ public final class Compaction {
     Table table = VerifiedCommits.load(catalogs, name, context);
     CancellableSqlRunner run = new CancellableSqlRunner(context, progress);
     Outcome done = Outcome.EMPTY;
-    // Skip files that were already attempted or written, so that the loop terminates.
-    Set<String> seen = new HashSet<>();
+    // Files that arrive later are left for the next run, so that the loop terminates.
+    Set<String> remaining = new HashSet<>();
+    files(table).forEach(file -> remaining.add(file.file().location()));
     while (true) {
-      Snapshot base = table.currentSnapshot();
+      List<FileScanTask> candidates =
+          files(table).stream().filter(file -> remaining.contains(file.file().location())).toList();
       Optional<List<FileScanTask>> group =
-          base == null ? Optional.empty() : next(table, base, seen);
+          CompactionPlanner.groups(candidates, TableLayout.of(table)).stream().findFirst();
       if (group.isEmpty()) {
         return done;
       }
-      group.get().forEach(file -> seen.add(file.file().location()));
-      done = done.plus(rewrite(run, table, base, group.get(), context, seen));
-      table.refresh();
+      group.get().forEach(file -> remaining.remove(file.file().location()));
+      try (StagedWork work = writer.begin(context)) {
+        done = done.plus(rewrite(new WriteScope(writer, table, context, work, run), group.get()));
+      } catch (RuntimeException failure) {
+        throw CommitFailures.of(failure, "commit to " + table.name());
+      }
     }
   }
 
-  private static Optional<List<FileScanTask>> next(Table table, Snapshot base, Set<String> seen) {
-    List<FileScanTask> remaining =
-        StoredFiles.all(table, base).stream()
-            .filter(file -> !seen.contains(file.file().location()))
-            .toList();
-    return CompactionPlanner.groups(remaining, TableLayout.of(table)).stream().findFirst();
+  private static List<FileScanTask> files(Table table) {
+    Snapshot current = table.currentSnapshot();
+    return current == null ? List.of() : StoredFiles.all(table, current);
   }
 
-  private Outcome rewrite(
-      CancellableSqlRunner run,
-      Table table,
-      Snapshot base,
-      List<FileScanTask> group,
-      QueryContext context,
-      Set<String> seen)
-      throws InterruptedException {
-    TableLayout layout = TableLayout.of(table).withRowLineage(table);
-    try (StagedWork work = writer.begin(context);
-        WriteEnginePool.Lease lease = writer.engine().lease()) {
-      String rows =
-          StoredFiles.relation(
-              table, writer.stored().fetch(table, group, work), layout.schema().columns(), false);
-      DuckDBConnection connection = lease.connection();
-      List<WrittenFile> whole =
-          DataFileWriter.write(
-              run, connection, "SELECT * FROM " + rows, layout, work.newPath("compacted"));
-      List<WrittenFile> written =
-          PartitionSplitter.split(run, connection, whole, layout, work.newPath("partitions"));
-      checkRowCount(group, TableWriter.rowsOf(written));
-      List<DataFile> added = writer.publisher().publish(table, written, context.queryId(), work);
-      added.forEach(file -> seen.add(file.location()));
-      return commit(table, base, group, added, work)
-          ? new Outcome(
-              group.size(),
-              added.size(),
-              TableWriter.rowsOf(written),
-              written.stream().mapToLong(WrittenFile::bytes).sum())
-          : Outcome.EMPTY;
-    } catch (SQLException failure) {
-      throw SqlFailures.of(failure, writer.config().stagingFolder());
-    } catch (IOException failure) {
-      throw SqlFailures.of(failure);
-    }
+  private Outcome rewrite(WriteScope scope, List<FileScanTask> group) throws InterruptedException {
+    TableLayout layout = TableLayout.of(scope.table()).withRowLineage(scope.table());
+    List<LiveFile> files = group.stream().map(LiveFile::of).toList();
+    List<WrittenFile> written =
+        scope.read(
+            files,
+            layout.schema().columns(),
+            (connection, rows) -> {
+              List<WrittenFile> whole =
+                  DataFileWriter.write(
+                      scope.run(),
+                      connection,
+                      "SELECT * FROM " + rows.relation(),
+                      layout,
+                      scope.work().newPath("compacted"));
+              return PartitionSplitter.split(
+                  scope.run(), connection, whole, layout, scope.work().newPath("partitions"));
+            });
+    checkRowCount(group, TableWriter.rowsOf(written));
+    return new CompactionCommit(scope, files, writer.publisher().publish(scope, written)).commit()
+        ? new Outcome(
+            group.size(),
+            written.size(),
+            TableWriter.rowsOf(written),
+            written.stream().mapToLong(WrittenFile::bytes).sum())
+        : Outcome.EMPTY;
   }
 
   /** Safety check that the rewrite neither lost nor added rows. */
@@ -169,37 +156,5 @@ public final class Compaction {
 
   private static boolean isVector(DeleteFile delete) {
     return delete.format() == FileFormat.PUFFIN;
-  }
-
-  /**
-   * Commits the rewrite. Returns false if a concurrent commit changed the files or deleted rows
-   * from them.
-   */
-  private boolean commit(
-      Table table, Snapshot base, List<FileScanTask> group, List<DataFile> added, StagedWork work) {
-    try {
-      writer.commitOrWithdraw(
-          added,
-          work,
-          () -> {
-            RewriteFiles rewrite =
-                table
-                    .newRewrite()
-                    .scanManifestsWith(ManifestExecutors.of(table))
-                    .validateFromSnapshot(base.snapshotId());
-            for (FileScanTask file : group) {
-              rewrite.deleteFile(file.file());
-            }
-            StoredFiles.obsoleteDeletes(table, base, group).forEach(rewrite::deleteFile);
-            added.forEach(rewrite::addFile);
-            rewrite.commit();
-          });
-      return true;
-    } catch (RuntimeException failure) {
-      if (CommitFailures.isConflict(failure)) {
-        return false;
-      }
-      throw CommitFailures.of(failure, "commit to " + table.name());
-    }
   }
 }

@@ -41,7 +41,7 @@ public record WriteConfig(
         threads,
         memoryBytesMax,
         20_000 * MIB,
-        5,
+        100,
         600_000,
         100_000);
   }

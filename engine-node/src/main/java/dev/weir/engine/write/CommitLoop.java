@@ -1,0 +1,114 @@
+package dev.weir.engine.write;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.weir.storage.iceberg.LocationGuard;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.exceptions.CommitFailedException;
+
+/**
+ * Commits changes that are valid for exactly one state of a table. The writers of this process take
+ * turns per table; a writer that loses to another process reloads the table and tries again.
+ * Thread-safe.
+ */
+public final class CommitLoop {
+  private static final long PAUSE_MILLIS_MAX = 100;
+
+  private final LoadingCache<UUID, Lock> locks =
+      Caffeine.newBuilder().weakValues().build(table -> new ReentrantLock(true));
+  private final int attemptsMax;
+
+  CommitLoop(int attemptsMax) {
+    this.attemptsMax = attemptsMax;
+  }
+
+  /** One attempt to commit. */
+  @FunctionalInterface
+  public interface Attempt<T> {
+    /**
+     * @param pinned the table in its latest state; a commit through it fails if the table has
+     *     changed since
+     */
+    T run(Table pinned) throws InterruptedException;
+  }
+
+  /** Refreshes {@code table} and runs the attempt, until no concurrent commit gets ahead of it. */
+  public <T> T commit(Table table, Attempt<T> attempt) throws InterruptedException {
+    return exclusively(
+        table,
+        () -> {
+          for (int number = 1; ; number++) {
+            refresh(table);
+            try {
+              return attempt.run(PinnedOperations.pin(table));
+            } catch (PinnedOperations.StaleException stale) {
+              if (number >= attemptsMax) {
+                throw stale;
+              }
+              pause(number);
+            }
+          }
+        });
+  }
+
+  /**
+   * Runs a statement that reads the rows it changes, and runs it again if a concurrent commit
+   * changed one of them. During a repeated run no other writer of this process commits, so the
+   * statement cannot starve.
+   *
+   * @param load loads the table's latest state
+   */
+  <T> T untilNoConflict(Supplier<Table> load, Attempt<T> statement) throws InterruptedException {
+    Table table = load.get();
+    for (int number = 1; ; number++) {
+      try {
+        return number == 1
+            ? statement.run(table)
+            : exclusively(table, () -> statement.run(load.get()));
+      } catch (RuntimeException failure) {
+        if (!(failure instanceof RowConflictException) || number >= attemptsMax) {
+          throw CommitFailures.of(failure, "commit to " + table.name());
+        }
+        pause(number - 1);
+      }
+    }
+  }
+
+  private <T> T exclusively(Table table, TableCreator.Step<T> step) throws InterruptedException {
+    Lock lock = locks.get(table.uuid());
+    lock.lockInterruptibly();
+    try {
+      return step.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Reloads the table, and reports a conflict if another table has taken its name. */
+  static void refresh(Table table) {
+    UUID before = table.uuid();
+    try {
+      table.refresh();
+    } catch (IllegalStateException replaced) {
+      // Iceberg's clients compare the UUIDs themselves and have no specific exception for it.
+      if (!String.valueOf(replaced.getMessage()).contains("UUID")) {
+        throw replaced;
+      }
+      throw new CommitFailedException(replaced, "the table was dropped and created again");
+    }
+    if (!before.equals(table.uuid())) {
+      throw new CommitFailedException("the table was dropped and created again");
+    }
+    LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
+  }
+
+  /** Waits for a random time that grows with the number of lost attempts. */
+  private static void pause(int lost) throws InterruptedException {
+    Thread.sleep(ThreadLocalRandom.current().nextLong(1 + Math.min(PAUSE_MILLIS_MAX, 10L * lost)));
+  }
+}
