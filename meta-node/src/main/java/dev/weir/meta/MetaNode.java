@@ -6,6 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.catalog.CatalogContext;
+import dev.weir.meta.catalog.DroppedTableStore;
 import dev.weir.meta.catalog.MetadataCache;
 import dev.weir.meta.catalog.ReferencedFiles;
 import dev.weir.meta.catalog.RelationRelocator;
@@ -65,7 +66,7 @@ public final class MetaNode implements AutoCloseable {
     this.io = new ObjectStoreFileIO(store);
     this.raft = raft;
     this.metadata = new MetadataCache(io);
-    this.purges = TablePurger.start(raft, io);
+    this.purges = TablePurger.start(raft, io, clock);
     this.tenants = new TenantStore(raft, clock);
     AccessDirectory directory = new AccessDirectory(raft, raft.store(), clock);
     this.service =
@@ -77,6 +78,7 @@ public final class MetaNode implements AutoCloseable {
             new RoleStore(raft),
             new ComputeNodeStore(raft, clock),
             new SettingsStore(raft),
+            new DroppedTableStore(this::context),
             raft);
     this.rest = new IcebergRestRouter(raft, directory, this::context);
     this.servers = MetaGrpcServers.open(config, service);

@@ -1,5 +1,7 @@
 package dev.weir.engine.testing;
 
+import dev.weir.contracts.meta.v1.DropRelationsRequest;
+import dev.weir.contracts.meta.v1.DropRelationsResponse;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
@@ -11,6 +13,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.engine.write.TableAccess;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -99,6 +102,22 @@ public final class TestingMetaService extends MetaServiceGrpc.MetaServiceImplBas
       }
     }
     observer.onNext(response.build());
+    observer.onCompleted();
+  }
+
+  /** Drops the relations without retaining them. */
+  @Override
+  public void dropRelations(
+      DropRelationsRequest request, StreamObserver<DropRelationsResponse> observer) {
+    for (Relation relation : request.getRelationsList()) {
+      TableIdentifier id = TableAccess.identifier(relation);
+      if (relation.getKind() == RelationKind.VIEW) {
+        catalog.dropView(id);
+      } else {
+        catalog.dropTable(id, true);
+      }
+    }
+    observer.onNext(DropRelationsResponse.getDefaultInstance());
     observer.onCompleted();
   }
 

@@ -7,10 +7,16 @@ import dev.weir.meta.access.RoleRevisions;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
+import dev.weir.meta.state.v1.DropRecord;
 import dev.weir.meta.state.v1.GrantRecord;
 import dev.weir.meta.state.v1.RoleRecord;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.CommitFailedException;
@@ -28,6 +34,68 @@ final class BoundGrants {
   static ConditionalWrite drop(
       ConditionalWrite write, CatalogContext context, List<String> object) {
     return update(write, context, object, null);
+  }
+
+  /**
+   * Extends the drop of several relations to delete their grants.
+   *
+   * @return the deleted grants by object, for {@link #restore}
+   */
+  static Map<List<String>, List<DropRecord.RoleGrant>> dropAll(
+      ConditionalWrite write, CatalogContext context, Set<List<String>> objects) {
+    Map<List<String>, List<DropRecord.RoleGrant>> deleted = new HashMap<>();
+    for (StateView.Entry entry : roles(context)) {
+      RoleRecord before = CatalogRecords.roleOf(entry);
+      RoleRecord.Builder after = before.toBuilder().clearGrants();
+      for (GrantRecord grant : before.getGrantsList()) {
+        List<String> object = ObjectName.parse(grant.getObject()).levels();
+        if (grant.getBound() && objects.contains(object)) {
+          deleted
+              .computeIfAbsent(object, none -> new ArrayList<>())
+              .add(
+                  DropRecord.RoleGrant.newBuilder()
+                      .setRole(StateKeys.nameOf(entry.key()))
+                      .setGeneration(before.getGeneration())
+                      .setGrant(grant)
+                      .build());
+        } else {
+          after.addGrants(grant);
+        }
+      }
+      put(write, entry, before, after.build());
+    }
+    return deleted;
+  }
+
+  /**
+   * Extends an undrop to restore the table's grants. A role that now has another grant on the name
+   * is skipped: privileges are additive, so the old grant could lift a new row filter or mask.
+   *
+   * @return the names of the skipped roles
+   */
+  static Set<String> restore(
+      ConditionalWrite write, CatalogContext context, List<DropRecord.RoleGrant> grants) {
+    Set<String> skipped = new TreeSet<>();
+    grants.forEach(grant -> skipped.add(grant.getRole()));
+    for (StateView.Entry entry : grants.isEmpty() ? List.<StateView.Entry>of() : roles(context)) {
+      RoleRecord before = CatalogRecords.roleOf(entry);
+      RoleRecord.Builder after = before.toBuilder();
+      for (DropRecord.RoleGrant old : grants) {
+        if (old.getRole().equals(StateKeys.nameOf(entry.key()))
+            && old.getGeneration() == before.getGeneration()
+            && !hasGrantOn(before, ObjectName.parse(old.getGrant().getObject()))) {
+          after.addGrants(old.getGrant());
+          skipped.remove(old.getRole());
+        }
+      }
+      put(write, entry, before, after.build());
+    }
+    return skipped;
+  }
+
+  private static boolean hasGrantOn(RoleRecord role, ObjectName object) {
+    return role.getGrantsList().stream()
+        .anyMatch(grant -> ObjectName.parse(grant.getObject()).equals(object));
   }
 
   /** Extends the rename of a relation to move its grants. */
@@ -55,19 +123,23 @@ final class BoundGrants {
           after.addGrants(grant.toBuilder().setObject(target.text()));
         }
       }
-      if (!after.getGrantsList().equals(before.getGrantsList())) {
-        write
-            .changesAccess()
-            .requireUnchanged(
-                entry.key(),
-                entry.value().changedAt(),
-                () ->
-                    new CommitFailedException(
-                        "The grants on %s were changed concurrently", String.join(".", object)))
-            .put(entry.key(), RoleRevisions.successor(before, after.build()));
-      }
+      put(write, entry, before, after.build());
     }
     return write;
+  }
+
+  private static void put(
+      ConditionalWrite write, StateView.Entry entry, RoleRecord before, RoleRecord after) {
+    if (!after.getGrantsList().equals(before.getGrantsList())) {
+      String role = StateKeys.nameOf(entry.key());
+      write
+          .changesAccess()
+          .requireUnchanged(
+              entry.key(),
+              entry.value().changedAt(),
+              () -> new CommitFailedException("The grants of %s were changed concurrently", role))
+          .put(entry.key(), RoleRevisions.successor(before, after));
+    }
   }
 
   private static List<StateView.Entry> roles(CatalogContext context) {

@@ -42,6 +42,11 @@ public final class CatalogRecords {
     return parse(entry.value().value(), RelationRecord.parser());
   }
 
+  /** Parses an entry from a scan over namespaces. */
+  public static NamespaceRecord namespaceOf(StateView.Entry entry) {
+    return parse(entry.value().value(), NamespaceRecord.parser());
+  }
+
   /** Parses an entry from a scan over roles. */
   static RoleRecord roleOf(StateView.Entry entry) {
     return parse(entry.value().value(), RoleRecord.parser());

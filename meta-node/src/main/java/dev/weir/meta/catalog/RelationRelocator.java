@@ -33,9 +33,10 @@ public final class RelationRelocator {
    * @throws WeirException like {@link MetaLog#write}
    */
   public static int relocate(MetaLog log, String tenant, TableRelocator tables) {
-    // Include dropped tables whose files are still waiting to be purged.
+    // Include dropped tables that are retained or still waiting to be purged.
     return relocate(log, tenant, StateKeys.relations(tenant), tables)
-        + relocate(log, tenant, StateKeys.purges(), tables);
+        + relocate(log, tenant, StateKeys.purges(), tables)
+        + relocate(log, tenant, StateKeys.droppedTables(tenant), tables);
   }
 
   private static int relocate(MetaLog log, String tenant, byte[] prefix, TableRelocator tables) {

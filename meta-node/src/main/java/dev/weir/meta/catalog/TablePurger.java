@@ -8,6 +8,7 @@ import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.storage.iceberg.GuardedFileIO;
 import dev.weir.storage.iceberg.LocationGuard;
+import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -31,20 +32,23 @@ public final class TablePurger implements AutoCloseable {
   private static final int PAGE = 100;
 
   /**
-   * Interval between scans for pending purges. A scan finds the purges that a stopped node left
-   * unfinished, and those that failed because the object store was unavailable.
+   * Interval between scans for pending purges. A scan finds the retained tables that have expired,
+   * the purges that a stopped node left unfinished, and those that failed because the object store
+   * was unavailable.
    */
   private static final long RESCAN_MINUTES = 10;
 
   private final MetaLog log;
   private final FileIO io;
+  private final Clock clock;
 
   /** Wakes the worker. The initial permit triggers a scan at startup. */
   private final Semaphore wakeups = new Semaphore(1);
 
   private final Thread worker;
 
-  private TablePurger(MetaLog log, FileIO io) {
+  private TablePurger(MetaLog log, FileIO io, Clock clock) {
+    this.clock = clock;
     this.log = log;
     this.io = io;
     this.worker = Thread.ofPlatform().daemon().name("meta-purge").unstarted(this::run);
@@ -52,9 +56,21 @@ public final class TablePurger implements AutoCloseable {
 
   /** Starts the worker, which first completes any purges left from earlier runs. */
   public static TablePurger start(MetaLog log, FileIO io) {
-    TablePurger purges = new TablePurger(log, io);
+    return start(log, io, Clock.systemUTC());
+  }
+
+  /**
+   * Like {@link #start(MetaLog, FileIO)}, with a custom clock for the retention of dropped tables.
+   */
+  public static TablePurger start(MetaLog log, FileIO io, Clock clock) {
+    TablePurger purges = new TablePurger(log, io, clock);
     purges.worker.start();
     return purges;
+  }
+
+  /** Returns the time against which the retention of dropped tables is measured. */
+  long nowMillis() {
+    return clock.millis();
   }
 
   /** Signals that a table was dropped and its files should be deleted. */
@@ -75,10 +91,21 @@ public final class TablePurger implements AutoCloseable {
       while (true) {
         boolean unused = wakeups.tryAcquire(RESCAN_MINUTES, TimeUnit.MINUTES);
         wakeups.drainPermits();
+        releaseExpired();
         purgeAll();
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private void releaseExpired() {
+    try {
+      RetainedTables.releaseExpired(log, nowMillis());
+    } catch (WeirException failure) {
+      LOG.info(
+          "cannot end the retention of dropped tables, will retry: reason={}",
+          failure.getMessage());
     }
   }
 

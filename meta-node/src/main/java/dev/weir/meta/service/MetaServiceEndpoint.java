@@ -14,8 +14,13 @@ import dev.weir.contracts.meta.v1.DeleteRoleRequest;
 import dev.weir.contracts.meta.v1.DeleteRoleResponse;
 import dev.weir.contracts.meta.v1.DrainNodesRequest;
 import dev.weir.contracts.meta.v1.DrainNodesResponse;
+import dev.weir.contracts.meta.v1.DropRelationsRequest;
+import dev.weir.contracts.meta.v1.DropRelationsResponse;
+import dev.weir.contracts.meta.v1.DroppedTableRequest;
 import dev.weir.contracts.meta.v1.GetStatusRequest;
 import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
+import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
+import dev.weir.contracts.meta.v1.ListDroppedTablesResponse;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.ListNodesResponse;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
@@ -29,6 +34,7 @@ import dev.weir.contracts.meta.v1.ListTokensResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStatus;
 import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.meta.v1.PurgeDroppedTableResponse;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.PutWarehouseSettingsResponse;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
@@ -38,8 +44,10 @@ import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.RevokeTokenRequest;
 import dev.weir.contracts.meta.v1.RevokeTokenResponse;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.UndropTableResponse;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.meta.access.AccessDirectory;
+import dev.weir.meta.catalog.DroppedTableStore;
 import dev.weir.meta.raft.MetaGroup;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
@@ -61,6 +69,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   private final ComputeNodeStore nodes;
   private final SettingsStore settings;
+  private final DroppedTableStore dropped;
   private final MetaGroup group;
 
   public MetaServiceEndpoint(
@@ -71,6 +80,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
       RoleStore roles,
       ComputeNodeStore nodes,
       SettingsStore settings,
+      DroppedTableStore dropped,
       MetaGroup group) {
     this.directory = directory;
     this.resolver = resolver;
@@ -80,6 +90,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
     this.nodes = nodes;
     this.settings = settings;
+    this.dropped = dropped;
     this.group = group;
   }
 
@@ -118,6 +129,29 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   public void listRelations(
       ListRelationsRequest request, StreamObserver<ListRelationsResponse> out) {
     respond(out, () -> resolver.list(request));
+  }
+
+  @Override
+  public void dropRelations(
+      DropRelationsRequest request, StreamObserver<DropRelationsResponse> out) {
+    respond(out, () -> dropped.drop(request));
+  }
+
+  @Override
+  public void listDroppedTables(
+      ListDroppedTablesRequest request, StreamObserver<ListDroppedTablesResponse> out) {
+    respond(out, () -> dropped.list(request));
+  }
+
+  @Override
+  public void undropTable(DroppedTableRequest request, StreamObserver<UndropTableResponse> out) {
+    respond(out, () -> dropped.undrop(request));
+  }
+
+  @Override
+  public void purgeDroppedTable(
+      DroppedTableRequest request, StreamObserver<PurgeDroppedTableResponse> out) {
+    respond(out, () -> dropped.purge(request));
   }
 
   @Override

@@ -124,7 +124,11 @@ public final class RelationLookup {
               view.scan(StateKeys.namespacesBelow(tenant, List.of()), FROM_FIRST, RELATIONS_MAX)) {
             List<String> levels = StateKeys.namespaceOf(entry.key());
             if (subject.canSeeNamespace(levels)) {
-              response.addNamespaces(Namespace.newBuilder().addAllLevels(levels));
+              response.addNamespaces(
+                  Namespace.newBuilder()
+                      .addAllLevels(levels)
+                      .setComment(
+                          CatalogRecords.namespaceOf(entry).getPropertiesOrDefault("comment", "")));
             }
           }
           return response.setVersion(version(view, tenant)).build();

@@ -184,6 +184,21 @@ public final class StateKeys {
     return new byte[] {0, 'g'};
   }
 
+  /** Returns the key of a dropped table that is retained. */
+  public static byte[] droppedTable(String tenant, String uuid) {
+    return join(droppedTables(tenant), uuid.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the key prefix of a tenant's retained tables. */
+  public static byte[] droppedTables(String tenant) {
+    return join(droppedTables(), (tenant + "\0").getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the key prefix of the retained tables of all tenants. */
+  public static byte[] droppedTables() {
+    return new byte[] {0, 'x'};
+  }
+
   /** Returns the key that lists a cluster's draining nodes. */
   public static byte[] drain(String cluster) {
     return join(new byte[] {0, 'd'}, cluster.getBytes(StandardCharsets.UTF_8));
@@ -218,8 +233,8 @@ public final class StateKeys {
 
   /**
    * Returns whether a key is included in a backup. Tenant data, token hashes and the applied log
-   * position are included. Other global keys, such as compute node leases, draining nodes and
-   * request IDs, are not.
+   * position are included. Other global keys, such as compute node leases, draining nodes, dropped
+   * tables and request IDs, are not.
    */
   public static boolean isBackedUp(byte[] key) {
     return key[0] != 0 || key[1] == APPLIED[1] || key[1] == 'h';
