@@ -216,7 +216,7 @@ spec:
                 description: Retention of old snapshots and rows.
                 properties:
                   rows:
-                    description: Deletes rows by age. Not implemented yet.
+                    description: Deletes rows by age during table maintenance.
                     properties:
                       column:
                         description: Date or timestamp column that determines a row's

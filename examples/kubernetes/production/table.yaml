@@ -1,5 +1,5 @@
 # A partitioned table that is loaded from the bucket and dropped with its resource.
-# Column defaults and retention.rows are not implemented: remove them before you apply this file.
+# Column defaults are not implemented: remove them before you apply this file.
 apiVersion: weir.dev/v1alpha1
 kind: Table
 metadata:

@@ -22,7 +22,7 @@ public record Retention(
         @JsonPropertyDescription(
             "Minimum number of most recent snapshots to retain, regardless of age.")
         Integer snapshotsMin,
-    @JsonPropertyDescription("Deletes rows by age. Not implemented yet.")
+    @JsonPropertyDescription("Deletes rows by age during table maintenance.")
         @Nullable RowRetention rows) {
 
   public Retention {

@@ -10,9 +10,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Validation rules for tables that the CRD schema cannot express. */
 final class TableRules {
+
+  /** Matches DATE and every spelling of the timestamp types, but not lists of them. */
+  private static final Pattern TEMPORAL = Pattern.compile("(?i)(DATE|TIMESTAMP)[^\\[]*");
 
   private TableRules() {}
 
@@ -35,7 +39,30 @@ final class TableRules {
     for (int i = 0; i < spec.load().size(); i++) {
       checkLoad(ResourcePaths.item("spec.load", i), spec.load().get(i), columns, problems);
     }
+    if (spec.retention().rows() != null) {
+      checkRowRetention(spec.retention().rows().column(), spec.columns(), problems);
+    }
     return problems;
+  }
+
+  private static void checkRowRetention(String name, List<Column> columns, List<Problem> problems) {
+    List<String> temporal =
+        columns.stream()
+            .filter(column -> TEMPORAL.matcher(column.type().strip()).matches())
+            .map(Column::name)
+            .toList();
+    if (!temporal.contains(name)) {
+      boolean defined = columns.stream().anyMatch(column -> column.name().equals(name));
+      problems.add(
+          Problem.of(
+              "spec.retention.rows.column",
+              "\""
+                  + name
+                  + (defined
+                      ? "\" is not a date or timestamp column"
+                      : "\" is not defined in columns"),
+              Suggestion.hint(name, temporal).orElse(null)));
+    }
   }
 
   private static void checkLoad(

@@ -87,13 +87,6 @@ public record UnimplementedField<R extends WeirResource<?, ?>>(
                   table.getSpec().columns().stream().anyMatch(column -> column.initial() != null),
               List.of("spec.columns[].default")),
           new UnimplementedField<>(
-              Table.class,
-              "spec.retention.rows",
-              Effect.BLOCKS,
-              "remove the setting, and delete old rows with a scheduled Notebook",
-              table -> table.getSpec().retention().rows() != null,
-              List.of("spec.retention.rows")),
-          new UnimplementedField<>(
               Connection.class,
               "spec.type",
               Effect.BLOCKS,

@@ -28,7 +28,7 @@ class UnimplementedFieldTest {
   @Test
   void shouldNameEveryFieldThatBlocks() throws IOException {
     assertThat(UnimplementedField.blocking(example("table.yaml")).orElseThrow())
-        .contains("spec.columns[].default", "spec.retention.rows");
+        .contains("spec.columns[].default");
   }
 
   @Test

@@ -19,6 +19,8 @@ import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TableOptions;
 import dev.weir.engine.write.maintenance.Compaction;
 import dev.weir.engine.write.maintenance.Vacuum;
+import dev.weir.storage.iceberg.RowExpiration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -261,6 +263,12 @@ final class CatalogStatements {
     TableIdentifier name = require(set.table(), Privilege.ALTER, context);
     Map<String, String> properties = TableOptions.changes(set.options());
     Table table = load(name, context);
+    if (properties.containsKey(RowExpiration.COLUMN)
+        || properties.containsKey(RowExpiration.DAYS)) {
+      Map<String, String> merged = new HashMap<>(table.properties());
+      merged.putAll(properties);
+      var unused = RowExpiration.of(table.schema(), merged);
+    }
     IcebergCatalogCalls.run(
         "set the options of " + name,
         () -> {

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.sql.SqlText;
+import dev.weir.storage.iceberg.RowExpiration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,10 @@ final class DdlFormatter {
           "target_file_size",
           "weir.row-group-rows",
           "row_group_rows",
+          RowExpiration.COLUMN,
+          "row_retention_column",
+          RowExpiration.DAYS,
+          "row_retention_days",
           "comment",
           "comment");
 

@@ -8,6 +8,7 @@ import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.storage.iceberg.RowExpiration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -113,6 +114,7 @@ public record TableDefinition(
               : Types.NestedField.optional(id, column.name(), column.type(), column.comment()));
     }
     Schema schema = new Schema(fields, keyIds);
+    var unused = RowExpiration.of(schema, TableOptions.properties(clauses));
     return new TableDefinition(
         schema,
         partitioning(schema, clauses, columns),

@@ -3,6 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
+import dev.weir.storage.iceberg.RowExpiration;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,13 @@ public final class TableOptions {
   private static final int BOUND_CHARACTERS = 64;
 
   private static final List<String> NAMES =
-      List.of("target_file_size", "row_group_rows", "format_version", "comment");
+      List.of(
+          "target_file_size",
+          "row_group_rows",
+          "format_version",
+          "row_retention_column",
+          "row_retention_days",
+          "comment");
 
   /**
    * Prefixes of properties that are passed through unchanged. {@code weir.managed} marks a table
@@ -83,6 +90,8 @@ public final class TableOptions {
               TableProperties.WRITE_TARGET_FILE_SIZE_BYTES, Long.toString(bytes(name, value)));
       case "row_group_rows" -> properties.put(TableLayout.ROW_GROUP_ROWS, rows(name, value));
       case "format_version" -> properties.put(TableProperties.FORMAT_VERSION, version(value));
+      case "row_retention_column" -> properties.put(RowExpiration.COLUMN, value);
+      case "row_retention_days" -> properties.put(RowExpiration.DAYS, value);
       case "comment" -> properties.put("comment", value);
       default -> {
         if (PASS_THROUGH_PREFIXES.stream().noneMatch(name::startsWith)) {

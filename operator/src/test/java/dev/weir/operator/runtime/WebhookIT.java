@@ -314,8 +314,7 @@ class WebhookIT {
           primaryKey: [id]
           retention: {rows: {column: day, days: 1}}
         """,
-        "spec.columns[].default",
-        "spec.retention.rows");
+        "spec.columns[].default");
     assertWarnings("kind: Warehouse\nspec: {}");
   }
 

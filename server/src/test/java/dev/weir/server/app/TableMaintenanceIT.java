@@ -33,6 +33,31 @@ class TableMaintenanceIT {
   @Inject Coordination coordination;
 
   @Test
+  void shouldDeleteExpiredRows() throws InterruptedException {
+    // Given a table with one file, which needs no other maintenance
+    TestingApi admin = new TestingApi(base, node.adminToken());
+    admin.succeed(
+        "CREATE TABLE aging (id INT PRIMARY KEY, seen TIMESTAMPTZ)"
+            + " WITH (row_retention_column = 'seen', row_retention_days = 30)");
+    admin.succeed(
+        "INSERT INTO aging VALUES (1, now() - INTERVAL 721 HOURS), (2, now() - INTERVAL 719 HOURS),"
+            + " (3, NULL), (4, now() - INTERVAL 9 YEARS)");
+
+    // When
+    MaintenancePlanner planner =
+        new MaintenancePlanner(meta, () -> node.catalog().open(), coordination.jobs());
+    Instant later = Instant.now().plus(Duration.ofHours(2));
+    while (admin.rows("SELECT id FROM aging").size() == 4) {
+      planner.plan(later);
+      Thread.sleep(100);
+    }
+
+    // Then
+    assertThat(admin.rows("SELECT id FROM aging")).hasSize(2);
+    assertThat(admin.rows("SELECT id FROM aging WHERE id IN (2, 3)")).hasSize(2);
+  }
+
+  @Test
   void shouldCompactSmallFilesWithoutChangingRows() throws InterruptedException {
     // Given
     TestingApi admin = new TestingApi(base, node.adminToken());

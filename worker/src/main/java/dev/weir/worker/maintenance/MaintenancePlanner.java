@@ -3,6 +3,7 @@ package dev.weir.worker.maintenance;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -12,7 +13,9 @@ import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
+import dev.weir.storage.iceberg.RowExpiration;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -62,7 +65,7 @@ public final class MaintenancePlanner {
   private final Map<String, Submitted> submitted = new HashMap<>();
 
   /** A submitted job and the metadata location of the table at that time. */
-  private record Submitted(String job, String metadata) {}
+  private record Submitted(String job, String metadata, Instant time) {}
 
   /** The amount of maintenance that a table needs, computed at one metadata location. */
   private record Need(String metadata, long files, long epochMillis) {}
@@ -101,7 +104,8 @@ public final class MaintenancePlanner {
       // instead of creating one. Try the next table in that case.
       if (!job.state().isFinal()) {
         last = job.id();
-        submitted.put(relation.getUuid(), new Submitted(job.id(), relation.getMetadataLocation()));
+        submitted.put(
+            relation.getUuid(), new Submitted(job.id(), relation.getMetadataLocation(), now));
         return;
       }
     }
@@ -163,7 +167,8 @@ public final class MaintenancePlanner {
     }
     long files;
     try {
-      files = need(catalog.get().loadTable(name(relation)), isCompacted(relation), now);
+      Table table = catalog.get().loadTable(name(relation));
+      files = Math.max(need(table, isCompacted(relation), now), rowsNeed(table, relation, now));
     } catch (NoSuchTableException | NotFoundException droppedOrDamaged) {
       files = 0;
     }
@@ -190,6 +195,27 @@ public final class MaintenancePlanner {
     long surplus = compacted ? 0 : files - bytes / Math.max(1, target) - 1;
     long need = Math.max(surplus, SnapshotExpiration.count(table, now));
     return need < SURPLUS_MIN ? 0 : need;
+  }
+
+  /**
+   * Returns the need of a table that may have expired rows, or else 0. It grows with the hours
+   * since the table's last job, so that tables whose rows expire all the time take turns.
+   */
+  private long rowsNeed(Table table, Relation relation, Instant now) {
+    boolean due;
+    try {
+      due =
+          RowExpiration.of(table.schema(), table.properties())
+              .filter(rows -> rows.mayHaveExpiredRows(table, now))
+              .isPresent();
+    } catch (WeirException invalid) {
+      // The job reports the error where an administrator sees it.
+      due = true;
+    }
+    Submitted before = submitted.get(relation.getUuid());
+    long waitedMillis =
+        before == null ? DAY_MILLIS : Duration.between(before.time(), now).toMillis();
+    return due ? SURPLUS_MIN + Math.max(0, waitedMillis) / HOUR_MILLIS : 0;
   }
 
   private static long number(Map<String, String> summary, String name) {

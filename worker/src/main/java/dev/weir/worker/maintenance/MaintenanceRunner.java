@@ -14,12 +14,14 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.queue.Job;
 import dev.weir.sql.SqlText;
+import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Catalog;
@@ -28,8 +30,9 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 
 /**
- * Runs a table maintenance job, which compacts small files and expires snapshots according to the
- * table's retention period. Neither step changes rows, and both are safe to interrupt. Thread-safe.
+ * Runs a table maintenance job, which deletes expired rows, compacts small files and expires
+ * snapshots according to the table's retention period. Every step is safe to interrupt.
+ * Thread-safe.
  */
 public final class MaintenanceRunner implements JobHandler {
   static final String KIND = "upkeep";
@@ -57,13 +60,45 @@ public final class MaintenanceRunner implements JobHandler {
     Job job = run.job();
     TableIdentifier name = name(job.arguments());
     String quoted = SqlText.table(name.namespace().levels(), name.name());
+    WeirException notDeleted = null;
+    try {
+      deleteExpiredRows(name, quoted, run);
+    } catch (WeirException failure) {
+      // An invalid row retention fails the job, but must not keep the table from being compacted.
+      notDeleted = failure;
+    }
     run.progress(-1, "compacting small files");
-    optimize("OPTIMIZE TABLE " + quoted, run);
+    execute("OPTIMIZE TABLE " + quoted, run);
     run.progress(-1, "expiring old snapshots");
-    return "{\"snapshots\":" + expire(name) + "}";
+    long snapshots = expire(name);
+    if (notDeleted != null) {
+      throw notDeleted;
+    }
+    return "{\"snapshots\":" + snapshots + "}";
   }
 
-  private void optimize(String sql, JobRun run) throws InterruptedException {
+  private void deleteExpiredRows(TableIdentifier name, String quoted, JobRun run)
+      throws InterruptedException {
+    Optional<RowExpiration> rows;
+    try {
+      Table table = catalog.get().loadTable(name);
+      rows = RowExpiration.of(table.schema(), table.properties());
+    } catch (NoSuchTableException dropped) {
+      return;
+    }
+    if (rows.isPresent()) {
+      run.progress(-1, "deleting expired rows");
+      execute(
+          "DELETE FROM %s WHERE %s < %s"
+              .formatted(
+                  quoted,
+                  SqlText.name(rows.get().column().name()),
+                  SqlText.string(rows.get().cutoff(Instant.now()))),
+          run);
+    }
+  }
+
+  private void execute(String sql, JobRun run) throws InterruptedException {
     QueryHandle query =
         gateway.submit(
             QueryRequest.of(

@@ -1,6 +1,7 @@
 package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.crds.table.RowRetention;
 import dev.weir.crds.table.TableSpec;
 import dev.weir.sql.SqlText;
 import java.util.List;
@@ -27,8 +28,31 @@ record TableSettings(String option, @Nullable String property, String value) {
    */
   private static final String MANAGED = "weir.managed";
 
+  private static final String ROW_RETENTION_DAYS = "weir.row-retention.days";
+  private static final TableSettings NO_ROW_RETENTION = rowRetentionDays(0);
+
   /** Returns the settings for the WITH clause of a new table. */
   static List<TableSettings> of(TableSpec spec) {
+    return Stream.concat(general(spec).stream(), rowRetention(spec.retention().rows())).toList();
+  }
+
+  private static Stream<TableSettings> rowRetention(@Nullable RowRetention rows) {
+    return rows == null
+        ? Stream.empty()
+        : Stream.of(
+            new TableSettings("row_retention_column", "weir.row-retention.column", rows.column()),
+            rowRetentionDays(rows.days()));
+  }
+
+  private static TableSettings rowRetentionDays(int days) {
+    return new TableSettings("row_retention_days", ROW_RETENTION_DAYS, Integer.toString(days));
+  }
+
+  private static boolean expiresRows(JsonNode stored) {
+    return !stored.path("properties").path(ROW_RETENTION_DAYS).asText("0").equals("0");
+  }
+
+  private static List<TableSettings> general(TableSpec spec) {
     return List.of(
         new TableSettings(
             "target_file_size",
@@ -59,6 +83,9 @@ record TableSettings(String option, @Nullable String property, String value) {
                         .value()
                         .equals(stored.path("properties").path(setting.property()).asText(null)))
             .collect(Collectors.toList());
+    if (spec.retention().rows() == null && expiresRows(stored)) {
+      changed.add(NO_ROW_RETENTION);
+    }
     String description = spec.description();
     if (description != null && !description.equals(stored.path("doc").asText(null))) {
       changed.add(new TableSettings("comment", null, description));
@@ -79,7 +106,12 @@ record TableSettings(String option, @Nullable String property, String value) {
    * is deleted. Empty if they are already editable.
    */
   static List<TableSettings> released(JsonNode stored) {
-    return managed(stored).isEmpty() ? List.of() : List.of(icebergProperty(MANAGED, ""));
+    if (managed(stored).isEmpty()) {
+      return List.of();
+    }
+    // A retained table keeps its data, so its rows stop expiring.
+    TableSettings unmanaged = icebergProperty(MANAGED, "");
+    return expiresRows(stored) ? List.of(unmanaged, NO_ROW_RETENTION) : List.of(unmanaged);
   }
 
   private static String managed(JsonNode stored) {

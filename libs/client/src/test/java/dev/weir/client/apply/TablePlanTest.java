@@ -2,6 +2,7 @@ package dev.weir.client.apply;
 
 import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -110,6 +111,41 @@ class TablePlanTest {
     assertThat(TablePlan.release(table(BASE), marked))
         .hasValue("ALTER TABLE \"we\"\"b\".\"Views\" SET ('weir.managed' = '')");
     assertThat(TablePlan.release(table(BASE), json(STORED))).isEmpty();
+  }
+
+  @Test
+  void shouldTurnRowRetentionOnAndOff() throws JsonProcessingException {
+    // Given
+    Table expiring =
+        table(
+            BASE.replace("  primaryKey", "    - { name: seen, type: DATE }\n  primaryKey")
+                .replace("snapshotsMin: 3", "snapshotsMin: 3, rows: { column: seen, days: 30 }"));
+    String on = "row_retention_column = 'seen', row_retention_days = '30')";
+    JsonNode stored =
+        json(
+            STORED.replace(
+                "\"properties\":{",
+                "\"properties\":{\"weir.managed\":\"resource\",\"weir.row-retention.days\":\"30\","));
+
+    // Then
+    assertThat(TablePlan.of(expiring, null).statements().getLast()).contains(on);
+    assertThat(TablePlan.of(expiring, json(STORED)).statements().getLast()).endsWith("SET (" + on);
+    assertThat(TablePlan.of(table(BASE), stored).statements())
+        .singleElement()
+        .asString()
+        .endsWith("SET (row_retention_days = '0')");
+    assertThat(TablePlan.release(expiring, stored).orElseThrow())
+        .contains("row_retention_days = '0'");
+  }
+
+  @Test
+  void shouldRejectRowRetentionWithoutTemporalColumn() {
+    String yaml = BASE.replace("snapshotsMin: 3", "rows: { column: amount, days: 30 }");
+
+    assertThatThrownBy(() -> table(yaml))
+        .hasMessageContaining("\"amount\" is not a date or timestamp column");
+    assertThatThrownBy(() -> table(yaml.replace("column: amount, days", "column: seen, days")))
+        .hasMessageContaining("\"seen\" is not defined in columns");
   }
 
   @Test
