@@ -59,8 +59,11 @@ public record FileChanges(
     }
     List<DataFile> removedFiles = removed.stream().map(LiveFile::file).toList();
     ExecutorService executor = ManifestExecutors.of(table);
-    // Iceberg lets a rewrite add delete files only if it also removes some.
-    if (sameRows && (addedDeletes.isEmpty() || !obsolete.isEmpty())) {
+    // Iceberg lets a rewrite add no more records than it removes, and add delete files only if it
+    // also removes some.
+    if (sameRows
+        && records(added) <= records(removedFiles)
+        && (addedDeletes.isEmpty() || !obsolete.isEmpty())) {
       RewriteFiles rewrite = table.newRewrite().scanManifestsWith(executor);
       added.forEach(rewrite::addFile);
       addedDeletes.forEach(rewrite::addFile);
@@ -79,5 +82,9 @@ public record FileChanges(
     removedFiles.forEach(delta::removeRows);
     obsolete.forEach(delta::removeDeletes);
     return current == null ? delta : delta.validateFromSnapshot(current.snapshotId());
+  }
+
+  private static long records(List<DataFile> files) {
+    return files.stream().mapToLong(DataFile::recordCount).sum();
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.engine.testing;
 
 import dev.weir.storage.PutCondition;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,21 +18,23 @@ import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.FileMetadata;
+import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Metrics;
 import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.deletes.BaseDVFileWriter;
+import org.apache.iceberg.deletes.PositionDeleteIndex;
+import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
+import org.apache.iceberg.util.ContentFileUtil;
 
 /** Deletes rows as merge-on-read engines do, without rewriting data files. Not thread-safe. */
 public final class TestingDeletes {
   private final TestingIcebergWarehouse warehouse;
   private final Path scratch;
-  private final Map<String, DeleteFile> vectors = new HashMap<>();
-  private final Map<String, List<Long>> deleted = new HashMap<>();
 
   public TestingDeletes(TestingIcebergWarehouse warehouse, Path scratch) {
     this.warehouse = warehouse;
@@ -152,23 +154,35 @@ public final class TestingDeletes {
   /** Deletes rows with a deletion vector, replacing the file's previous vector. */
   public void byVector(String name, DataFile file, List<Long> rows) {
     Table table = table(name);
-    List<Long> all = deleted.computeIfAbsent(file.location(), unseen -> new ArrayList<>());
-    all.addAll(rows);
+    List<Long> all = new ArrayList<>(rows);
     String location = table.location() + "/data/" + UUID.randomUUID() + ".puffin";
     RowDelta change =
         table.newRowDelta().validateFromSnapshot(table.currentSnapshot().snapshotId());
     BaseDVFileWriter writer =
         new BaseDVFileWriter(() -> warehouse.io().newOutputFile(location), path -> null);
-    try (writer) {
+    try (writer;
+        CloseableIterable<FileScanTask> tasks = table.newScan().planFiles()) {
+      for (FileScanTask task : tasks) {
+        for (DeleteFile former : task.deletes()) {
+          if (ContentFileUtil.isDV(former) && former.referencedDataFile().equals(file.location())) {
+            positions(former).forEach(all::add);
+            change.removeDeletes(former);
+          }
+        }
+      }
       all.forEach(row -> writer.delete(file.location(), row, table.spec(), null));
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }
     writer.result().deleteFiles().forEach(change::addDeletes);
-    DeleteFile former = vectors.put(file.location(), writer.result().deleteFiles().getFirst());
-    if (former != null) {
-      change.removeDeletes(former);
-    }
     change.commit();
+  }
+
+  private PositionDeleteIndex positions(DeleteFile vector) throws IOException {
+    try (InputStream in = warehouse.io().newInputFile(vector.location()).newStream()) {
+      in.skipNBytes(vector.contentOffset());
+      return PositionDeleteIndex.deserialize(
+          in.readNBytes(vector.contentSizeInBytes().intValue()), vector);
+    }
   }
 }

@@ -46,14 +46,20 @@ class RowChangeExecutorIT {
   }
 
   @Test
-  void shouldRewriteOnlyFilesWithDeletedRows() throws Exception {
+  void shouldRewriteAFileOnceAFifthOfItIsDeleted() throws Exception {
     List<String> before = files();
 
     assertThat(db.run("DELETE FROM t WHERE id BETWEEN 10 AND 19 OR v = 'a50'").affectedRows())
         .isEqualTo(11);
 
     assertThat(db.rows("SELECT count(*), min(id), max(id) FROM t")).containsExactly("189,0,1099");
+    assertThat(files()).containsExactlyInAnyOrderElementsOf(before);
+
+    db.run("DELETE FROM t WHERE id BETWEEN 20 AND 28");
+
+    assertThat(db.rows("SELECT count(*), min(id), max(id) FROM t")).containsExactly("180,0,1099");
     assertThat(files()).hasSize(2).contains(before.get(1)).doesNotContain(before.get(0));
+    assertThat(db.table("t").currentSnapshot().summary()).containsEntry("total-delete-files", "0");
   }
 
   @Test
@@ -126,41 +132,6 @@ class RowChangeExecutorIT {
 
     assertThat(db.rows("SELECT * FROM t ORDER BY id"))
         .containsExactly("0,a0,0", "1,a1,2", "2,a2,4", "3,a3,null", "4,a4,null");
-  }
-
-  @Test
-  void shouldSerializeConcurrentChanges() throws Exception {
-    db.run("CREATE TABLE c (id INTEGER PRIMARY KEY, v INTEGER)");
-    db.run("INSERT INTO c VALUES (1, 0)");
-    int writers = 3;
-    int rounds = 3;
-    List<Callable<Integer>> work = new ArrayList<>();
-    for (int w = 0; w < writers; w++) {
-      work.add(() -> increments(rounds));
-    }
-
-    int done = 0;
-    try (ExecutorService threads = Executors.newFixedThreadPool(writers)) {
-      for (Future<Integer> each : threads.invokeAll(work)) {
-        done += each.get();
-      }
-    }
-
-    assertThat(done).isPositive();
-    assertThat(db.rows("SELECT v FROM c")).containsExactly(Integer.toString(done));
-  }
-
-  private int increments(int rounds) throws InterruptedException {
-    int done = 0;
-    for (int i = 0; i < rounds; i++) {
-      try {
-        db.run("UPDATE c SET v = v + 1 WHERE id = 1");
-        done++;
-      } catch (WeirException lost) {
-        assertThat(lost.code()).isEqualTo(ErrorCode.COMMIT_CONFLICT);
-      }
-    }
-    return done;
   }
 
   @Test

@@ -89,10 +89,11 @@ class SharedTablesIT {
     assertThat(db.run("UPDATE t SET v = 'new' WHERE id < 4").affectedRows()).isEqualTo(1);
     assertThat(db.rows("SELECT * FROM t WHERE id < 5 ORDER BY id"))
         .containsExactly("3,new", "4,v4");
-    assertThat(deleteFiles()).as("deletes of a file that is gone").isEqualTo("0");
 
     deletes.byValue("t", List.of(2), "VALUES ('v5')");
     assertThat(db.run("DELETE FROM t WHERE id IN (5, 6)").affectedRows()).isEqualTo(1);
+    assertThat(db.rows("SELECT count(*), min(id), sum(id) FROM t")).containsExactly("5,3,31");
+    db.run("OPTIMIZE TABLE t");
     assertThat(db.rows("SELECT count(*), min(id), sum(id) FROM t")).containsExactly("5,3,31");
   }
 
@@ -120,13 +121,13 @@ class SharedTablesIT {
     db.run("INSERT INTO t SELECT range, 'v' || range FROM range(100, 110)");
     deletes.byValue("t", List.of(1), "VALUES (1::BIGINT), (101)");
 
-    db.run("DELETE FROM t WHERE id = 2");
+    db.run("DELETE FROM t WHERE id IN (2, 3)");
 
-    assertThat(db.rows("SELECT count(*), sum(id) FROM t")).containsExactly("17,986");
+    assertThat(db.rows("SELECT count(*), sum(id) FROM t")).containsExactly("16,983");
     assertThat(deleteFiles()).isEqualTo("1");
-    db.run("DELETE FROM t WHERE id = 102");
+    db.run("DELETE FROM t WHERE id IN (102, 103)");
     assertThat(deleteFiles()).isEqualTo("0");
-    assertThat(db.rows("SELECT count(*), sum(id) FROM t")).containsExactly("16,884");
+    assertThat(db.rows("SELECT count(*), sum(id) FROM t")).containsExactly("14,778");
   }
 
   @Test

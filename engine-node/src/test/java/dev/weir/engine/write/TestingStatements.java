@@ -37,6 +37,7 @@ public final class TestingStatements implements AutoCloseable {
   public static final Caller ADMIN = new Caller("default", "admin", "Admin", List.of(), true);
 
   private final TestingEngine engine;
+  private final boolean ownsEngine;
   private final Path imports;
   private final UploadDirectory uploads;
   private final DataStatementExecutor data;
@@ -58,7 +59,23 @@ public final class TestingStatements implements AutoCloseable {
    */
   public TestingStatements(Path root, TestingEngine engine, UnaryOperator<WriteConfig> change)
       throws IOException {
+    this(root, engine, engine.warehouse().store(), true, change);
+  }
+
+  /** Returns a writer for the same tables that shares no locks with this one. */
+  TestingStatements otherProcess(ObjectStore store) throws IOException {
+    return new TestingStatements(imports.getParent(), engine, store, false, config -> config);
+  }
+
+  private TestingStatements(
+      Path root,
+      TestingEngine engine,
+      ObjectStore store,
+      boolean ownsEngine,
+      UnaryOperator<WriteConfig> change)
+      throws IOException {
     this.engine = engine;
+    this.ownsEngine = ownsEngine;
     imports = Files.createDirectories(root.resolve("imports"));
     uploads = UploadDirectory.open(root.resolve("uploads"), 1L << 30, 0);
     WriteConfig defaults = WriteConfig.defaults(root.resolve("engine"), 2, 512L << 20);
@@ -78,7 +95,7 @@ public final class TestingStatements implements AutoCloseable {
     data =
         DataStatementExecutor.open(
             change.apply(config),
-            engine.warehouse().store(),
+            store,
             catalogs,
             new TableAccess(meta),
             engine.sessions(),
@@ -132,6 +149,11 @@ public final class TestingStatements implements AutoCloseable {
     List<String> warnings = new ArrayList<>();
     run(context(ADMIN, sql), warnings::add);
     return warnings;
+  }
+
+  /** Runs a statement that reports to {@code progress}. */
+  void run(String sql, CommandRunner.Progress progress) throws InterruptedException {
+    statements.run(statements.parse(sql).orElseThrow(), context(ADMIN, sql), progress);
   }
 
   /** Runs the statement of the context. */
@@ -193,14 +215,18 @@ public final class TestingStatements implements AutoCloseable {
     table
         .snapshots()
         .forEach(
-            snapshot ->
-                snapshot.addedDataFiles(table.io()).forEach(file -> names.add(file.location())));
+            snapshot -> {
+              snapshot.addedDataFiles(table.io()).forEach(file -> names.add(file.location()));
+              snapshot.addedDeleteFiles(table.io()).forEach(file -> names.add(file.location()));
+            });
     return names.stream();
   }
 
   @Override
   public void close() throws IOException {
     data.close();
-    engine.close();
+    if (ownsEngine) {
+      engine.close();
+    }
   }
 }

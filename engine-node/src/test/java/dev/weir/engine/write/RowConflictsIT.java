@@ -1,0 +1,199 @@
+package dev.weir.engine.write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.query.Derivation;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.storage.ObjectStore;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests writes that overlap with other commits, in fixed interleavings and under contention. */
+class RowConflictsIT {
+  @TempDir static Path folder;
+  private static TestingStatements db;
+
+  @BeforeAll
+  static void open() throws IOException {
+    db = new TestingStatements(folder);
+  }
+
+  @AfterAll
+  static void close() throws IOException {
+    db.close();
+  }
+
+  /** Creates rows 0 to 99 with n = 0, in two files. */
+  private static void create(String key, int version) throws InterruptedException {
+    db.run("DROP TABLE IF EXISTS t");
+    db.run(
+        "CREATE TABLE t (id INTEGER %s, n INTEGER) WITH (format_version = %d)"
+            .formatted(key, version));
+    db.run("INSERT INTO t SELECT range, 0 FROM range(50)");
+    db.run("INSERT INTO t SELECT range, 0 FROM range(50, 100)");
+  }
+
+  private static void runAll(String statements) {
+    try {
+      for (String sql : statements.split(";", -1)) {
+        db.run(sql);
+      }
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Commits other statements after a statement has read the table. Returns how often it ran. */
+  private static int runOvertaken(String sql, String others) throws InterruptedException {
+    AtomicInteger runs = new AtomicInteger();
+    db.run(
+        sql,
+        new CommandRunner.Progress() {
+          @Override
+          public void report(long rows, long bytes, double percent) {}
+
+          @Override
+          public void reportLineage(Derivation target, List<Derivation> views) {
+            if (runs.incrementAndGet() == 1) {
+              runAll(others);
+            }
+          }
+        });
+    return runs.get();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          UPDATE t SET n = n + 1 WHERE id = 1 | UPDATE t SET n = n + 10 WHERE id = 2 | 1 | 100,11
+          UPDATE t SET n = n + 1 WHERE id = 1 | UPDATE t SET n = n + 10 WHERE id = 1 | 2 | 100,11
+          UPDATE t SET n = n + 1 WHERE id = 1 | DELETE FROM t WHERE id = 1 | 2 | 99,0
+          UPDATE t SET n = n + 1 WHERE id = 1 | OPTIMIZE TABLE t | 1 | 100,1
+          UPDATE t SET n = n + 1 WHERE id = 1 | DELETE FROM t WHERE id > 9 | 1 | 10,1
+          UPDATE t SET n = n + 1 WHERE id < 30 | DELETE FROM t WHERE id = 40 | 1 | 99,30
+          UPDATE t SET n = n + 1 WHERE id = 1 | UPDATE t SET n = 10 WHERE id = 1; OPTIMIZE TABLE t | 2 | 100,11
+          UPDATE t SET n = n + 1 WHERE id = 1 | TRUNCATE t | 2 | 0,null
+          UPDATE t SET n = n + 1 WHERE id = 1 | ALTER TABLE t ADD COLUMN x INTEGER | 2 | 100,1
+          DELETE FROM t WHERE id = 1 | INSERT INTO t VALUES (200, 5) | 1 | 100,5
+          INSERT INTO t VALUES (200, 5) | ALTER TABLE t ADD COLUMN x INTEGER; OPTIMIZE TABLE t | 1 | 101,5
+          """)
+  void shouldRunAgainOnlyAfterAChangeToTheSameRow(
+      String sql, String others, int runs, String totals) throws Exception {
+    for (Map.Entry<String, Integer> kind : List.of(Map.entry("PRIMARY KEY", 2), Map.entry("", 3))) {
+      create(kind.getKey(), kind.getValue());
+
+      assertThat(runOvertaken(sql, others)).as("%s", kind).isEqualTo(runs);
+
+      assertThat(db.rows("SELECT count(*), sum(n) FROM t")).as("%s", kind).containsExactly(totals);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          INSERT OR REPLACE INTO t VALUES (1, 1), (200, 1) | INSERT OR REPLACE INTO t VALUES (1, 10), (200, 10) | 1 | 101,2
+          INSERT OR REPLACE INTO t VALUES (1, 1) | OPTIMIZE TABLE t | 1 | 100,1
+          INSERT INTO t VALUES (200, 1) ON CONFLICT DO UPDATE SET n = n + 1 | INSERT INTO t VALUES (200, 10) | 2 | 101,11
+          INSERT INTO t VALUES (200, 1), (1, 1) ON CONFLICT DO UPDATE SET n = n + 1 | INSERT INTO t VALUES (150, 10) | 1 | 102,12
+          INSERT INTO t VALUES (200, 1) ON CONFLICT DO NOTHING | INSERT INTO t VALUES (200, 10) | 2 | 101,10
+          """)
+  void shouldKeepKeysUniqueInUpserts(String sql, String others, int runs, String totals)
+      throws Exception {
+    create("PRIMARY KEY", 2);
+
+    assertThat(runOvertaken(sql, others)).isEqualTo(runs);
+
+    assertThat(db.rows("SELECT count(*), sum(n) FROM t")).containsExactly(totals);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"INSERT INTO t VALUES (200, 1)", "UPDATE t SET id = 200 WHERE id = 1"})
+  void shouldRefuseAKeyThatAnotherWriterAddedFirst(String sql) throws Exception {
+    create("PRIMARY KEY", 2);
+
+    WeirExceptionAssert.by(() -> runOvertaken(sql, "INSERT INTO t VALUES (200, 10)"))
+        .has(ErrorCode.PRIMARY_KEY_DUPLICATE);
+
+    assertThat(db.rows("SELECT count(*), sum(n) FROM t")).containsExactly("101,10");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PRIMARY KEY, 2", "PRIMARY KEY, 3", "'', 2"})
+  void shouldCarryConcurrentChangesThroughACompaction(String key, int version) throws Exception {
+    create(key, version);
+    ObjectStore store = db.engine().warehouse().store();
+    AtomicBoolean first = new AtomicBoolean(true);
+    ObjectStore overtaken =
+        (ObjectStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ObjectStore.class},
+                (proxy, method, arguments) -> {
+                  if (method.getName().equals("moveFile") && first.getAndSet(false)) {
+                    // A position delete in the first file, and a rewrite of the second.
+                    runAll("UPDATE t SET n = 7 WHERE id = 1; DELETE FROM t WHERE id >= 80");
+                  }
+                  return method.invoke(store, arguments);
+                });
+
+    try (TestingStatements other = db.otherProcess(overtaken)) {
+      assertThat(other.run("OPTIMIZE TABLE t").rows().getFirst()).startsWith(2L, 1L);
+    }
+
+    assertThat(db.rows("SELECT count(*), count(DISTINCT id), sum(n) FROM t"))
+        .containsExactly("80,80,7");
+  }
+
+  @Test
+  void shouldLoseNoUpdateOfEightWritersInTwoProcessesBesideCompaction() throws Exception {
+    create("PRIMARY KEY", 2);
+    try (TestingStatements other = db.otherProcess(db.engine().warehouse().store());
+        ExecutorService threads = Executors.newCachedThreadPool()) {
+      List<Future<?>> writers = new ArrayList<>();
+      for (int writer = 0; writer < 8; writer++) {
+        TestingStatements process = writer % 2 == 0 ? db : other;
+        int own = 1 + writer * 12;
+        writers.add(
+            threads.submit(
+                () -> {
+                  for (int i = 0; i < 4; i++) {
+                    process.run("UPDATE t SET n = n + 1 WHERE id = " + own);
+                  }
+                  return process.run("UPDATE t SET n = n + 1 WHERE id = 0");
+                }));
+      }
+      long compacted = 0;
+      while (!writers.stream().allMatch(Future::isDone)) {
+        compacted += ((Number) db.run("OPTIMIZE TABLE t").rows().getFirst().getFirst()).longValue();
+      }
+      for (Future<?> writer : writers) {
+        writer.get();
+      }
+      assertThat(compacted).isPositive();
+    }
+
+    assertThat(db.rows("SELECT n, count(*) FROM t GROUP BY n ORDER BY n"))
+        .containsExactly("0,91", "4,8", "8,1");
+  }
+}
