@@ -16,6 +16,7 @@ import dev.weir.bench.measurement.RestartBenchmark;
 import dev.weir.bench.measurement.StreamBenchmark;
 import dev.weir.bench.measurement.TpcdsBenchmark;
 import dev.weir.bench.measurement.TpchBenchmark;
+import dev.weir.bench.measurement.WritesBenchmark;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class WeirBench implements Callable<Integer> {
   private static final List<Benchmark> BENCHMARKS =
       List.of(
           new LoadBenchmark(),
+          new WritesBenchmark(),
           new StreamBenchmark(),
           new TpchBenchmark(),
           new TpcdsBenchmark(),
@@ -63,7 +65,7 @@ public final class WeirBench implements Callable<Integer> {
       split = ",",
       paramLabel = "BENCHMARK",
       description =
-          "Benchmarks to run: load, stream, tpch, tpcds, planning, charts, restart, "
+          "Benchmarks to run: load, writes, stream, tpch, tpcds, planning, charts, restart, "
               + "page, bucket. The benchmarks peers, outside, clone and clone-empty run only "
               + "when listed here.")
   List<String> only = List.of();

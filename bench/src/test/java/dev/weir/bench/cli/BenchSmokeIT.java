@@ -14,15 +14,16 @@ import picocli.CommandLine;
 /** Smoke-tests the benchmarks that need no browser at a tiny scale, ignoring timings. */
 class BenchSmokeIT {
   @Test
-  void shouldRunLoadStreamAndTpchBenchmarks() throws Exception {
-    BenchReport report = measure("load,stream,tpch");
+  void shouldRunLoadWriteStreamAndTpchBenchmarks() throws Exception {
+    BenchReport report = measure("load,writes,stream,tpch");
 
     assertThat(report.lines())
         .extracting(BenchResult::description)
         .anyMatch(what -> what.startsWith("loading flights"))
+        .anyMatch(what -> what.startsWith("one-row UPDATE"))
         .anyMatch(what -> what.contains("over Flight SQL"))
         .anyMatch(what -> what.startsWith("TPC-H SF0.01"));
-    assertResultsAreEqual(report, 2);
+    assertResultsAreEqual(report, 3);
   }
 
   @Tag("long")
