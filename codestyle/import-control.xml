@@ -224,6 +224,7 @@
     </subpackage>
     <subpackage name="catalog">
       <allow pkg="org.apache.iceberg"/>
+      <allow class="dev.weir.storage.iceberg.LiveRows"/>
       <allow class="dev.weir.storage.iceberg.LocationGuard"/>
     </subpackage>
     <subpackage name="server">

@@ -10,6 +10,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.TableAccess;
+import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -126,11 +127,11 @@ final class TableDescriptions {
           Instant.ofEpochMilli(snapshot.timestampMillis()).toString(),
           snapshot.operation(),
           filtered ? null : number(summary, SnapshotSummary.ADDED_RECORDS_PROP),
-          filtered ? null : number(summary, SnapshotSummary.DELETED_RECORDS_PROP),
-          filtered ? null : number(summary, SnapshotSummary.TOTAL_RECORDS_PROP),
+          filtered ? null : LiveRows.deleted(snapshot),
+          filtered ? null : LiveRows.total(snapshot),
           number(summary, SnapshotSummary.ADDED_FILES_PROP),
           number(summary, SnapshotSummary.TOTAL_DATA_FILES_PROP),
-          snapshot.snapshotId() == table.currentSnapshot().snapshotId());
+          snapshot.equals(table.currentSnapshot()));
     }
     return result.result();
   }
@@ -169,7 +170,7 @@ final class TableDescriptions {
         DataFile file = task.file();
         result.add(
             file.location().substring(file.location().lastIndexOf('/') + 1),
-            filtered ? null : file.recordCount(),
+            filtered ? null : LiveRows.of(file, task.deletes()),
             file.fileSizeInBytes(),
             filtered || file.splitOffsets() == null
                 ? null

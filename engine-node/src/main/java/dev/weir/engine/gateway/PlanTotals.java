@@ -3,7 +3,6 @@ package dev.weir.engine.gateway;
 import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementPlan;
 import java.util.List;
-import org.apache.iceberg.ContentFile;
 
 /**
  * Summary statistics of a query's plan.
@@ -30,7 +29,7 @@ public record PlanTotals(
   private static long rows(StatementPlan plan) {
     long rows = 0;
     for (PlannedTable table : plan.tables().values()) {
-      rows += table.files().stream().mapToLong(ContentFile::recordCount).sum();
+      rows += table.rows();
     }
     return rows;
   }

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.SingleFlightLoader;
 import dev.weir.storage.StorageFailures;
+import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.ManifestReader;
@@ -80,13 +82,14 @@ public final class FilePlanner {
         all || none ? null : new InclusiveMetricsEvaluator(table.schema(), predicate, true);
     Map<Integer, Evaluator> partitions = new HashMap<>();
     List<DataFile> files = new ArrayList<>();
+    Map<String, List<DeleteFile>> deleteFiles = deletes.of(table, snapshot);
     int filesTotal = 0;
     long rowsTotal = 0;
     long bytesTotal = 0;
     for (ManifestFile manifest : snapshot.dataManifests(io)) {
       for (DataFile file : entries(table, manifest, guard)) {
         filesTotal++;
-        rowsTotal += file.recordCount();
+        rowsTotal += LiveRows.atMost(file, deleteFiles.getOrDefault(file.location(), List.of()));
         bytesTotal += file.fileSizeInBytes();
         if (bounds == null
             ? !none
@@ -98,8 +101,7 @@ public final class FilePlanner {
         }
       }
     }
-    return new PlannedTable(
-        files, predicate, filesTotal, rowsTotal, bytesTotal, deletes.of(table, snapshot));
+    return new PlannedTable(files, predicate, filesTotal, rowsTotal, bytesTotal, deleteFiles);
   }
 
   private static Evaluator partition(ResolvedTable table, int specId, Expression predicate) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.planner;
 
+import dev.weir.storage.iceberg.LiveRows;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -14,7 +15,8 @@ import org.apache.iceberg.expressions.Expression;
  * @param files the data files that may contain needed rows
  * @param predicate satisfied by every needed row
  * @param filesTotal number of data files in the snapshot
- * @param rowsTotal number of rows in the snapshot
+ * @param rowsTotal number of rows in the snapshot, without the rows that {@link LiveRows#atMost}
+ *     knows to be deleted
  * @param bytesTotal total size of the snapshot's data files
  * @param deletes the delete files that apply to each data file, by location; omits data files
  *     without deletes
@@ -41,6 +43,11 @@ public record PlannedTable(
         rowsTotal,
         bytesTotal,
         deletes);
+  }
+
+  /** Returns the number of rows in {@link #files}, counted like {@link #rowsTotal}. */
+  public long rows() {
+    return files.stream().mapToLong(file -> LiveRows.atMost(file, deletesOf(file))).sum();
   }
 
   /** Returns the delete files that apply to a data file; empty if there are none. */

@@ -1,5 +1,6 @@
 package dev.weir.web.catalog;
 
+import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.web.api.TableColumn;
 import dev.weir.web.api.TableResponse;
 import dev.weir.web.api.UsedBy;
@@ -61,9 +62,7 @@ final class TableDescription {
         key,
         sortOrder(table.sortOrder()),
         partitioning(table),
-        relation.hasRowFilter()
-            ? null
-            : number(summary, "total-records") - number(summary, "total-position-deletes"),
+        relation.hasRowFilter() ? null : rows(snapshot),
         number(summary, "total-files-size"),
         number(summary, "total-data-files"),
         count(table.snapshots()),
@@ -169,6 +168,10 @@ final class TableDescription {
                       : transform + "(" + column + ")";
             })
         .toList();
+  }
+
+  private static long rows(@Nullable Snapshot snapshot) {
+    return snapshot == null ? 0 : LiveRows.totalAtMost(snapshot);
   }
 
   private static long number(Map<String, String> summary, String name) {

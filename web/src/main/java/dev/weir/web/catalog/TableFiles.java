@@ -2,6 +2,7 @@ package dev.weir.web.catalog;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.storage.iceberg.LocationGuard;
 import dev.weir.web.api.FileEntry;
 import java.io.IOException;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the data files of a snapshot for the table page. */
 final class TableFiles {
-  private static final Comparator<DataFile> BY_PATH = Comparator.comparing(DataFile::location);
+  private static final Comparator<FileScanTask> BY_PATH =
+      Comparator.comparing(task -> task.file().location());
 
   private TableFiles() {}
 
@@ -42,12 +44,12 @@ final class TableFiles {
       return List.of();
     }
     // Use a max-heap so that only the first `limit` files are held in memory.
-    PriorityQueue<DataFile> first = new PriorityQueue<>(BY_PATH.reversed());
+    PriorityQueue<FileScanTask> first = new PriorityQueue<>(BY_PATH.reversed());
     try (CloseableIterable<FileScanTask> tasks =
         LocationGuard.listEntries(
             table.newScan().useSnapshot(snapshot.snapshotId()).includeColumnStats())) {
       for (FileScanTask task : tasks) {
-        first.add(task.file());
+        first.add(task);
         if (first.size() > limit) {
           first.poll();
         }
@@ -55,7 +57,7 @@ final class TableFiles {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    List<DataFile> files = new ArrayList<>(first);
+    List<FileScanTask> files = new ArrayList<>(first);
     files.sort(BY_PATH);
     return files.stream().map(file -> entry(relation, table, file)).toList();
   }
@@ -76,11 +78,12 @@ final class TableFiles {
     return snapshot;
   }
 
-  private static FileEntry entry(VisibleRelation relation, Table table, DataFile file) {
+  private static FileEntry entry(VisibleRelation relation, Table table, FileScanTask task) {
+    DataFile file = task.file();
     Schema schema = table.schema();
     return new FileEntry(
         path(relation, table, file),
-        relation.hasRowFilter() ? null : file.recordCount(),
+        relation.hasRowFilter() ? null : LiveRows.atMost(file, task.deletes()),
         file.fileSizeInBytes(),
         relation.hasRowFilter() || file.splitOffsets() == null ? null : file.splitOffsets().size(),
         bounds(relation, schema, file.lowerBounds()),

@@ -42,7 +42,7 @@ final class TableProfiler {
         LocationGuard.listEntries(
             table.newScan().useSnapshot(snapshot.snapshotId()).includeColumnStats())) {
       for (FileScanTask task : tasks) {
-        sums.values().forEach(sum -> sum.add(task.file()));
+        sums.values().forEach(sum -> sum.add(task.file(), !task.deletes().isEmpty()));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -76,9 +76,11 @@ final class TableProfiler {
       this.order = Comparators.forType(column.type().asPrimitiveType());
     }
 
-    void add(DataFile file) {
+    void add(DataFile file, boolean hasDeletes) {
       Long fileNulls = get(file.nullValueCounts());
-      nulls = nulls == null || fileNulls == null ? null : Long.valueOf(nulls + fileNulls);
+      // The metadata does not show how many of the deleted rows were NULL.
+      boolean counted = fileNulls != null && (fileNulls == 0 || !hasDeletes);
+      nulls = nulls == null || !counted ? null : Long.valueOf(nulls + fileNulls);
       Long fileBytes = get(file.columnSizes());
       bytes = bytes == null || fileBytes == null ? null : Long.valueOf(bytes + fileBytes);
       ByteBuffer low = get(file.lowerBounds());

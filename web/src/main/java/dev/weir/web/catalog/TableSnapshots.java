@@ -1,5 +1,6 @@
 package dev.weir.web.catalog;
 
+import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.web.api.SnapshotEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,11 +40,19 @@ final class TableSnapshots {
         snapshot.timestampMillis(),
         snapshot.operation() == null ? "unknown" : snapshot.operation(),
         rowCountsHidden ? null : number(summary, "added-records"),
-        rowCountsHidden ? null : number(summary, "deleted-records"),
-        rowCountsHidden ? null : number(summary, "total-records"),
+        rowCountsHidden ? null : deleted(snapshot),
+        rowCountsHidden || !summary.containsKey("total-records")
+            ? null
+            : LiveRows.totalAtMost(snapshot),
         number(summary, "added-data-files"),
         number(summary, "total-data-files"),
         current);
+  }
+
+  /** Returns null if no rows were deleted, like the counts that the summary omits. */
+  private static @Nullable Long deleted(Snapshot snapshot) {
+    Long rows = LiveRows.deleted(snapshot);
+    return rows == null || rows == 0 ? null : rows;
   }
 
   private static @Nullable Long number(Map<String, String> summary, String name) {

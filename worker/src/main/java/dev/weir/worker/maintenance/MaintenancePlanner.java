@@ -49,10 +49,13 @@ public final class MaintenancePlanner {
   private static final long FILE_BYTES_DEFAULT = 500_000_000;
 
   /**
-   * A table is maintained only if it has at least this many surplus data files, or this many
+   * A table is maintained only if it has at least this many surplus data files, delete files or
    * snapshots to expire.
    */
   private static final long SURPLUS_MIN = 16;
+
+  /** A table is also maintained if delete files remove at least this share of its rows. */
+  private static final double DELETED_SHARE_MIN = 0.05;
 
   private final MetaServiceBlockingStub meta;
   private final Supplier<Catalog> catalog;
@@ -178,10 +181,10 @@ public final class MaintenancePlanner {
   }
 
   /**
-   * Returns the larger of the surplus file count and the expired snapshot count, or 0 if it is
-   * below the threshold.
+   * Returns the largest of the counts of surplus files, delete files and expired snapshots, or 0 if
+   * it is below the threshold.
    */
-  private static long need(Table table, boolean compacted, Instant now) {
+  static long need(Table table, boolean compacted, Instant now) {
     Snapshot snapshot = table.currentSnapshot();
     if (snapshot == null) {
       return 0;
@@ -193,7 +196,8 @@ public final class MaintenancePlanner {
         PropertyUtil.propertyAsLong(
             table.properties(), TableProperties.WRITE_TARGET_FILE_SIZE_BYTES, FILE_BYTES_DEFAULT);
     long surplus = compacted ? 0 : files - bytes / Math.max(1, target) - 1;
-    long need = Math.max(surplus, SnapshotExpiration.count(table, now));
+    long deletes = compacted ? 0 : deletesNeed(summary);
+    long need = Math.max(Math.max(surplus, deletes), SnapshotExpiration.count(table, now));
     return need < SURPLUS_MIN ? 0 : need;
   }
 
@@ -216,6 +220,17 @@ public final class MaintenancePlanner {
     long waitedMillis =
         before == null ? DAY_MILLIS : Duration.between(before.time(), now).toMillis();
     return due ? SURPLUS_MIN + Math.max(0, waitedMillis) / HOUR_MILLIS : 0;
+  }
+
+  /** Returns the number of delete files, raised to the threshold if many rows are deleted. */
+  private static long deletesNeed(Map<String, String> summary) {
+    long files = number(summary, SnapshotSummary.TOTAL_DELETE_FILES_PROP);
+    long rows =
+        number(summary, SnapshotSummary.TOTAL_POS_DELETES_PROP)
+            + number(summary, SnapshotSummary.TOTAL_EQ_DELETES_PROP);
+    boolean many =
+        rows > 0 && rows >= DELETED_SHARE_MIN * number(summary, SnapshotSummary.TOTAL_RECORDS_PROP);
+    return many ? Math.max(files, SURPLUS_MIN) : files;
   }
 
   private static long number(Map<String, String> summary, String name) {

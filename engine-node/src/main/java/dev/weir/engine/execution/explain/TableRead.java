@@ -105,7 +105,7 @@ record TableRead(
 
   /** Returns the number of rows in the selected files. */
   long rows() {
-    return planned.files().stream().mapToLong(DataFile::recordCount).sum();
+    return planned.rows();
   }
 
   /**
