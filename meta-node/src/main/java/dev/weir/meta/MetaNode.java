@@ -151,15 +151,21 @@ public final class MetaNode implements AutoCloseable {
   public record CatalogBackup(
       byte[] state, String folder, List<String> keys, Set<String> incomplete) {}
 
-  /** Backs up the catalog. The next commit may delete files that the backup references. */
+  /** Backs up the catalog. Snapshot expiration may delete files that the backup references. */
   public CatalogBackup backUp() {
     List<RelationRecord> relations = new ArrayList<>();
     byte[] state =
-        raft.read(
-            view -> {
-              relations.addAll(ReferencedFiles.relations(view, config.bootstrap().tenant()));
-              return StateBackup.of(view);
-            });
+        metadata
+            .retention()
+            .hold(
+                () ->
+                    raft.read(
+                        view -> {
+                          relations.addAll(
+                              ReferencedFiles.relations(view, config.bootstrap().tenant()));
+                          return StateBackup.of(view);
+                        }),
+                relations);
     String folder = store.locationOf(config.warehouseFolder()) + "/";
     Set<String> incomplete = new TreeSet<>();
     // A registered table may reference files outside the warehouse. Skip them, since Weir never

@@ -1,11 +1,13 @@
 package dev.weir.engine.command;
 
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.write.TableOptions;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.RowExpiration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -102,15 +104,24 @@ final class DdlFormatter {
   }
 
   private static String options(Table table) {
+    Map<String, String> values = new TreeMap<>();
+    OPTIONS.forEach(
+        (property, option) -> {
+          if (table.properties().containsKey(property)) {
+            values.put(option, table.properties().get(property));
+          }
+        });
+    TableOptions.retentionOption(table.properties())
+        .ifPresent(option -> values.put(option.getKey(), option.getValue()));
     String options =
-        OPTIONS.entrySet().stream()
-            .filter(option -> table.properties().containsKey(option.getKey()))
-            .sorted(Map.Entry.comparingByValue())
+        values.entrySet().stream()
             .map(
                 option ->
-                    option.getValue()
+                    (option.getKey().contains(".")
+                            ? SqlText.string(option.getKey())
+                            : option.getKey())
                         + " = "
-                        + SqlText.string(table.properties().get(option.getKey())))
+                        + SqlText.string(option.getValue()))
             .collect(Collectors.joining(", "));
     return options.isEmpty() ? "" : " WITH (" + options + ")";
   }

@@ -32,7 +32,8 @@ public final class TableCreator {
   /** Creates an empty table. */
   public void create(TableIdentifier name, TableDefinition definition, QueryContext context) {
     IcebergCatalogCalls.run(
-        "create the table " + name, () -> builder(name, definition, context).create());
+        "create the table " + name,
+        () -> forCreation(builder(name, definition, context), definition).create());
   }
 
   /** Replaces the table of this name with an empty one. */
@@ -48,7 +49,8 @@ public final class TableCreator {
         "create the table " + name,
         () ->
             VerifiedCommits.ofCreate(
-                builder(name, definition, context).createTransaction(), context));
+                forCreation(builder(name, definition, context), definition).createTransaction(),
+                context));
   }
 
   /**
@@ -63,7 +65,8 @@ public final class TableCreator {
           try {
             return VerifiedCommits.ofReplace(builder.replaceTransaction(), context);
           } catch (NoSuchTableException absent) {
-            return VerifiedCommits.ofCreate(builder.createTransaction(), context);
+            return VerifiedCommits.ofCreate(
+                forCreation(builder, definition).createTransaction(), context);
           }
         });
   }
@@ -89,6 +92,11 @@ public final class TableCreator {
         .withPartitionSpec(definition.partitioning())
         .withSortOrder(definition.sortOrder())
         .withProperties(definition.properties());
+  }
+
+  private static Catalog.TableBuilder forCreation(
+      Catalog.TableBuilder builder, TableDefinition definition) {
+    return builder.withProperties(TableOptions.withCreationDefaults(definition.properties()));
   }
 
   // The default namespace is the only one that is created implicitly.

@@ -5,10 +5,12 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.storage.iceberg.RowExpiration;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.iceberg.TableProperties;
@@ -21,11 +23,18 @@ public final class TableOptions {
    */
   private static final int BOUND_CHARACTERS = 64;
 
+  /** The option that sets how long snapshots are retained. */
+  private static final String RETENTION_DAYS = "snapshot_retention_days";
+
+  private static final int RETENTION_DAYS_DEFAULT = 7;
+  private static final int RETENTION_DAYS_MAX = 36_500;
+
   private static final List<String> NAMES =
       List.of(
           "target_file_size",
           "row_group_rows",
           "format_version",
+          RETENTION_DAYS,
           "row_retention_column",
           "row_retention_days",
           "comment");
@@ -63,6 +72,33 @@ public final class TableOptions {
   }
 
   /**
+   * Adds the defaults that apply only when a table is first created. A table that is replaced
+   * retains its own values, so that its history does not start to expire.
+   */
+  static Map<String, String> withCreationDefaults(Map<String, String> properties) {
+    Map<String, String> all = new LinkedHashMap<>(properties);
+    all.putIfAbsent(TableProperties.MAX_SNAPSHOT_AGE_MS, millis(RETENTION_DAYS_DEFAULT));
+    return all;
+  }
+
+  /**
+   * Returns the option and value that recreate a table's snapshot retention, or empty if it has the
+   * default or none.
+   */
+  public static Optional<Map.Entry<String, String>> retentionOption(
+      Map<String, String> properties) {
+    String age = properties.get(TableProperties.MAX_SNAPSHOT_AGE_MS);
+    if (age == null || age.equals(millis(RETENTION_DAYS_DEFAULT))) {
+      return Optional.empty();
+    }
+    long days = age.matches("[0-9]{1,18}") ? Duration.ofMillis(Long.parseLong(age)).toDays() : 0;
+    return Optional.of(
+        days >= 1 && days <= RETENTION_DAYS_MAX && age.equals(millis(days))
+            ? Map.entry(RETENTION_DAYS, Long.toString(days))
+            : Map.entry(TableProperties.MAX_SNAPSHOT_AGE_MS, age));
+  }
+
+  /**
    * Translates options for an existing table.
    *
    * @throws WeirException BAD_REQUEST for an unknown option, an invalid value or an immutable
@@ -92,6 +128,7 @@ public final class TableOptions {
       case "format_version" -> properties.put(TableProperties.FORMAT_VERSION, version(value));
       case "row_retention_column" -> properties.put(RowExpiration.COLUMN, value);
       case "row_retention_days" -> properties.put(RowExpiration.DAYS, value);
+      case RETENTION_DAYS -> properties.put(TableProperties.MAX_SNAPSHOT_AGE_MS, retention(value));
       case "comment" -> properties.put("comment", value);
       default -> {
         if (PASS_THROUGH_PREFIXES.stream().noneMatch(name::startsWith)) {
@@ -139,6 +176,21 @@ public final class TableOptions {
     }
     throw invalidValue(
         name, value, "Specify from " + ROW_GROUP_ROWS_MIN + " to " + ROW_GROUP_ROWS_MAX + " rows.");
+  }
+
+  private static String retention(String value) {
+    int days = value.matches("[0-9]{1,9}") ? Integer.parseInt(value) : 0;
+    if (days < 1 || days > RETENTION_DAYS_MAX) {
+      throw invalidValue(
+          RETENTION_DAYS,
+          value,
+          "Specify a whole number of days from 1 to " + RETENTION_DAYS_MAX + ".");
+    }
+    return millis(days);
+  }
+
+  private static String millis(long days) {
+    return Long.toString(Duration.ofDays(days).toMillis());
   }
 
   private static String version(String value) {

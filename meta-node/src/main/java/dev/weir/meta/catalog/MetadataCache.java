@@ -2,8 +2,8 @@ package dev.weir.meta.catalog;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.storage.iceberg.MetadataFiles;
 import org.apache.iceberg.TableMetadata;
-import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.io.FileIO;
 
 /**
@@ -15,6 +15,7 @@ public final class MetadataCache {
   private static final int WEIGHT_OF_TABLE = 50;
 
   private final FileIO io;
+  private final MetadataRetention retention;
   private final Cache<String, TableMetadata> tables =
       Caffeine.newBuilder()
           .maximumWeight(WEIGHT_MAX)
@@ -23,6 +24,12 @@ public final class MetadataCache {
 
   public MetadataCache(FileIO io) {
     this.io = io;
+    this.retention = new MetadataRetention(io);
+  }
+
+  /** Returns the policy that deletes old metadata files. */
+  public MetadataRetention retention() {
+    return retention;
   }
 
   private static int weight(TableMetadata table) {
@@ -38,7 +45,7 @@ public final class MetadataCache {
     // would queue for the lock and time out one after another.
     TableMetadata table = tables.getIfPresent(location);
     if (table == null) {
-      table = TableMetadataParser.read(io, location);
+      table = MetadataFiles.read(io, location);
       tables.put(location, table);
     }
     return table;

@@ -11,6 +11,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.ManifestContent;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.PartitionStatisticsFile;
@@ -108,7 +110,11 @@ public final class ReferencedFiles {
   private static void addFiles(
       ManifestFile manifest, TableMetadata table, FileIO io, GuardedFiles files) {
     try (CloseableIterable<String> paths =
-        ManifestFiles.readPaths(manifest, io, table.specsById())) {
+        manifest.content() == ManifestContent.DATA
+            ? ManifestFiles.readPaths(manifest, io, table.specsById())
+            : CloseableIterable.transform(
+                ManifestFiles.readDeleteManifest(manifest, io, table.specsById()),
+                DeleteFile::location)) {
       paths.forEach(files::add);
     } catch (NotFoundException | IllegalArgumentException missingOrOutsideOfStore) {
       // Skip the contents of this manifest. The manifest itself is in the result, so the caller

@@ -5,7 +5,6 @@ import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
-import dev.weir.storage.iceberg.LocationGuard;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.iceberg.CatalogUtil;
 import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.RetryableValidationException;
 import org.apache.iceberg.TableMetadata;
@@ -186,12 +184,7 @@ public final class TableCommitter {
     for (int i = 0; i < planned.size(); i++) {
       context.metadata().put(committed.get(i));
       if (!planned.get(i).isNoOp()) {
-        // Restrict deletions to this table's directory, because the metadata log of a registered
-        // table may reference the files of another table.
-        LocationGuard guard =
-            new LocationGuard(planned.get(i).name().toString(), committed.get(i).location());
-        CatalogUtil.deleteRemovedMetadataFiles(
-            guard.restrictDeletes(context.io()), planned.get(i).base(), committed.get(i));
+        context.metadata().retention().deleteSuperseded(planned.get(i).base(), committed.get(i));
       }
     }
   }

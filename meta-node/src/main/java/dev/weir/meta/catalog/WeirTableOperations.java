@@ -4,10 +4,13 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.RelationRecord;
-import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.MetadataFileName;
 import org.apache.iceberg.BaseMetastoreTableOperations;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.exceptions.AlreadyExistsException;
+import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +25,6 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
   private final CatalogContext context;
   private final TableIdentifier name;
   private @Nullable Versioned<RelationRecord> pointer;
-
-  /**
-   * Restricts file deletions to the table's directory while a commit runs; null at other times. At
-   * the end of a commit, Iceberg deletes the old metadata files that are no longer in the metadata
-   * log.
-   */
-  private @Nullable LocationGuard committing;
 
   WeirTableOperations(CatalogContext context, TableIdentifier name) {
     this.context = context;
@@ -71,17 +67,24 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
     if (registered) {
       return next;
     }
-    String location = writeNewMetadata(next, currentVersion() + 1);
-    return TableMetadata.buildFrom(next).withMetadataLocation(location).discardChanges().build();
+    TableMetadata limited = MetadataRetention.withDefaults(next);
+    String location =
+        metadataFileLocation(limited, MetadataFileName.generate(limited, currentVersion() + 1));
+    TableMetadataParser.overwrite(limited, io().newOutputFile(location));
+    return TableMetadata.buildFrom(limited).withMetadataLocation(location).discardChanges().build();
   }
 
+  /** Replaces Iceberg's implementation, which deletes old metadata files that may be in use. */
   @Override
   public void commit(@Nullable TableMetadata base, TableMetadata metadata) {
-    committing = new LocationGuard(tableName(), metadata.location());
-    try {
-      super.commit(base, metadata);
-    } finally {
-      committing = null;
+    if (base != current()) {
+      throw base == null
+          ? new AlreadyExistsException("Table already exists: %s", tableName())
+          : new CommitFailedException("Cannot commit: stale table metadata");
+    }
+    if (base != metadata) {
+      doCommit(base, metadata);
+      requestRefresh();
     }
   }
 
@@ -97,6 +100,7 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
         io().deleteFile(location);
       } else {
         context.metadata().put(written);
+        context.metadata().retention().deleteSuperseded(base, written);
       }
     } catch (WeirException e) {
       throw IcebergFailures.cleanUpAfter(
@@ -113,6 +117,6 @@ final class WeirTableOperations extends BaseMetastoreTableOperations {
 
   @Override
   public FileIO io() {
-    return committing == null ? context.io() : committing.restrictDeletes(context.io());
+    return context.io();
   }
 }

@@ -13,10 +13,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.FileFormat;
+import org.apache.iceberg.FileMetadata;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
@@ -142,5 +144,29 @@ class TableFilesIT {
         .isInstanceOf(BadRequestException.class)
         .hasMessageContaining("write.data.path");
     mine.updateProperties().set("write.data.path", mine.location() + "/files").commit();
+  }
+
+  @Test
+  void shouldBackUpDeleteFilesAndRetainTheMetadataThatABackupCopies() throws Exception {
+    append(mine, file(mine, "own.parquet"));
+    Path deletes = file(mine, "deletes.parquet");
+    mine.newRowDelta()
+        .addDeletes(
+            FileMetadata.deleteFileBuilder(mine.spec())
+                .ofPositionDeletes()
+                .withPath("file://" + deletes)
+                .withFileSizeInBytes(4)
+                .withRecordCount(1)
+                .build())
+        .commit();
+
+    List<String> keys = meta.node().backUp().keys();
+    for (int i = 0; i < 10; i++) {
+      append(mine, file(mine, i + ".parquet"));
+    }
+
+    assertThat(keys.stream().map(folder.resolve("objects")::resolve))
+        .contains(deletes)
+        .allMatch(Files::exists);
   }
 }

@@ -2,9 +2,12 @@ package dev.weir.engine.analyzer.resolve;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.storage.StorageFailures;
+import dev.weir.storage.iceberg.MetadataFiles;
+import java.util.Map;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
-import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.InputFile;
 import org.apache.iceberg.view.ViewMetadata;
@@ -19,6 +22,12 @@ public final class IcebergMetadataCache {
 
   /** Maximum total number of columns in all cached {@link RelationShape} objects; about 30 MB. */
   private static final long SHAPE_COLUMNS_MAX = 200_000;
+
+  /** Approximate size of one snapshot in a metadata file. */
+  private static final int SNAPSHOT_BYTES = 800;
+
+  /** Approximate size of one column in a metadata file. */
+  private static final int COLUMN_BYTES = 100;
 
   private final FileIO io;
   private final Cache<String, Entry> entries;
@@ -47,14 +56,12 @@ public final class IcebergMetadataCache {
 
   /** Returns the table metadata at a location. */
   public TableMetadata table(String location) {
-    return (TableMetadata)
-        loads.load(location, key -> load(key, TableMetadataParser::read)).metadata();
+    return (TableMetadata) loads.load(location, this::loadTable).metadata();
   }
 
   /** Returns the view metadata at a location. */
   public ViewMetadata view(String location) {
-    return (ViewMetadata)
-        loads.load(location, key -> load(key, ViewMetadataParser::read)).metadata();
+    return (ViewMetadata) loads.load(location, this::loadView).metadata();
   }
 
   /**
@@ -67,26 +74,46 @@ public final class IcebergMetadataCache {
         key -> {
           Entry cached = entries.getIfPresent(key);
           if (view) {
-            Entry entry = cached != null ? cached : load(key, ViewMetadataParser::read);
+            Entry entry = cached != null ? cached : loadView(key);
             return RelationShape.of((ViewMetadata) entry.metadata());
           }
-          Entry entry = cached != null ? cached : load(key, TableMetadataParser::read);
+          Entry entry = cached != null ? cached : loadTable(key);
           return RelationShape.of((TableMetadata) entry.metadata());
         });
   }
 
-  private interface Reader {
-    Object read(InputFile file);
+  private Entry loadTable(String location) {
+    try {
+      TableMetadata table = MetadataFiles.read(io, location);
+      // The size is estimated, because a commit may have deleted the file by now.
+      long bytes = (long) SNAPSHOT_BYTES * table.snapshots().size();
+      for (Schema schema : table.schemas()) {
+        bytes += (long) COLUMN_BYTES * schema.idToName().size();
+      }
+      for (Map.Entry<String, String> property : table.properties().entrySet()) {
+        bytes += property.getKey().length() + property.getValue().length();
+      }
+      return entry(table, bytes);
+    } catch (RuntimeException e) {
+      throw unreadable(location, e);
+    }
   }
 
-  private Entry load(String location, Reader reader) {
+  private Entry loadView(String location) {
     try {
       InputFile file = io.newInputFile(location);
-      Object metadata = reader.read(file);
-      return new Entry(metadata, (int) Math.min(Integer.MAX_VALUE, file.getLength() + 1_000));
+      return entry(ViewMetadataParser.read(file), file.getLength());
     } catch (RuntimeException e) {
-      String name = location.substring(location.lastIndexOf('/') + 1);
-      throw StorageFailures.ofUnreadable("the table metadata file " + name, e);
+      throw unreadable(location, e);
     }
+  }
+
+  private static Entry entry(Object metadata, long bytes) {
+    return new Entry(metadata, (int) Math.min(Integer.MAX_VALUE, bytes + 1_000));
+  }
+
+  private static WeirException unreadable(String location, RuntimeException failure) {
+    String name = location.substring(location.lastIndexOf('/') + 1);
+    return StorageFailures.ofUnreadable("the table metadata file " + name, failure);
   }
 }

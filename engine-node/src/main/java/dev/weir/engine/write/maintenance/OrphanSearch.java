@@ -59,7 +59,7 @@ final class OrphanSearch {
   }
 
   /**
-   * Returns the orphan files in a table's folder.
+   * Returns the orphan files and the superseded metadata files in a table's folder.
    *
    * <p>A file is retained if any metadata file in the folder references it, not only the current
    * one. There are three reasons: running queries read older versions; a restored catalog may point
@@ -84,6 +84,8 @@ final class OrphanSearch {
       }
       after = batch.getLast().key();
     }
+    List<ObjectInfo> versions = metadataFiles(folder + "metadata/").limit(BATCH_MAX).toList();
+    orphans.addAll(SupersededMetadata.find(store, current, versions, cutoff));
     return orphans;
   }
 
