@@ -35,10 +35,7 @@ public record StatementPlan(
             Set<Integer> read = columns == null ? null : columns.getOrDefault(key, Set.of());
             NeededRows rows = columns == null ? null : rows(key, table);
             for (DataFile file : table.files()) {
-              // Deleted rows are identified by their position in the whole file, so no row group
-              // may be skipped.
-              boolean whole = rows == null || !table.deletesOf(file).isEmpty();
-              reads.add(new FileRead(file, read, whole ? null : rows));
+              reads.add(new FileRead(file, read, rows));
             }
           }
         });

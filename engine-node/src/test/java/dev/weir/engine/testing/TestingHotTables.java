@@ -65,7 +65,7 @@ public final class TestingHotTables implements HotTables {
     try {
       HotDatabase database =
           filler.fill(
-              new HotDatabaseBuilder.Source(table, fields, null, planned, planned.files()),
+              new HotDatabaseBuilder.Source(table, fields, null, planned),
               Files.createDirectories(folder),
               NUMBERS.incrementAndGet(),
               Instant.now().plusSeconds(60));

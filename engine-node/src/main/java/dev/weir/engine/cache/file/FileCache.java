@@ -486,10 +486,10 @@ final class FileCache implements DataFileLocator, AutoCloseable {
     private final Set<FileFetch> pendingFetches;
 
     /**
-     * Paths of the cached files that each hold a single row group, keyed by the location of the
+     * Layouts of the cached files that each hold a single row group, keyed by the location of the
      * original data file.
      */
-    private final Map<String, List<String>> rowGroups = new HashMap<>();
+    private final Map<String, List<FileLayout>> rowGroups = new HashMap<>();
 
     private final long bytesFetched;
 
@@ -505,17 +505,23 @@ final class FileCache implements DataFileLocator, AutoCloseable {
       for (MappedFile file : files) {
         LocalCopy copy = file.map().copy();
         if (copy.rowGroup() != LocalCopy.ALL) {
-          rowGroups
-              .computeIfAbsent(copy.location(), unseen -> new ArrayList<>())
-              .add(folder.file(copy).toString());
+          rowGroups.computeIfAbsent(copy.location(), unseen -> new ArrayList<>()).add(file.map());
         }
       }
     }
 
     @Override
     public List<String> pathsOf(String location) {
-      List<String> some = rowGroups.get(location);
-      return some == null ? List.of(pathOf(location)) : some;
+      List<FileLayout> some = rowGroups.get(location);
+      return some == null
+          ? List.of(pathOf(location))
+          : some.stream().map(group -> folder.file(group.copy()).toString()).toList();
+    }
+
+    @Override
+    public List<Long> firstRowsOf(String location) {
+      List<FileLayout> some = rowGroups.get(location);
+      return some == null ? List.of(0L) : some.stream().map(FileLayout::firstRow).toList();
     }
 
     @Override

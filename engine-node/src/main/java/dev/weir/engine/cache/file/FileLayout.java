@@ -45,6 +45,7 @@ final class FileLayout {
   private final Map<Integer, FilePart> parts;
   private final byte[] footer;
   private final long footerStart;
+  private final long firstRow;
   private final @Nullable RowGroups rowGroups;
 
   private FileLayout(
@@ -52,11 +53,13 @@ final class FileLayout {
       Map<Integer, FilePart> parts,
       byte[] footer,
       long footerStart,
+      long firstRow,
       @Nullable RowGroups rowGroups) {
     this.copy = copy;
     this.parts = parts;
     this.footer = footer;
     this.footerStart = footerStart;
+    this.firstRow = firstRow;
     this.rowGroups = rowGroups;
   }
 
@@ -67,12 +70,17 @@ final class FileLayout {
   static FileLayout whole(String location, long size) {
     LocalCopy copy = LocalCopy.of(location);
     FilePart all = new FilePart(copy, FilePart.BASE, List.of(new ByteRange(0, size)));
-    return new FileLayout(copy, Map.of(FilePart.BASE, all), new byte[0], size, null);
+    return new FileLayout(copy, Map.of(FilePart.BASE, all), new byte[0], size, 0, null);
   }
 
   /** Returns the cached copy of a data file that this layout describes. */
   LocalCopy copy() {
     return copy;
+  }
+
+  /** Returns the position in the data file of the cached copy's first row. */
+  long firstRow() {
+    return firstRow;
   }
 
   /** Returns the row groups, or null if there is only one or they cannot be read separately. */
@@ -102,7 +110,7 @@ final class FileLayout {
    */
   static FileLayout of(String location, long size, byte[] footer) throws IOException {
     FileMetaData metadata = Util.readFileMetaData(new ByteArrayInputStream(footer));
-    return of(LocalCopy.of(location), metadata, footer, size - footer.length);
+    return of(LocalCopy.of(location), metadata, footer, size - footer.length, 0);
   }
 
   /**
@@ -122,11 +130,17 @@ final class FileLayout {
             .putInt(bytes.length)
             .put(MAGIC);
     long start = footerStart + footer.length + FOOTER_GAP_BYTES;
-    return of(new LocalCopy(copy.location(), rowGroup), metadata, alone.array(), start);
+    return of(
+        new LocalCopy(copy.location(), rowGroup),
+        metadata,
+        alone.array(),
+        start,
+        rowGroups.firstRow(rowGroup));
   }
 
   private static FileLayout of(
-      LocalCopy copy, FileMetaData metadata, byte[] footer, long footerStart) throws IOException {
+      LocalCopy copy, FileMetaData metadata, byte[] footer, long footerStart, long firstRow)
+      throws IOException {
     Map<Integer, List<ByteRange>> ranges = new HashMap<>();
     boolean separable = metadata.getRow_groupsSize() > 1;
     ranges.put(FilePart.BASE, new ArrayList<>(List.of(new ByteRange(footerStart, footer.length))));
@@ -152,7 +166,7 @@ final class FileLayout {
       parts.put(column.getKey(), new FilePart(copy, column.getKey(), ordered));
     }
     return new FileLayout(
-        copy, parts, footer, footerStart, separable ? new RowGroups(metadata) : null);
+        copy, parts, footer, footerStart, firstRow, separable ? new RowGroups(metadata) : null);
   }
 
   /**

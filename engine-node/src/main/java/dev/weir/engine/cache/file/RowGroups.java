@@ -68,6 +68,11 @@ final class RowGroups {
     return metadata.getRow_groupsSize();
   }
 
+  /** Returns the position in the file of a row group's first row. */
+  long firstRow(int group) {
+    return metadata.getRow_groups().stream().limit(group).mapToLong(RowGroup::getNum_rows).sum();
+  }
+
   /** Returns the indexes of the row groups that may contain needed rows. */
   List<Integer> matching(NeededRows rows) {
     List<Integer> groups = new ArrayList<>();

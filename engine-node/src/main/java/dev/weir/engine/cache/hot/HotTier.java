@@ -32,14 +32,14 @@ import org.slf4j.LoggerFactory;
  * all columns it may read are there; otherwise it reads the data files.
  *
  * <p>Database files are written in the background, one at a time, when {@link HotTierCandidate}
- * finds it worthwhile. If a snapshot only appended data files, its database file is built
- * incrementally from that of an earlier snapshot. Thread-safe.
+ * finds it worthwhile. If a snapshot changed few rows, its database file is a copy of another
+ * snapshot's file with these changes applied. Thread-safe.
  */
 public final class HotTier implements HotTables, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HotTier.class);
 
   /**
-   * Maximum size of each bookkeeping map: the snapshots that are candidates for caching, and the
+   * Maximum size of each bookkeeping map: the tables that are candidates for caching, and the
    * current snapshot of each table.
    */
   private static final int TRACKED_MAX = 1_000;
@@ -65,7 +65,9 @@ public final class HotTier implements HotTables, AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("hot-tier").factory());
   private final HotTierIndex index = new HotTierIndex();
-  private final Map<HotTierEntry.Key, HotTierCandidate> candidates = new LruMap<>();
+
+  /** By table UUID, so that the cost of cache misses accumulates across commits. */
+  private final Map<String, HotTierCandidate> candidates = new LruMap<>();
 
   /** The current snapshot ID of each table as of its last read, by table UUID. */
   private final Map<String, Long> current = new LruMap<>();
@@ -199,7 +201,7 @@ public final class HotTier implements HotTables, AutoCloseable {
     HotTierEntry.Key key = HotTierEntry.Key.of(table);
     Map<Integer, HotTierCosts.Column> costs = HotTierCosts.of(table, planned);
     HotTierCandidate candidate =
-        candidates.computeIfAbsent(key, unseen -> new HotTierCandidate(now));
+        candidates.computeIfAbsent(key.table(), unseen -> new HotTierCandidate(now));
     long rowsRead = planned.files().stream().mapToLong(DataFile::recordCount).sum();
     long checked =
         planned.files().stream()
@@ -228,7 +230,9 @@ public final class HotTier implements HotTables, AutoCloseable {
       desired.addAll(entry.columns());
     }
     desired.retainAll(costs.keySet());
-    if (desired.containsAll(columns) && candidate.isDue(desired, planned.rowsTotal(), costs, 0)) {
+    double keys = planned.rowsTotal() * HotTierCosts.ROW_KEY_FILL;
+    if (desired.containsAll(columns)
+        && candidate.isDue(desired, planned.rowsTotal(), costs, keys)) {
       scheduleWrite(table, desired, null);
     }
   }
@@ -236,7 +240,7 @@ public final class HotTier implements HotTables, AutoCloseable {
   /**
    * Schedules writing the columns to the hot tier in the background.
    *
-   * @param previous the entry of an earlier snapshot to extend, or null; it is released after the
+   * @param previous the entry of another snapshot to refresh, or null; it is released after the
    *     write
    */
   private void scheduleWrite(
@@ -246,6 +250,8 @@ public final class HotTier implements HotTables, AutoCloseable {
         () -> {
           try {
             writeNow(table, columns, previous);
+          } catch (HotDatabaseBuilder.RestoredRowsException e) {
+            requireFullWrite(table);
           } catch (IOException | RuntimeException e) {
             // Queries are not affected: they read the data files. Reset the table's accumulated
             // cache miss cost so that the write is not retried immediately.
@@ -262,7 +268,7 @@ public final class HotTier implements HotTables, AutoCloseable {
 
   private void writeNow(ResolvedTable table, Set<Integer> columns, @Nullable HotTierEntry previous)
       throws IOException {
-    if (previous != null && !writer.isAppendOnlySince(table, previous)) {
+    if (previous != null && !writer.isRefreshable(table, previous)) {
       requireFullWrite(table);
       return;
     }
@@ -271,10 +277,10 @@ public final class HotTier implements HotTables, AutoCloseable {
     resetCandidate(table);
     if (written != null && makeRoom(written.bytes())) {
       double seconds = (System.nanoTime() - startNanos) / (double) TimeUnit.SECONDS.toNanos(1);
-      metrics.filled(seconds);
+      metrics.filled(seconds, previous != null);
       LOG.info(
           ("loaded columns into the hot tier: table=%s snapshot=%d columns=%d bytes=%d"
-                  + " added=%b seconds=%.2f")
+                  + " refreshed=%b seconds=%.2f")
               .formatted(
                   table.name(),
                   written.key().snapshot(),
@@ -282,25 +288,28 @@ public final class HotTier implements HotTables, AutoCloseable {
                   written.bytes(),
                   previous != null,
                   seconds));
-      publish(written);
+      publish(written, previous);
     } else if (written != null) {
       written.database().close();
     }
   }
 
-  private synchronized void publish(HotTierEntry written) {
+  private synchronized void publish(HotTierEntry written, @Nullable HotTierEntry previous) {
+    if (previous != null && previous.sequenceNumber() < written.sequenceNumber()) {
+      previous.markRefreshed();
+    }
     closeLater(index.add(written));
   }
 
   private synchronized void requireFullWrite(ResolvedTable table) {
-    HotTierCandidate candidate = candidates.get(HotTierEntry.Key.of(table));
+    HotTierCandidate candidate = candidates.get(table.metadata().uuid());
     if (candidate != null) {
       candidate.requireFullWrite();
     }
   }
 
   private synchronized void resetCandidate(ResolvedTable table) {
-    candidates.remove(HotTierEntry.Key.of(table));
+    candidates.remove(table.metadata().uuid());
   }
 
   private synchronized void dequeue(ResolvedTable table) {

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when to load columns of one table snapshot into the hot tier. It accumulates the extra
- * cost that statements incur by reading the columns from data files. The columns are loaded once
- * that cost equals the cost of loading them.
+ * Decides when to load columns of one table into the hot tier. It accumulates the extra cost that
+ * statements incur by reading the columns from data files. The columns are loaded once that cost
+ * equals the cost of loading them.
  *
  * <p>For a single column, the total is at most twice the optimal cost (the ski-rental rule; Karlin
  * et al., "Competitive snoopy caching", 1988). Accumulated cost decays with a half-life of one
@@ -95,16 +95,16 @@ final class HotTierCandidate {
   }
 
   /**
-   * Records that the snapshot's hot tier file cannot be built by extending that of an earlier
-   * snapshot, because the table has had changes other than appends.
+   * Records that the snapshot's hot tier file cannot be derived from that of another snapshot,
+   * because many rows were rewritten or deleted rows were restored.
    */
   void requireFullWrite() {
     fullWrite = true;
   }
 
   /**
-   * Returns whether the snapshot's hot tier file must be built from all data files, rather than by
-   * extending the file of an earlier snapshot.
+   * Returns whether the snapshot's hot tier file must be built from all data files, rather than
+   * derived from the file of another snapshot.
    */
   boolean needsFullWrite() {
     return fullWrite;

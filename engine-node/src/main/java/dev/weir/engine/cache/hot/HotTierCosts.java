@@ -31,6 +31,9 @@ final class HotTierCosts {
   /** CPU nanoseconds needed to check whether one row of a data file has been deleted. */
   static final double ROW_CHECKED = 25;
 
+  /** CPU nanoseconds needed to write the key that identifies one row in a hot tier file. */
+  static final double ROW_KEY_FILL = 15;
+
   private static final double VALUE_SAVED = 1;
   private static final double BYTE_SAVED = 1.5;
   private static final double VALUE_FILL = 25;

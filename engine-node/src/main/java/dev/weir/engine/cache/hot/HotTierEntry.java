@@ -3,13 +3,10 @@ package dev.weir.engine.cache.hot;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.execution.duckdb.HotDatabase;
 import dev.weir.engine.planner.HotScan;
-import dev.weir.engine.planner.PlannedTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.apache.iceberg.DataFile;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 
@@ -31,25 +28,27 @@ final class HotTierEntry {
   private final Key key;
   private final HotDatabase database;
   private final Map<Integer, Column> columns = new HashMap<>();
-  private final Set<String> files;
+  private final long sequenceNumber;
   private final long rows;
   private final long bytes;
   private int users;
   private boolean retired;
+  private boolean refreshed;
   private long lastUsedNanos;
 
   HotTierEntry(
       Key key,
       HotDatabase database,
       List<NestedField> fields,
-      PlannedTable all,
+      long rows,
+      long sequenceNumber,
       long bytes,
       long nowNanos) {
     this.key = key;
     this.database = database;
     fields.forEach(field -> columns.put(field.fieldId(), new Column(field.name(), field.type())));
-    this.files = all.files().stream().map(all::liveRowsKey).collect(Collectors.toUnmodifiableSet());
-    this.rows = all.files().stream().mapToLong(DataFile::recordCount).sum();
+    this.rows = rows;
+    this.sequenceNumber = sequenceNumber;
     this.bytes = bytes;
     this.lastUsedNanos = nowNanos;
   }
@@ -71,12 +70,9 @@ final class HotTierEntry {
     return columns.keySet();
   }
 
-  /**
-   * Returns the data files that the entry was built from, as identified by {@link
-   * PlannedTable#liveRowsKey}.
-   */
-  Set<String> files() {
-    return files;
+  /** Returns the sequence number of the entry's snapshot. */
+  long sequenceNumber() {
+    return sequenceNumber;
   }
 
   long rows() {
@@ -117,6 +113,15 @@ final class HotTierEntry {
   /** Returns when a statement last started using this entry, as a {@link System#nanoTime} value. */
   long lastUsedNanos() {
     return lastUsedNanos;
+  }
+
+  /** Records that the entry of a later snapshot was derived from this entry. */
+  void markRefreshed() {
+    refreshed = true;
+  }
+
+  boolean isRefreshed() {
+    return refreshed;
   }
 
   /** Marks the entry as removed, to be closed once it has no readers. */

@@ -47,7 +47,7 @@ final class HotTierIndex {
   }
 
   /**
-   * Returns the largest entry for another snapshot of the same table, or null if none qualifies.
+   * Returns the entry for the nearest other snapshot of the same table, or null if none qualifies.
    * The entry must contain all of {@code columns}, and must not contain a column that the table no
    * longer has.
    */
@@ -57,7 +57,11 @@ final class HotTierIndex {
         .filter(other -> other.key().table().equals(key.table()) && !other.key().equals(key))
         .filter(other -> other.columns().containsAll(columns))
         .filter(other -> other.has(table, other.columns()))
-        .max(Comparator.comparingLong(HotTierEntry::rows))
+        .min(
+            Comparator.comparingLong(
+                    (HotTierEntry other) ->
+                        Math.abs(other.sequenceNumber() - table.snapshot().sequenceNumber()))
+                .thenComparingLong(other -> -other.rows()))
         .orElse(null);
   }
 
@@ -102,7 +106,8 @@ final class HotTierIndex {
   }
 
   /**
-   * Makes room for a new file by evicting entries without readers, least recently used first.
+   * Makes room for a new file by evicting entries without readers: first those that were refreshed,
+   * so that a frequently changed table does not displace others, then the least recently used.
    *
    * @param bytesMax the size limit for all files
    * @return the evicted entries, which the caller must close; null, with nothing evicted, if not
@@ -148,7 +153,9 @@ final class HotTierIndex {
   private List<HotTierEntry> idle() {
     return entries.values().stream()
         .filter(entry -> !entry.isUsed())
-        .sorted(Comparator.comparingLong(HotTierEntry::lastUsedNanos))
+        .sorted(
+            Comparator.comparing((HotTierEntry entry) -> !entry.isRefreshed())
+                .thenComparingLong(HotTierEntry::lastUsedNanos))
         .toList();
   }
 }

@@ -14,6 +14,7 @@ public final class HotTierMetrics {
   private final Counter hits;
   private final Counter misses;
   private final Counter fills;
+  private final Counter refreshes;
   private final Counter fillSeconds;
 
   /**
@@ -25,6 +26,10 @@ public final class HotTierMetrics {
     misses =
         counter("weir_hot_misses", "Table scans that read data files instead of the hot tier.");
     fills = counter("weir_hot_fills", "Loads of table columns into the hot tier.");
+    refreshes =
+        counter(
+            "weir_hot_refreshes",
+            "Loads into the hot tier that copied only the changes between two snapshots.");
     fillSeconds = counter("weir_hot_fill_seconds", "Time spent loading columns into the hot tier.");
   }
 
@@ -40,8 +45,9 @@ public final class HotTierMetrics {
     misses.inc();
   }
 
-  void filled(double seconds) {
+  void filled(double seconds, boolean refresh) {
     fills.inc();
+    refreshes.inc(refresh ? 1 : 0);
     fillSeconds.inc(seconds);
   }
 

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
-import java.util.stream.Collectors;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types.NestedField;
@@ -30,6 +29,9 @@ final class HotTierWriter {
    */
   private static final double GROWTH = 2;
 
+  /** A file is written anew if more than this share of its rows is in data files that are gone. */
+  private static final double REMOVED_SHARE_MAX = 0.25;
+
   private final Path folder;
   private final HotDatabaseBuilder filler;
   private final FilePlanner planner;
@@ -41,23 +43,18 @@ final class HotTierWriter {
     this.planner = planner;
   }
 
-  /**
-   * Returns whether data was only appended to the table since {@code previous} was written: the
-   * table's snapshot still contains all data files that {@code previous} was built from.
-   */
-  boolean isAppendOnlySince(ResolvedTable table, HotTierEntry previous) {
+  /** Returns whether changing a copy of {@code previous} is cheaper than writing all rows. */
+  boolean isRefreshable(ResolvedTable table, HotTierEntry previous) {
     PlannedTable now = planner.plan(table, Expressions.alwaysTrue());
-    return now.files().stream()
-        .map(now::liveRowsKey)
-        .collect(Collectors.toSet())
-        .containsAll(previous.files());
+    return previous.database().contents().changesTo(now).rowsRemoved()
+        <= REMOVED_SHARE_MAX * previous.rows();
   }
 
   /**
    * Writes the columns to a new hot tier file. Returns null if there is not enough space.
    *
-   * @param previous the entry of an earlier snapshot, whose file is copied and extended with the
-   *     newer data files; null to write all rows
+   * @param previous the entry of another snapshot, whose file is copied and changed; null to write
+   *     all rows
    * @param hasSpace receives the estimated size in bytes and returns whether that much space is
    *     available
    */
@@ -68,30 +65,25 @@ final class HotTierWriter {
       LongPredicate hasSpace)
       throws IOException {
     PlannedTable all = planner.plan(table, Expressions.alwaysTrue());
-    List<DataFile> files =
-        all.files().stream()
-            .filter(file -> previous == null || !previous.files().contains(all.liveRowsKey(file)))
-            .toList();
     List<NestedField> fields =
         table.schema().columns().stream()
             .filter(field -> columns.contains(field.fieldId()))
             .toList();
+    HotDatabaseBuilder.Source source =
+        new HotDatabaseBuilder.Source(
+            table, fields, previous == null ? null : previous.database(), all);
+    List<DataFile> files = source.changes().added();
     if (!hasSpace.test(
         estimate(table, all, files, fields) + (previous == null ? 0 : previous.bytes()))) {
       return null;
     }
-    HotDatabase database =
-        filler.fill(
-            new HotDatabaseBuilder.Source(
-                table, fields, previous == null ? null : previous.database().file(), all, files),
-            folder,
-            ++serial,
-            Instant.now().plus(FETCH_TIMEOUT));
+    HotDatabase database = filler.fill(source, folder, ++serial, Instant.now().plus(FETCH_TIMEOUT));
     return new HotTierEntry(
         HotTierEntry.Key.of(table),
         database,
         fields,
-        all,
+        all.rowsTotal(),
+        table.snapshot().sequenceNumber(),
         Files.size(database.file()),
         System.nanoTime());
   }

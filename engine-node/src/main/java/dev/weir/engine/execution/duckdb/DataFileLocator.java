@@ -22,6 +22,9 @@ public interface DataFileLocator {
      */
     List<String> pathsOf(String location);
 
+    /** Returns, for each of {@link #pathsOf}, the position of its first row in the data file. */
+    List<Long> firstRowsOf(String location);
+
     /**
      * Returns the bytes downloaded for this lease. Downloads started by other leases are not
      * counted.

@@ -149,7 +149,7 @@ public final class DeletedRows {
                 + ", hive_partitioning = false) WHERE file_path = "
                 + SqlText.string(file.location()));
       }
-      return write(queries, vectors(deletes));
+      return write(queries, vectors(deletes), file.recordCount());
     } catch (SQLException e) {
       throw DuckErrors.plain(e);
     } catch (IOException e) {
@@ -273,7 +273,7 @@ public final class DeletedRows {
     return vectors;
   }
 
-  private Positions write(List<String> queries, List<PositionDeleteIndex> vectors)
+  private Positions write(List<String> queries, List<PositionDeleteIndex> vectors, long rowCount)
       throws SQLException, IOException {
     Path file = directory.resolve(UUID.randomUUID() + ".parquet");
     DuckDBConnection connection = engine.borrow();
@@ -292,7 +292,9 @@ public final class DeletedRows {
               + ROW
               + " FROM ("
               + String.join(" UNION ALL ", all)
-              + ") AS deleted(p) ORDER BY 1) TO "
+              + ") AS deleted(p) WHERE p >= 0 AND p < "
+              + rowCount
+              + " ORDER BY 1) TO "
               + SqlText.string(file.toString())
               + " (FORMAT parquet)");
       statement.execute("DROP TABLE temp." + TABLE);

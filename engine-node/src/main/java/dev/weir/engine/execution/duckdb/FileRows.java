@@ -10,9 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.MetadataColumns;
 import org.apache.iceberg.mapping.MappedField;
@@ -54,9 +56,30 @@ public record FileRows(
    * @param paths local files that hold the rows
    * @param names the file's column names if it lacks field IDs; otherwise empty
    * @param deleted path of the file that lists the deleted row numbers; null if no rows are deleted
+   * @param firstRows for each path, the position of its first row in the data file
    */
   public record Source(
-      DataFile file, List<String> paths, List<String> names, @Nullable String deleted) {}
+      DataFile file,
+      List<String> paths,
+      List<String> names,
+      @Nullable String deleted,
+      List<Long> firstRows) {
+    /** Creates the source of a data file that is read from one complete local file. */
+    public Source(DataFile file, List<String> paths, List<String> names, @Nullable String deleted) {
+      this(file, paths, names, deleted, List.of(0L));
+    }
+
+    private boolean startsAtFirstRow() {
+      return firstRows.equals(List.of(0L));
+    }
+  }
+
+  /**
+   * A FROM item whose rows carry a key.
+   *
+   * @param files the data files, in the order of their numbers
+   */
+  record Keyed(String sql, List<DataFile> files) {}
 
   /**
    * The properties that data files must have in common to be read in one scan.
@@ -67,6 +90,42 @@ public record FileRows(
 
   /** Returns the FROM item for a non-empty list of files. */
   public String of(List<Source> files) {
+    Map<Kind, List<Source>> kinds = byKind(files);
+    boolean plain =
+        kinds.size() == 1
+            && !withFile
+            && kinds.containsKey(new Kind(List.of(), false, List.of()))
+            && columns.stream().noneMatch(field -> isRowLineage(field) || hasNanoseconds(field));
+    return plain
+        ? read(files, NestedField::name)
+        : kinds.entrySet().stream()
+            .map(kind -> select(kind.getKey(), kind.getValue(), ""))
+            .collect(Collectors.joining(" UNION ALL ", "(", ")"));
+  }
+
+  /**
+   * Like {@link #of}, with an additional column that identifies each row: its file's number times
+   * {@code rowsPerFile}, plus its position. Each source must be one complete local file.
+   *
+   * @param firstNumber the number of the first file
+   */
+  Keyed withKeys(List<Source> files, String column, long firstNumber, long rowsPerFile) {
+    List<DataFile> numbered = new ArrayList<>();
+    StringJoiner sql = new StringJoiner(" UNION ALL ", "(", ")");
+    byKind(files)
+        .forEach(
+            (kind, some) -> {
+              requireIndexColumns(kind.names());
+              String key =
+                  ", (weir_rows.file_index::BIGINT + %s) * %s + weir_rows.file_row_number AS %s"
+                      .formatted(firstNumber + numbered.size(), rowsPerFile, SqlText.name(column));
+              sql.add(select(kind, some, key));
+              some.forEach(file -> numbered.add(file.file()));
+            });
+    return new Keyed(sql.toString(), numbered);
+  }
+
+  private Map<Kind, List<Source>> byKind(List<Source> files) {
     Map<Kind, List<Source>> kinds = new LinkedHashMap<>();
     for (Source file : files) {
       List<NestedField> fromPartition =
@@ -81,19 +140,10 @@ public record FileRows(
               key -> new ArrayList<>())
           .add(file);
     }
-    boolean plain =
-        kinds.size() == 1
-            && !withFile
-            && kinds.containsKey(new Kind(List.of(), false, List.of()))
-            && columns.stream().noneMatch(field -> isRowLineage(field) || hasNanoseconds(field));
-    return plain
-        ? read(files, NestedField::name)
-        : kinds.entrySet().stream()
-            .map(kind -> select(kind.getKey(), kind.getValue()))
-            .collect(Collectors.joining(" UNION ALL ", "(", ")"));
+    return kinds;
   }
 
-  private String select(Kind kind, List<Source> files) {
+  private String select(Kind kind, List<Source> files, String extraColumns) {
     NameMapping mapping = kind.names().isEmpty() ? null : ParquetNames.mapping(table);
     if (kind.deletes() || withFile) {
       requireIndexColumns(kind.names());
@@ -113,7 +163,8 @@ public record FileRows(
             .collect(Collectors.joining(", "));
     return "SELECT "
         + selected
-        + (withFile ? ", " + FILE + ", weir_rows.file_row_number AS " + POSITION : "")
+        + (withFile ? ", " + FILE + ", " + position(files) + " AS " + POSITION : "")
+        + extraColumns
         + " FROM "
         + (mapping == null ? read(files, FileRows::scanName) : read(files, ""))
         + " AS weir_rows"
@@ -214,9 +265,20 @@ public record FileRows(
 
   /** Returns an expression for a per-file constant, which DuckDB looks up by file index. */
   private static String perFile(List<Source> files, Function<Source, String> value) {
-    return files.stream()
-        .flatMap(file -> file.paths().stream().map(path -> value.apply(file)))
-        .collect(Collectors.joining(", ", "[", "][weir_rows.file_index::BIGINT + 1]"));
+    return perPath(
+        files.stream().flatMap(file -> file.paths().stream().map(path -> value.apply(file))));
+  }
+
+  private static String perPath(Stream<String> values) {
+    return values.collect(Collectors.joining(", ", "[", "][weir_rows.file_index::BIGINT + 1]"));
+  }
+
+  /** Returns the expression for a row's position in its data file. */
+  private static String position(List<Source> files) {
+    return files.stream().allMatch(Source::startsAtFirstRow)
+        ? "weir_rows.file_row_number"
+        : perPath(files.stream().flatMap(file -> file.firstRows().stream()).map(String::valueOf))
+            + " + weir_rows.file_row_number";
   }
 
   private static boolean isRowLineage(NestedField field) {
@@ -238,19 +300,26 @@ public record FileRows(
                     String.valueOf(
                         id ? file.file().firstRowId() : file.file().dataSequenceNumber()))
             + " AS BIGINT)"
-            + (id ? " + weir_rows.file_row_number" : "");
+            + (id ? " + " + position(files) : "");
     return stored ? "coalesce(" + SqlText.name(field.name()) + ", " + inherited + ")" : inherited;
   }
 
   /**
    * Returns the anti join that removes deleted rows. Both file lists have the same order, so a data
-   * file and its deleted rows share a file index.
+   * file and its deleted rows share a file index unless a data file is read from several paths.
    */
   private String withoutDeleted(List<Source> files) {
+    String file =
+        files.stream().allMatch(source -> source.paths().size() == 1)
+            ? "weir_rows.file_index"
+            : perFile(files, source -> files.indexOf(source) + "::UBIGINT");
     return " ANTI JOIN read_parquet("
         + SqlText.strings(files.stream().map(Source::deleted).toList())
-        + ") AS weir_deleted ON weir_rows.file_index = weir_deleted.file_index"
-        + " AND weir_rows.file_row_number = weir_deleted."
+        + ") AS weir_deleted ON "
+        + file
+        + " = weir_deleted.file_index AND "
+        + position(files)
+        + " = weir_deleted."
         + DeletedRows.ROW;
   }
 }

@@ -21,11 +21,13 @@ public final class HotDatabase implements AutoCloseable {
   private final DuckEngine engine;
   private final String name;
   private final Path file;
+  private final HotContents contents;
 
-  HotDatabase(DuckEngine engine, String name, Path file) {
+  HotDatabase(DuckEngine engine, String name, Path file, HotContents contents) {
     this.engine = engine;
     this.name = name;
     this.file = file;
+    this.contents = contents;
   }
 
   /** Returns whether a table name from a DuckDB plan refers to a hot tier database. */
@@ -35,7 +37,16 @@ public final class HotDatabase implements AutoCloseable {
 
   /** Returns the qualified table name for use in a FROM clause. */
   public String relation() {
-    return name + TABLE;
+    return relationIn(name);
+  }
+
+  static String relationIn(String database) {
+    return database + TABLE;
+  }
+
+  /** Returns the data files whose rows the table holds. */
+  public HotContents contents() {
+    return contents;
   }
 
   /** Returns the path of the database file. */

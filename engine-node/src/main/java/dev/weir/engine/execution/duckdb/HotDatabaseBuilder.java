@@ -7,9 +7,11 @@ import dev.weir.sql.SqlText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -52,22 +54,39 @@ public final class HotDatabaseBuilder {
    *
    * @param table the source table
    * @param columns the columns to copy
-   * @param previous an existing hot tier file with the same columns, whose rows the new file starts
-   *     with; null for none
-   * @param planned provides the deletes that apply to the files
-   * @param files the data files to copy
+   * @param previous a hot tier file of another snapshot with the same columns, which is copied and
+   *     changed; null to copy all rows
+   * @param planned all data files of the snapshot
    */
   public record Source(
       ResolvedTable table,
       List<NestedField> columns,
-      @Nullable Path previous,
-      PlannedTable planned,
-      List<DataFile> files) {
-
-    private List<FileRead> reads() {
-      Set<Integer> ids = columns.stream().map(NestedField::fieldId).collect(Collectors.toSet());
-      return files.stream().map(file -> new FileRead(file, ids)).toList();
+      @Nullable HotDatabase previous,
+      PlannedTable planned) {
+    private HotContents contents() {
+      return previous == null ? HotContents.EMPTY : previous.contents();
     }
+
+    /** Returns the changes that the new file needs. */
+    public HotContents.Changes changes() {
+      return contents().changesTo(planned);
+    }
+
+    /** Returns the name of the row key column, which differs from those of the copied columns. */
+    private String keyColumn() {
+      String name = "weir_row_key";
+      while (columns.stream().map(NestedField::name).anyMatch(name::equalsIgnoreCase)) {
+        name += "_";
+      }
+      return name;
+    }
+  }
+
+  /**
+   * Signals that a snapshot has rows that were deleted in the previous file, as after a restore.
+   */
+  public static final class RestoredRowsException extends IOException {
+    private static final long serialVersionUID = 1;
   }
 
   /**
@@ -75,20 +94,35 @@ public final class HotDatabaseBuilder {
    *
    * @param number a unique number that names the file
    * @param deadline when to stop waiting for data files
+   * @throws RestoredRowsException if the file cannot be derived from the previous file
    * @throws IOException if the file cannot be written or attached
    */
   public HotDatabase fill(Source source, Path directory, long number, Instant deadline)
       throws IOException {
     String name = HotDatabase.PREFIX + number;
     Path file = directory.resolve(number + ".duckdb");
+    HotContents.Changes changes = source.changes();
+    Set<Integer> ids =
+        source.columns().stream().map(NestedField::fieldId).collect(Collectors.toSet());
+    List<FileRead> reads = changes.added().stream().map(each -> new FileRead(each, ids)).toList();
     boolean done = false;
     scans.materializeDeletes(source.table(), source.planned());
-    try (DataFileLocator.Lease lease = locator.lease(source.reads(), deadline)) {
+    try (DataFileLocator.Lease lease = locator.lease(reads, deadline)) {
       if (source.previous() != null) {
-        Files.copy(source.previous(), file);
+        Files.copy(source.previous().file(), file);
       }
-      write(source, lease, name, file);
-      HotDatabase database = new HotDatabase(engine, name, file);
+      FileRows.Keyed rows =
+          scans
+              .rowsOf(source.table())
+              .withKeys(
+                  scans.sources(lease, source.table(), source.planned(), changes.added()),
+                  source.keyColumn(),
+                  source.contents().nextNumber(),
+                  HotContents.KEYS_PER_FILE);
+      write(source, statements(source, changes, rows, HotDatabase.relationIn(name)), name, file);
+      HotDatabase database =
+          new HotDatabase(
+              engine, name, file, source.contents().after(source.planned(), rows.files()));
       database.open();
       done = true;
       return database;
@@ -102,18 +136,52 @@ public final class HotDatabaseBuilder {
     }
   }
 
-  private void write(Source source, DataFileLocator.Lease lease, String name, Path file)
-      throws SQLException {
-    String columns =
-        source.columns().stream()
-            .map(field -> SqlText.name(field.name()))
-            .collect(Collectors.joining(", "));
-    String rows =
-        "SELECT "
-            + columns
-            + " FROM "
-            + scans.scan(lease, source.table(), source.planned(), source.files());
-    String target = new HotDatabase(engine, name, file).relation();
+  private List<String> statements(
+      Source source, HotContents.Changes changes, FileRows.Keyed rows, String target) {
+    String key = SqlText.name(source.keyColumn());
+    List<String> statements = new ArrayList<>();
+    if (!changes.removed().isEmpty()) {
+      statements.add(
+          "DELETE FROM %s WHERE %s // %s IN (SELECT unnest(%s))"
+              .formatted(target, key, HotContents.KEYS_PER_FILE, changes.removed()));
+    }
+    List<DataFile> shrunk = withDeletes(source, changes.changed());
+    if (!shrunk.isEmpty()) {
+      statements.add(
+          "DELETE FROM %s WHERE %s IN (SELECT %s[file_index::BIGINT + 1] + %s FROM %s)"
+              .formatted(
+                  target,
+                  key,
+                  shrunk.stream().map(source.contents()::firstKeyOf).toList(),
+                  DeletedRows.ROW,
+                  deletedRows(source, shrunk)));
+    }
+    if (!changes.added().isEmpty()) {
+      String columns =
+          source.columns().stream()
+              .map(field -> SqlText.name(field.name()))
+              .collect(Collectors.joining(", "));
+      statements.add(
+          (source.previous() == null ? "CREATE TABLE " + target + " AS" : "INSERT INTO " + target)
+              + " SELECT %s, %s FROM %s".formatted(columns, key, rows.sql()));
+    }
+    return statements;
+  }
+
+  private static List<DataFile> withDeletes(Source source, List<DataFile> files) {
+    return files.stream().filter(file -> !source.planned().deletesOf(file).isEmpty()).toList();
+  }
+
+  private String deletedRows(Source source, List<DataFile> files) {
+    List<String> paths =
+        files.stream()
+            .map(file -> scans.deletedRows(source.table(), file, source.planned().deletesOf(file)))
+            .toList();
+    return "read_parquet(" + SqlText.strings(paths) + ")";
+  }
+
+  private void write(Source source, List<String> statements, String name, Path file)
+      throws SQLException, RestoredRowsException {
     DuckDBConnection connection = engine.borrow();
     boolean usable = false;
     try (ResourceBudget.Claim claim = engine.budget().claim(null);
@@ -121,11 +189,14 @@ public final class HotDatabaseBuilder {
       begin(connection);
       statement.execute(
           "ATTACH " + SqlText.string(file.toString()) + " AS " + name + options(source));
-      try {
-        statement.execute(
-            source.previous() == null
-                ? "CREATE TABLE " + target + " AS " + rows
-                : "INSERT INTO " + target + " " + rows);
+      // A failed statement is closed, so DETACH needs a separate one.
+      try (Statement change = connection.createStatement()) {
+        for (String sql : statements) {
+          change.execute(sql);
+        }
+        if (source.previous() != null) {
+          requireAllRows(source, change, HotDatabase.relationIn(name));
+        }
       } finally {
         // Detaching flushes data that is still in memory or in the write-ahead log.
         statement.execute("DETACH " + name);
@@ -137,6 +208,22 @@ public final class HotDatabaseBuilder {
     }
   }
 
+  /** Every remaining row belongs to the snapshot, so equal counts prove that none is missing. */
+  private void requireAllRows(Source source, Statement statement, String target)
+      throws SQLException, RestoredRowsException {
+    List<DataFile> all = source.planned().files();
+    List<DataFile> shrunk = withDeletes(source, all);
+    String deleted =
+        shrunk.isEmpty() ? "" : " + (SELECT count(*) FROM " + deletedRows(source, shrunk) + ")";
+    try (ResultSet count =
+        statement.executeQuery("SELECT (SELECT count(*) FROM " + target + ")" + deleted)) {
+      if (!count.next()
+          || count.getLong(1) != all.stream().mapToLong(DataFile::recordCount).sum()) {
+        throw new RestoredRowsException();
+      }
+    }
+  }
+
   /**
    * Returns the ATTACH options for a new file. A file that is appended to retains its original
    * options.
@@ -145,7 +232,7 @@ public final class HotDatabaseBuilder {
     if (source.previous() != null) {
       return "";
     }
-    long bytes = source.files().stream().mapToLong(DataFile::fileSizeInBytes).sum();
+    long bytes = source.planned().files().stream().mapToLong(DataFile::fileSizeInBytes).sum();
     return " (STORAGE_VERSION '"
         + STORAGE
         + "', BLOCK_SIZE "

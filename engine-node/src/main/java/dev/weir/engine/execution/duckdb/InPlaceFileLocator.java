@@ -67,6 +67,11 @@ final class InPlaceFileLocator implements DataFileLocator {
     }
 
     @Override
+    public List<Long> firstRowsOf(String location) {
+      return List.of(0L);
+    }
+
+    @Override
     public long bytesFetched() {
       return 0;
     }

@@ -65,6 +65,17 @@ public final class ParquetScans {
       ResolvedTable table,
       PlannedTable planned,
       List<DataFile> files) {
+    return rowsOf(table).of(sources(lease, table, planned, files));
+  }
+
+  /**
+   * Returns the data files as sources of {@link #rowsOf}; the arguments are as for {@link #scan}.
+   */
+  List<FileRows.Source> sources(
+      DataFileLocator.Lease lease,
+      ResolvedTable table,
+      PlannedTable planned,
+      List<DataFile> files) {
     requireParquet(table, files);
     boolean named = mayLackIds(table, files);
     List<FileRows.Source> sources = new ArrayList<>(files.size());
@@ -75,17 +86,21 @@ public final class ParquetScans {
               file,
               lease.pathsOf(file.location()),
               named ? namesWithoutIds(file) : List.of(),
-              deletes.isEmpty() ? null : deletedRows(table, file, deletes)));
+              deletes.isEmpty() ? null : deletedRows(table, file, deletes),
+              lease.firstRowsOf(file.location())));
     }
+    return sources;
+  }
+
+  /** Returns the generator of scans over all columns of a table. */
+  FileRows rowsOf(ResolvedTable table) {
     return new FileRows(
-            table,
-            table.schema().columns(),
-            false,
-            some ->
-                fileSchemas.allMatch(
-                    table,
-                    some.stream().map(each -> locator.pathOf(each.file().location())).toList()))
-        .of(sources);
+        table,
+        table.schema().columns(),
+        false,
+        some ->
+            fileSchemas.allMatch(
+                table, some.stream().map(each -> locator.pathOf(each.file().location())).toList()));
   }
 
   /**

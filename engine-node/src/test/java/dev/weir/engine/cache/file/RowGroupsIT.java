@@ -166,4 +166,20 @@ class RowGroupsIT {
   private static double metric(String name) {
     return remote.metrics().getSampleValue(name);
   }
+
+  @Test
+  void shouldFetchOnlyMatchingRowGroupsOfAFileWithDeletes() {
+    remote.administer(
+        "CREATE TABLE thinned PRIMARY KEY (id) WITH (row_group_rows = 2048) AS"
+            + " SELECT range AS id, md5(range::VARCHAR) AS h FROM range(200000)");
+    // Row 5 of the first row group is deleted, but not row 5 of the others.
+    remote.administer("DELETE FROM thinned WHERE id IN (5, 4100, 150000)");
+    double before = metric("weir_file_cache_fetched_bytes_total");
+    String ids = "SELECT id FROM thinned WHERE h <> '' AND id IN (%s) ORDER BY id";
+
+    assertThat(json(remote.run(ids.formatted("4100, 4101")))).isEqualTo("[[4101]]");
+    assertThat(json(remote.run(ids.formatted("5, 6, 2053, 4100, 149999, 150000"))))
+        .isEqualTo("[[6],[2053],[149999]]");
+    assertThat(metric("weir_file_cache_fetched_bytes_total") - before).isLessThan(600_000);
+  }
 }

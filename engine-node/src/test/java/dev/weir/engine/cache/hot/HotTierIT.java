@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.testing.TestingDeletes;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.testing.TestingIcebergWarehouse;
 import dev.weir.engine.testing.TestingNode;
@@ -23,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterEach;
@@ -338,5 +340,43 @@ class HotTierIT {
 
     assertThat(isHot(SUM)).isFalse();
     assertThat(files()).isEmpty();
+  }
+
+  @Test
+  void shouldFollowDeletesAndUpdatesWithoutReadingUnchangedFiles() throws Exception {
+    Table table = node.warehouse().meta().catalog().loadTable(TestingIcebergWarehouse.id("t"));
+    DataFile first = table.currentSnapshot().addedDataFiles(table.io()).iterator().next();
+    DataFile second = node.warehouse().insert("t", "VALUES (6000, 'x', 1.0), (6003, 'y', 1.0)");
+    TestingDeletes deletes = new TestingDeletes(node.warehouse(), folder);
+    assertThat(heat(SUM)).isEqualTo("[[4177836,\"y\"]]");
+
+    deletes.byPosition("t", first, List.of(3L, 999L));
+    DataFile third = node.warehouse().insert("t", "VALUES (3, 'z', 1.0), (9000, 'w', 1.0)");
+    assertThat(heat(SUM)).isEqualTo("[[4185837,\"z\"]]");
+    deletes.byPosition("t", third, List.of(0L));
+    deletes.byPosition("t", second, List.of(1L));
+    assertThat(heat(SUM)).isEqualTo("[[4179831,\"x\"]]");
+    table.newDelete().deleteFile(second).commit();
+    assertThat(heat(SUM)).isEqualTo("[[4173831,\"w\"]]");
+
+    assertThat(node.metrics().getSampleValue("weir_hot_fills_total")).isEqualTo(4);
+    assertThat(node.metrics().getSampleValue("weir_hot_refreshes_total")).isEqualTo(3);
+  }
+
+  @Test
+  void shouldReturnDeletedRowsAgainAfterARollback() throws Exception {
+    Table table = node.warehouse().meta().catalog().loadTable(TestingIcebergWarehouse.id("t"));
+    DataFile file = table.currentSnapshot().addedDataFiles(table.io()).iterator().next();
+    long intact = table.currentSnapshot().snapshotId();
+    TestingDeletes deletes = new TestingDeletes(node.warehouse(), folder);
+    deletes.byPosition("t", file, List.of(3L));
+    assertThat(heat(SUM)).isEqualTo("[[4165830,\"n999\"]]");
+
+    table.refresh();
+    table.manageSnapshots().rollbackTo(intact).commit();
+    deletes.byPosition("t", file, List.of(6L));
+
+    assertThat(heat(SUM)).isEqualTo("[[4165827,\"n999\"]]");
+    assertThat(node.metrics().getSampleValue("weir_hot_refreshes_total")).isZero();
   }
 }
