@@ -3,11 +3,11 @@ package dev.weir.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.ApiErrors;
 import dev.weir.client.RestClient;
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.LocalFiles;
+import dev.weir.contracts.files.SkippedFiles;
 import dev.weir.contracts.query.FileOption.Tool;
 import dev.weir.contracts.query.Origin;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -25,12 +25,17 @@ import picocli.CommandLine.Spec;
     description = {
       "Load files into a table atomically, in a single commit.",
       "",
+      "A directory is loaded with its subdirectories, without hidden and marker files. Directory"
+          + " names such as year=2024 supply column values.",
+      "",
       "The file format is detected automatically. Explicit options override detected settings."
     },
     footer = {
       "",
       "  ./weir load orders orders.parquet --primary-key id",
       "  ./weir load sales.orders 2026-*.csv.gz --on-error report",
+      "  ./weir load events exports/events/",
+      "  ./weir load events 'exports/**/*.parquet'",
       "  ./weir load prices prices.csv --decimal comma --date-format dmy"
     })
 final class LoadCommand implements Callable<Integer> {
@@ -47,28 +52,24 @@ final class LoadCommand implements Callable<Integer> {
       index = "1..*",
       arity = "1..*",
       paramLabel = "FILE",
-      description = "CSV, JSON or Parquet files, optionally compressed (.gz, .zst).")
-  List<Path> files;
+      description =
+          "CSV, JSON, Parquet or Excel files, optionally compressed (.gz, .zst), directories, or quoted globs.")
+  List<String> sources;
 
   @Override
   public Integer call() throws Exception {
-    for (Path file : files) {
-      if (!Files.isReadable(file) || !Files.isRegularFile(file)) {
-        throw new WeirException(
-            ErrorCode.BAD_INPUT_FILE,
-            "File " + file + " does not exist or is not readable.",
-            "Check the input file's path and permissions. Nothing was loaded.");
-      }
-    }
-    load(target.client());
+    SkippedFiles skipped = new SkippedFiles();
+    List<Path> files = LocalFiles.expand(sources, skipped);
+    load(target.client(), files);
+    skipped.notes().forEach(note -> System.out.println("  Warning: " + note));
     return 0;
   }
 
-  private void load(RestClient client) {
+  private void load(RestClient client, List<Path> files) {
     long started = System.nanoTime();
     long bytes = files.stream().mapToLong(file -> file.toFile().length()).sum();
     boolean single = files.size() == 1;
-    String name = single ? files.getFirst().getFileName().toString() : files.size() + " files";
+    String name = single ? nameOf(files.getFirst()) : files.size() + " files";
     Terminal.progress("  sending " + name + ", " + ProgressFormatter.bytes(bytes));
     JsonNode submitted =
         single
@@ -77,7 +78,12 @@ final class LoadCommand implements Callable<Integer> {
     JsonNode status = QueryWaiter.await(client, submitted.path("id").asText());
     JsonNode error = status.path("error");
     if (!error.isMissingNode() && !error.isNull()) {
-      throw ApiErrors.toException(error);
+      WeirException failure = ApiErrors.toException(error);
+      // The server names the file only if it received several.
+      throw single && !isListed(files.getFirst())
+          ? new WeirException(
+              failure.code(), name + ": " + failure.getMessage(), failure.hint(), failure)
+          : failure;
     }
     JsonNode row =
         client
@@ -93,6 +99,16 @@ final class LoadCommand implements Callable<Integer> {
         ProgressFormatter.bytes(bytes),
         seconds);
     printWarnings(row.path(1).asLong(), row.path(2).asText(), row.path(3).asText(), status);
+  }
+
+  /** Returns the name under which a single file is sent, with its directories if they matter. */
+  private String nameOf(Path file) {
+    boolean partitioned = file.toString().contains("=");
+    return isListed(file) && !partitioned ? file.getFileName().toString() : file.toString();
+  }
+
+  private boolean isListed(Path file) {
+    return sources.stream().map(Path::of).anyMatch(file::equals);
   }
 
   /** Prints the rejected row count and the server's warnings, if there are any. */

@@ -23,7 +23,8 @@ public record LoadSource(
                 + "file in a pinned npm package; on Kubernetes it is fetched from the "
                 + "registry configured in the operator's chart. Any other value is a path "
                 + "relative to the file that defines this resource, and works only in "
-                + "standalone mode.")
+                + "standalone mode. A key or path may also be a directory or a glob, whose files are "
+                + "loaded in one commit.")
         String source,
     @JsonPropertyDescription("File format. Inferred from the file extension if omitted.")
         @Nullable LoadFormat format,

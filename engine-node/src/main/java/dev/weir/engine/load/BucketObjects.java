@@ -2,6 +2,9 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FilePattern;
+import dev.weir.contracts.files.FileSelection;
+import dev.weir.contracts.files.SkippedFiles;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
@@ -26,6 +29,15 @@ public final class BucketObjects {
   /** The prefix of an object reference in {@code COPY … FROM}. */
   static final String REFERENCE_PREFIX = "bucket:";
 
+  private static final int PAGE_SIZE = 1_000;
+
+  /**
+   * The directories that Weir writes to. Their objects belong to all tenants, and the files of a
+   * table also hold its deleted rows and old versions, so a pattern must not select them.
+   */
+  private static final List<String> INTERNAL_PREFIXES =
+      List.of("warehouse/", "connections/", "jobs/", "rejects/", "results/");
+
   private final ObjectStore store;
   private final UploadDirectory copies;
 
@@ -39,6 +51,80 @@ public final class BucketObjects {
   }
 
   /**
+   * Returns the references of the objects that a prefix or glob selects, or else the reference
+   * itself. An existing key or prefix is never read as a glob.
+   *
+   * @throws WeirException PERMISSION_DENIED, and as {@link FileSelection#files}
+   * @throws InterruptedException if the statement was cancelled
+   */
+  List<String> expand(String reference, QueryContext context, SkippedFiles skipped)
+      throws InterruptedException {
+    requireAdministrator(context);
+    String key = reference.substring(REFERENCE_PREFIX.length());
+    try {
+      Optional<FilePattern> pattern = patternOf(key);
+      return pattern.isEmpty() ? List.of(reference) : select(reference, pattern.get(), skipped);
+    } catch (InterruptedIOException cancelled) {
+      throw (InterruptedException) new InterruptedException(key).initCause(cancelled);
+    } catch (IOException failure) {
+      throw StorageFailures.toWeirException("listing " + reference, failure);
+    }
+  }
+
+  private Optional<FilePattern> patternOf(String key) throws IOException {
+    String name = key.endsWith("/") ? key.substring(0, key.length() - 1) : key;
+    if (!ObjectKeys.isKey(name) || (name.equals(key) && store.head(key).isPresent())) {
+      return Optional.empty();
+    }
+    if (!store.list(name + "/", "", 1).isEmpty()) {
+      return Optional.of(FilePattern.directory(name));
+    }
+    if (FilePattern.isGlob(name)) {
+      return Optional.of(FilePattern.glob(key));
+    }
+    return name.equals(key) ? Optional.empty() : Optional.of(FilePattern.directory(name));
+  }
+
+  private List<String> select(String reference, FilePattern pattern, SkippedFiles skipped)
+      throws IOException, InterruptedException {
+    FileSelection selection = new FileSelection(reference, pattern, skipped);
+    requireExternal(reference, pattern.base());
+    List<ObjectInfo> page = List.of();
+    do {
+      if (Thread.interrupted()) {
+        throw new InterruptedException(reference);
+      }
+      page = store.list(pattern.base(), page.isEmpty() ? "" : page.getLast().key(), PAGE_SIZE);
+      for (ObjectInfo object : page) {
+        if (selection.offerFile(object.key().substring(pattern.base().length()), object.size())) {
+          requireExternal(reference, object.key());
+        }
+      }
+    } while (page.size() == PAGE_SIZE);
+    return selection.files().stream().map(key -> REFERENCE_PREFIX + key).toList();
+  }
+
+  private static void requireExternal(String reference, String key) {
+    for (String prefix : INTERNAL_PREFIXES) {
+      if (key.startsWith(prefix)) {
+        throw new WeirException(
+            ErrorCode.PERMISSION_DENIED,
+            reference + " selects objects under " + prefix + ", where Weir stores its own files",
+            "Load from another prefix. To copy a table, use CREATE TABLE … AS SELECT.");
+      }
+    }
+  }
+
+  private static void requireAdministrator(QueryContext context) {
+    if (!context.caller().admin()) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "only administrators can COPY from the object store",
+          "Upload a local file instead: ./weir load TABLE FILE.");
+    }
+  }
+
+  /**
    * Makes the object available as a local file.
    *
    * @param reference {@code bucket:KEY}, with a key relative to the store's root
@@ -49,12 +135,7 @@ public final class BucketObjects {
    */
   Path open(String reference, QueryContext context, List<Upload> fetched)
       throws InterruptedException {
-    if (!context.caller().admin()) {
-      throw new WeirException(
-          ErrorCode.PERMISSION_DENIED,
-          "only administrators can COPY from the object store",
-          "Upload a local file instead: ./weir load TABLE FILE.");
-    }
+    requireAdministrator(context);
     String key = reference.substring(REFERENCE_PREFIX.length());
     String name = key.substring(key.lastIndexOf('/') + 1);
     try {

@@ -1,13 +1,17 @@
 package dev.weir.engine.load;
 
+import dev.weir.contracts.files.FileSelection;
+import dev.weir.contracts.files.SkippedFiles;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,23 +33,60 @@ public final class CopyFiles implements AutoCloseable {
     this.importFolders = importFolders;
   }
 
-  public List<LoadFile> open(List<String> references, QueryContext context)
-      throws InterruptedException {
-    UploadDirectory.requireFileCount(references.size());
-    boolean several = references.size() > 1;
-    List<LoadFile> files = new ArrayList<>();
+  /**
+   * Expands directories, prefixes and globs, and opens the files. A file that several references
+   * select is loaded once.
+   */
+  public LoadInput open(List<String> references, QueryContext context) throws InterruptedException {
+    FileSelection.requireFileCount(references.size());
+    SkippedFiles skipped = new SkippedFiles();
+    Set<String> expanded = new LinkedHashSet<>();
     for (String reference : references) {
       Optional<Upload> upload = uploads.find(reference, context.caller());
-      if (upload.isPresent()) {
-        files.add(LoadFile.of(upload.get().file(), upload.get().fileName(), several));
-      } else if (reference.startsWith(BucketObjects.REFERENCE_PREFIX)) {
-        files.add(LoadFile.of(bucket.open(reference, context, fetched), reference, several));
+      if (upload.isEmpty()) {
+        for (String file : expand(reference, context, skipped)) {
+          if (!expanded.add(file)) {
+            skipped.addRepeated(file);
+          }
+        }
+      } else if (references.size() > 1 && SkippedFiles.hasMarker(upload.get().fileName())) {
+        skipped.add(upload.get().fileName());
       } else {
-        Path file = ImportDirectories.require(importFolders, reference, context.caller());
-        files.add(LoadFile.of(file, several ? reference : file.getFileName().toString(), several));
+        expanded.add(reference);
       }
+      FileSelection.requireFileCount(expanded.size());
     }
-    return files;
+    if (expanded.isEmpty()) {
+      throw skipped.nothingLeft();
+    }
+    boolean labeled = references.size() > 1 || !expanded.equals(Set.of(references.getFirst()));
+    List<LoadFile> files = new ArrayList<>();
+    for (String reference : expanded) {
+      files.add(open(reference, labeled, context));
+    }
+    return new LoadInput(files, skipped.notes());
+  }
+
+  private List<String> expand(String reference, QueryContext context, SkippedFiles skipped)
+      throws InterruptedException {
+    return reference.startsWith(BucketObjects.REFERENCE_PREFIX)
+        ? bucket.expand(reference, context, skipped)
+        : ImportDirectories.expand(importFolders, reference, context.caller(), skipped);
+  }
+
+  /** Opens one file, checking the caller's access to it. */
+  private LoadFile open(String reference, boolean labeled, QueryContext context)
+      throws InterruptedException {
+    Optional<Upload> upload = uploads.find(reference, context.caller());
+    if (upload.isPresent()) {
+      return LoadFile.of(upload.get().file(), upload.get().fileName(), labeled);
+    }
+    if (reference.startsWith(BucketObjects.REFERENCE_PREFIX)) {
+      return LoadFile.of(bucket.open(reference, context, fetched), reference, labeled);
+    }
+    Path file = ImportDirectories.require(importFolders, reference, context.caller());
+    boolean needsPath = labeled || reference.contains("=");
+    return LoadFile.of(file, needsPath ? reference : file.getFileName().toString(), labeled);
   }
 
   @Override

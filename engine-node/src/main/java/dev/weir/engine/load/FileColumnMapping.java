@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
@@ -23,14 +24,19 @@ final class FileColumnMapping {
    *
    * @param columns the file's columns, in order
    * @param named whether the file has column names; otherwise columns are matched by position
+   * @param partitions the table columns whose values the file's directories can supply
    * @throws WeirException COLUMN_NOT_FOUND, or BAD_INPUT_FILE if the column counts differ
    */
   static Map<String, Types.NestedField> match(
-      List<String> columns, boolean named, LoadOptions options, TableLayout layout) {
+      List<String> columns,
+      boolean named,
+      LoadOptions options,
+      TableLayout layout,
+      Set<String> partitions) {
     Map<String, Types.NestedField> matched =
         options.columns().isEmpty() && named
             ? byName(columns, layout)
-            : byPosition(columns, options, layout);
+            : byPosition(columns, options, layout, partitions);
     String generated = options.generateKey();
     for (String key : layout.keyColumns()) {
       boolean isGenerated = generated != null && key.equalsIgnoreCase(generated);
@@ -38,7 +44,7 @@ final class FileColumnMapping {
       if (isGenerated && given) {
         throw generatedKeyExists(key, options);
       }
-      if (!isGenerated && !given) {
+      if (!isGenerated && !given && !partitions.contains(key)) {
         throw new WeirException(
             ErrorCode.PRIMARY_KEY_NULL,
             "the file has no column " + key + ", which is part of the primary key",
@@ -74,7 +80,7 @@ final class FileColumnMapping {
   }
 
   private static Map<String, Types.NestedField> byPosition(
-      List<String> columns, LoadOptions options, TableLayout layout) {
+      List<String> columns, LoadOptions options, TableLayout layout, Set<String> partitions) {
     List<Types.NestedField> targets = new ArrayList<>();
     if (options.columns().isEmpty()) {
       layout.schema().columns().stream()
@@ -86,6 +92,9 @@ final class FileColumnMapping {
           .forEach(targets::add);
     } else {
       options.columns().forEach(name -> targets.add(layout.column(name)));
+    }
+    if (targets.size() > columns.size()) {
+      targets.removeIf(field -> partitions.contains(field.name()));
     }
     if (targets.size() != columns.size()) {
       throw new WeirException(

@@ -2,6 +2,7 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.load.reader.RowFile;
@@ -12,13 +13,13 @@ import dev.weir.engine.write.WriteSource;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +53,16 @@ final class FileSet {
   private final LoadOptions options;
   private final List<Member> members;
   private final List<String> schemaNotes = new ArrayList<>();
+  private final FileSetNotes sharedNotes;
   private final List<UnionSource.Part> parts = new ArrayList<>();
   private boolean inferred;
 
-  private FileSet(InputFileReaderFactory readers, LoadOptions options, List<Member> members) {
+  private FileSet(
+      InputFileReaderFactory readers,
+      LoadOptions options,
+      List<Member> members,
+      FileSetNotes sharedNotes) {
+    this.sharedNotes = sharedNotes;
     this.readers = readers;
     this.options = options;
     this.members = members;
@@ -67,21 +74,28 @@ final class FileSet {
    *     file
    */
   static FileSet open(
-      List<LoadFile> files,
+      LoadInput input,
       InputFileReaderFactory readers,
       LoadOptions options,
       Set<String> known,
       RejectReport rejects)
       throws InterruptedException {
+    List<LoadFile> files = input.files();
     List<InputFileReader> opened = new ArrayList<>();
+    FileSetNotes notes = new FileSetNotes();
+    LoadOptions.Format first = null;
     for (LoadFile file : files) {
+      LoadOptions.Format format =
+          file.attempt(() -> FileFormatDetector.of(file.path(), file.name(), options));
+      first = first == null ? format : first;
+      if (format != first) {
+        notes.add(
+            file,
+            "the format is %s, but that of %s is %s"
+                .formatted(format, files.getFirst().name(), first));
+      }
       opened.add(
-          file.attempt(
-              () -> {
-                LoadOptions.Format format =
-                    FileFormatDetector.of(file.path(), file.name(), options);
-                return readers.open(file.path(), format, options, known, rejects.of(file));
-              }));
+          file.attempt(() -> readers.open(file.path(), format, options, known, rejects.of(file))));
     }
     List<RowFile> texts =
         opened.stream().map(InputFileReader::rowFile).filter(Objects::nonNull).toList();
@@ -91,7 +105,9 @@ final class FileSet {
       members.add(new Member(files.get(i), reader, files.get(i).attempt(reader::columns)));
     }
     texts.forEach(text -> text.useSiblings(texts));
-    return new FileSet(readers, options, members);
+    FileSet set = new FileSet(readers, options, members, notes);
+    set.schemaNotes.addAll(input.notes());
+    return set;
   }
 
   boolean hasRows() {
@@ -100,10 +116,30 @@ final class FileSet {
 
   /**
    * Infers the columns of a new table: the union of all files' columns by name, with types that fit
-   * every file.
+   * every file, followed by the columns of partition directories.
    */
   List<Map.Entry<String, String>> inferColumns() throws SQLException, InterruptedException {
     inferred = true;
+    List<Map.Entry<String, String>> columns = new ArrayList<>(inferFileColumns());
+    Map<String, List<PartitionValues.Value>> partitions =
+        members.stream()
+            .flatMap(member -> options.partitionValues(member.file()).stream())
+            .collect(
+                Collectors.groupingBy(
+                    PartitionValues.Value::key, LinkedHashMap::new, Collectors.toList()));
+    columns.forEach(column -> partitions.remove(column.getKey().toLowerCase(Locale.ROOT)));
+    for (List<PartitionValues.Value> values : partitions.values()) {
+      String name = values.getFirst().column();
+      columns.add(Map.entry(name, PartitionValues.inferType(values)));
+      schemaNotes.add(
+          "The column %s was added for the directories %s=…. To omit it, specify %s."
+              .formatted(name, name, FileOption.HIVE_PARTITIONING.with("false", options.tool())));
+    }
+    return columns;
+  }
+
+  private List<Map.Entry<String, String>> inferFileColumns()
+      throws SQLException, InterruptedException {
     if (members.size() == 1) {
       return members.getFirst().columns();
     }
@@ -116,7 +152,6 @@ final class FileSet {
       Occurrence first = occurrences.getFirst();
       String name = first.member().columns().get(first.index()).getKey();
       columns.add(Map.entry(name, commonType(name, occurrences)));
-      warnIfMissing(name, occurrences);
     }
     return columns;
   }
@@ -138,21 +173,6 @@ final class FileSet {
       byName
           .computeIfAbsent(names.get(i), name -> new ArrayList<>())
           .add(new Occurrence(member, i));
-    }
-  }
-
-  private void warnIfMissing(String name, List<Occurrence> occurrences) {
-    Set<LoadFile> having = new HashSet<>();
-    occurrences.forEach(occurrence -> having.add(occurrence.member().file()));
-    List<LoadFile> lacking =
-        members.stream().map(Member::file).filter(file -> !having.contains(file)).toList();
-    if (!lacking.isEmpty()) {
-      schemaNotes.add(
-          "%sthere is no column %s, so it is NULL in the rows of this file%s."
-              .formatted(
-                  lacking.getFirst().label(),
-                  name,
-                  lacking.size() == 1 ? "" : " and of " + (lacking.size() - 1) + " more"));
     }
   }
 
@@ -223,30 +243,63 @@ final class FileSet {
   WriteSource source(TableLayout layout, long firstKey, Path staging) throws InterruptedException {
     String generated =
         options.generateKey() == null ? null : layout.column(options.generateKey()).name();
-    parts.clear();
+    List<TableMapping> mappings = map(layout);
     long nextKey = firstKey;
     for (Member member : members) {
       long key = nextKey;
       LoadFile file = member.file();
+      TableMapping mapping = mappings.get(parts.size());
       parts.add(
           new UnionSource.Part(
-              file, file.attempt(() -> source(member, layout, generated, key, staging))));
+              file, file.attempt(() -> source(member, mapping, layout, generated, key, staging))));
       if (generated != null && parts.size() < members.size()) {
         nextKey += file.attempt(member.reader()::countRows);
       }
     }
-    return parts.size() == 1
+    return parts.size() == 1 && parts.getFirst().file().label().isEmpty()
         ? parts.getFirst().source()
         : new UnionSource(List.copyOf(parts), options.replaceRows());
   }
 
+  /** Maps each file to the table, and warns about columns that only some of the files fill. */
+  private List<TableMapping> map(TableLayout layout) throws InterruptedException {
+    List<TableMapping> mappings = new ArrayList<>();
+    for (Member member : members) {
+      LoadFile file = member.file();
+      List<String> names = member.columns().stream().map(Map.Entry::getKey).toList();
+      boolean named = member.reader().isNamed();
+      mappings.add(
+          file.attempt(() -> TableMapping.of(file, names, named, options, layout, sharedNotes)));
+    }
+    Set<String> filled = new TreeSet<>();
+    mappings.forEach(mapping -> filled.addAll(mapping.columns()));
+    for (int i = 0; i < members.size(); i++) {
+      Set<String> own = mappings.get(i).columns();
+      for (String column : filled) {
+        if (!own.contains(column) && members.get(i).reader().hasRows()) {
+          sharedNotes.add(
+              members.get(i).file(),
+              "there is no column %s, so it is %s in the rows of this file"
+                  .formatted(column, inferred ? "NULL" : "NULL or its default"));
+        }
+      }
+    }
+    return mappings;
+  }
+
   private FileSource source(
-      Member member, TableLayout layout, @Nullable String generated, long firstKey, Path staging)
+      Member member,
+      TableMapping mapping,
+      TableLayout layout,
+      @Nullable String generated,
+      long firstKey,
+      Path staging)
       throws SQLException, InterruptedException {
     InputFileReader reader = member.reader();
-    List<String> names = member.columns().stream().map(Map.Entry::getKey).toList();
-    Map<String, Types.NestedField> matched =
-        FileColumnMapping.match(names, reader.isNamed(), options, layout);
+    Map<String, Types.NestedField> matched = mapping.fromFile();
+    Map<String, MappedSource.Column> columns = new LinkedHashMap<>(mapping.fromDirectories());
+    columns.putAll(
+        FileColumnMapping.expressions(matched, member.columns(), reader, generated, firstKey));
     if (inferred) {
       reader.markTypesInferred();
     }
@@ -254,7 +307,7 @@ final class FileSet {
         readers.connection(),
         reader,
         name -> matched.containsKey(name) ? SqlTypeNames.of(matched.get(name).type()) : null,
-        FileColumnMapping.expressions(matched, member.columns(), reader, generated, firstKey),
+        columns,
         generated != null && layout.keyColumns().equals(List.of(generated)),
         member.file().path(),
         staging);
@@ -292,6 +345,7 @@ final class FileSet {
    */
   List<String> notes() {
     List<String> notes = new ArrayList<>(schemaNotes);
+    notes.addAll(sharedNotes.toList());
     for (Member member : members) {
       member.reader().notes().forEach(note -> notes.add(member.file().label() + note.message()));
     }

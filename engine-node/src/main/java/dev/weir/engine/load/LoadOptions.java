@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     load
  * @param sha256 the comma-separated hexadecimal checksums of the files; null to skip verification
  * @param existing what to do if the table already exists
+ * @param hivePartitioning whether directory names such as {@code year=2024} supply column values
  * @param text the options that describe how the file is formatted
  * @param tool the client whose option syntax is used in messages
  */
@@ -40,6 +41,7 @@ public record LoadOptions(
     @Nullable String loadId,
     @Nullable String sha256,
     IfExists existing,
+    boolean hivePartitioning,
     Map<FileOption, String> text,
     FileOption.Tool tool) {
 
@@ -85,6 +87,7 @@ public record LoadOptions(
     String loadId = null;
     String sha256 = null;
     IfExists existing = IfExists.APPEND;
+    boolean hivePartitioning = true;
     Map<FileOption, String> text = new EnumMap<>(FileOption.class);
     for (Map.Entry<String, String> given : options.entrySet()) {
       String value = given.getValue();
@@ -105,6 +108,8 @@ public record LoadOptions(
         case LOAD_ID -> loadId = value;
         case SHA256 -> sha256 = value;
         case IF_EXISTS -> existing = existing(value, tool);
+        case HIVE_PARTITIONING ->
+            hivePartitioning = !choice(option.name(tool), value, "true", "false");
         default -> text.put(option, value);
       }
     }
@@ -118,8 +123,14 @@ public record LoadOptions(
         loadId,
         sha256,
         existing,
+        hivePartitioning,
         Map.copyOf(text),
         tool);
+  }
+
+  /** Returns the column values that the directories of a file supply. */
+  List<PartitionValues.Value> partitionValues(LoadFile file) {
+    return hivePartitioning ? PartitionValues.of(file) : List.of();
   }
 
   private static FileOption option(String name, FileOption.Tool tool) {

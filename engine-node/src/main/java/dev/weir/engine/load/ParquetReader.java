@@ -59,7 +59,9 @@ public record ParquetReader(CancellableSqlRunner run, DuckDBConnection connectio
   }
 
   private String relation() {
-    return "read_parquet(" + SqlText.string(file.toString()) + ")";
+    // DuckDB would expand wildcards in the path, and add columns for its directory names.
+    String literal = file.toString().replaceAll("[*?\\[]", "[$0]");
+    return "read_parquet(" + SqlText.string(literal) + ", hive_partitioning = false)";
   }
 
   @Override

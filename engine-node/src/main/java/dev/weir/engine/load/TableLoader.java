@@ -87,14 +87,14 @@ public final class TableLoader {
   public WriteResult load(
       QueryContext context,
       TableIdentifier name,
-      List<LoadFile> files,
+      LoadInput input,
       LoadOptions options,
       Progress progress)
       throws InterruptedException {
-    requireFiles(files, options);
+    requireFiles(input.files(), options);
     for (int attempt = 1; ; attempt++) {
       try {
-        return loadOnce(context, name, files, options, progress);
+        return loadOnce(context, name, input, options, progress);
       } catch (WeirException failure) {
         // A concurrent write used the keys that this load generated, so generate them again.
         boolean raced =
@@ -132,7 +132,7 @@ public final class TableLoader {
   private WriteResult loadOnce(
       QueryContext context,
       TableIdentifier name,
-      List<LoadFile> files,
+      LoadInput files,
       LoadOptions options,
       Progress progress)
       throws InterruptedException {
@@ -151,7 +151,7 @@ public final class TableLoader {
               + "' (an earlier load used the same load ID).");
       return WriteResult.EMPTY;
     }
-    Progress byteProgress = byteProgress(files, progress);
+    Progress byteProgress = byteProgress(files.files(), progress);
     CancellableSqlRunner run = new CancellableSqlRunner(context, byteProgress);
     try (StagedWork work = writer.begin(context);
         WriteEnginePool.Lease lease = writer.engine().lease()) {

@@ -315,7 +315,7 @@ class LoadIT {
     WeirExceptionAssert.by(() -> db.runAs(CLERK, from + "numbers.csv'"))
         .has(ErrorCode.PERMISSION_DENIED)
         .hints("./weir load");
-    for (String key : List.of("letters.csv", "", "../x.csv", "a//b.csv")) {
+    for (String key : List.of("letters.csv", "../x.csv", "a//b.csv")) {
       WeirExceptionAssert.by(() -> db.run(from + key + "'"))
           .has(ErrorCode.BAD_INPUT_FILE)
           .hasText("no object");

@@ -111,6 +111,12 @@ public interface ServerConfig {
 
   Compute compute();
 
+  /**
+   * The absolute paths of the directories from which administrators can COPY files in standalone
+   * mode.
+   */
+  Optional<List<Path>> importDirectories();
+
   Storage storage();
 
   Sql sql();

@@ -76,6 +76,7 @@ public final class GatewayComponent implements AutoCloseable {
     EngineConfig config = settings.engine();
     FileIO io = new ObjectStoreFileIO(adapters.store());
     Path scratch = settings.data().resolve("scratch");
+    List<Path> imports = settings.config().importDirectories().orElse(List.of());
     try {
       adapters.history().importFiles(settings.data().resolve("history"), config.cluster());
       this.uploadFolder =
@@ -93,7 +94,7 @@ public final class GatewayComponent implements AutoCloseable {
                           adapters.store(),
                           io,
                           adapters.meta(),
-                          sessions -> commands(config, scratch, adapters, sessions),
+                          sessions -> commands(config, scratch, imports, adapters, sessions),
                           adapters.history()::record,
                           metrics)));
       this.flight =
@@ -116,11 +117,16 @@ public final class GatewayComponent implements AutoCloseable {
   }
 
   private CommandRunner commands(
-      EngineConfig config, Path scratch, Adapters adapters, SessionOpener sessions) {
+      EngineConfig config,
+      Path scratch,
+      List<Path> imports,
+      Adapters adapters,
+      SessionOpener sessions) {
     MetaServiceCalls calls = new MetaServiceCalls(adapters.meta());
     WriteConfig defaults =
         WriteConfig.defaults(
-            scratch, config.sqlEngine().threads(), config.sqlEngine().memoryBytesMax());
+                scratch, config.sqlEngine().threads(), config.sqlEngine().memoryBytesMax())
+            .withImportFolders(imports);
     DataStatementExecutor data;
     try {
       data =

@@ -2,6 +2,7 @@ package dev.weir.engine.load.upload;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.FileSelection;
 import dev.weir.contracts.query.Caller;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,9 +34,6 @@ public final class UploadDirectory {
 
   /** The default amount of disk space that uploads leave free. */
   public static final long DISK_RESERVE_BYTES = 512L << 20;
-
-  /** Maximum number of files in one load. */
-  private static final int FILES_MAX = 1_000;
 
   private static final int BUFFER_BYTES = 1 << 20;
   private static final long SPACE_CHECK_BYTES = 64L << 20;
@@ -95,7 +93,7 @@ public final class UploadDirectory {
       TarArchiveInputStream tar = new TarArchiveInputStream(body, "UTF-8");
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         if (!entry.isDirectory()) {
-          requireFileCount(received.size() + 1);
+          FileSelection.requireFileCount(received.size() + 1);
           received.add(receive(owner, entry.getName(), entry.getSize(), tar));
         }
       }
@@ -117,18 +115,6 @@ public final class UploadDirectory {
               "The request body is not a complete tar archive with at least one file.",
               "Nothing was loaded. Send an uncompressed archive: tar -cf - a.csv b.csv.",
               failure);
-    }
-  }
-
-  /**
-   * @throws WeirException BAD_REQUEST if the count exceeds the limit for one load
-   */
-  public static void requireFileCount(int count) {
-    if (count > FILES_MAX) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "A load can have at most " + FILES_MAX + " files.",
-          "Nothing was loaded. Split the files into several loads.");
     }
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.RestClient;
 import dev.weir.client.npm.FetchedFile;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.LocalFiles;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
@@ -89,6 +90,10 @@ public final class InitialTableLoader {
       case LoadLocation.BucketObject object -> upload.copy(table, load, object, progress);
       case LoadLocation.External external -> {
         try (FetchedFile file = sources.fetch(external, load.source(), resourceFile)) {
+          if (external instanceof LoadLocation.LocalFile
+              && LocalFiles.patternOf(file.path().toString()).isPresent()) {
+            yield upload.loadAll(table, load, file.path(), progress);
+          }
           file.check(load);
           yield upload.load(table, load, file.path(), progress);
         }

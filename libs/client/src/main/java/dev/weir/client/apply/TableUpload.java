@@ -6,9 +6,12 @@ import dev.weir.client.ApiErrors;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.files.LocalFiles;
+import dev.weir.contracts.files.SkippedFiles;
 import dev.weir.crds.table.LoadLocation;
 import dev.weir.crds.table.TableLoad;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +48,22 @@ final class TableUpload {
         progress);
   }
 
-  /** Like {@link #load}, for an object in the warehouse's object store. */
+  /** Like {@link #load}, for the files that a local directory or glob selects. */
+  List<String> loadAll(String table, TableLoad load, Path pattern, Consumer<JsonNode> progress) {
+    SkippedFiles skipped = new SkippedFiles();
+    List<Path> files = LocalFiles.expand(List.of(pattern.toString()), skipped);
+    String path =
+        "/api/v1/uploads/%s?%s&archive=tar%s"
+            .formatted(
+                RestClient.encode(table),
+                query(load, pattern),
+                load.sha256() == null ? "" : "&sha256=" + RestClient.encode(load.sha256()));
+    List<String> warnings = new ArrayList<>(skipped.notes());
+    warnings.addAll(awaitCompletion(api.postTar(path, files), load, progress));
+    return warnings;
+  }
+
+  /** Like {@link #load}, for an object, a prefix or a glob in the warehouse's object store. */
   List<String> copy(
       String table, TableLoad load, LoadLocation.BucketObject object, Consumer<JsonNode> progress) {
     ObjectNode body = RestClient.object();

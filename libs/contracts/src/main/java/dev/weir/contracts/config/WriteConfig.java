@@ -46,6 +46,20 @@ public record WriteConfig(
         100_000);
   }
 
+  /** Returns a copy that lets administrators COPY from files in the given directories. */
+  public WriteConfig withImportFolders(List<Path> folders) {
+    return new WriteConfig(
+        stagingFolder,
+        spillFolder,
+        List.copyOf(folders),
+        threads,
+        memoryBytesMax,
+        spillBytesMax,
+        commitAttemptsMax,
+        orphanAgeMillis,
+        rejectsMax);
+  }
+
   /**
    * Returns a copy with another minimum age before the files of an unfinished write are deleted.
    * Use 0 if there is only one process, because no other process could still commit them.

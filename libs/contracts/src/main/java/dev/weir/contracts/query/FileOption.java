@@ -73,7 +73,10 @@ public enum FileOption {
   TIME_ZONE(
       "ZONE",
       "The time zone of timestamps without a UTC offset, such as Europe/Oslo. Does not "
-          + "apply to Parquet.");
+          + "apply to Parquet."),
+  HIVE_PARTITIONING(
+      "true|false",
+      "Whether directory names such as year=2024 supply column values. True by default.");
 
   private final String values;
   private final String description;
