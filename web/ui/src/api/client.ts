@@ -88,6 +88,8 @@ type Arguments<K extends keyof Operations> = Defined<Pick<Operations[K], 'path' 
    * differs, the write fails with COMMIT_CONFLICT.
    */
   version?: number | undefined;
+  /** Whether the request continues after the page is unloaded. */
+  keepalive?: boolean;
 };
 
 interface AnyArguments {
@@ -96,6 +98,7 @@ interface AnyArguments {
   body?: unknown;
   signal?: AbortSignal;
   version?: number;
+  keepalive?: boolean;
 }
 
 /** Calls a REST operation and returns the JSON response, or throws a `WeirError`. */
@@ -118,11 +121,12 @@ export async function callForFile<K extends keyof Operations>(
 }
 
 async function send(operation: string, args: object, accept: string): Promise<Response> {
-  const { path, query, body, signal, version } = args as AnyArguments;
+  const { path, query, body, signal, version, keepalive } = args as AnyArguments;
   const [method = 'GET', template = ''] = operation.split(' ');
   const init: RequestInit = { method, headers: { Accept: accept } };
   if (guestToken) init.headers = { ...init.headers, Authorization: `Bearer ${guestToken}` };
   if (signal) init.signal = signal;
+  if (keepalive) init.keepalive = true;
   if (version !== undefined) init.headers = { ...init.headers, 'If-Match': String(version) };
   if (body !== undefined) {
     init.body = JSON.stringify(body);

@@ -146,13 +146,21 @@ export const loadSample = (namespace: string, table: string, limit: number) =>
 
 export const submitQuery = (body: SubmitRequest) =>
   call('POST /queries', { body: { origin: 'CONSOLE', ...body } });
+/** Submits a statement with a request that outlives the page, and ignores the response. */
+export const submitOnUnload = (body: SubmitRequest) =>
+  void call('POST /queries', { body: { origin: 'CONSOLE', ...body }, keepalive: true }).catch(
+    () => undefined,
+  );
 export const listQueries = (limit: number) => call('GET /queries', { query: { limit } });
 export const loadQuery = (id: string) => call('GET /queries/{id}', { path: { id } });
 export const cancelQuery = (id: string) => call('DELETE /queries/{id}', { path: { id } });
 export const loadRows = (id: string, offset: number, limit: number, signal?: AbortSignal) =>
   call('GET /queries/{id}/rows', { path: { id }, query: { offset, limit }, signal });
-export const describeStatement = (sql: string, signal?: AbortSignal) =>
-  call('POST /queries/describe', { body: { sql }, signal });
+export const describeStatement = (
+  sql: string,
+  signal?: AbortSignal,
+  session?: Pick<SubmitRequest, 'session' | 'transaction'>,
+) => call('POST /queries/describe', { body: { sql, ...session }, signal });
 
 export const listSavedQueries = () => call('GET /saved-queries', {});
 export const loadSavedQuery = (id: string) => call('GET /saved-queries/{id}', { path: { id } });

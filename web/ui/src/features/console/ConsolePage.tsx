@@ -12,6 +12,8 @@ import { useSession } from '../session/session.ts';
 import { HistoryList } from './HistoryList.tsx';
 import { SavedQueries } from './SavedQueries.tsx';
 import { SchemaTree } from './SchemaTree.tsx';
+import { ConfirmRollback, TransactionMark } from './TransactionBar.tsx';
+import { isTransactionOpen, sessionOf } from './tabSession.ts';
 import { addTab, editTab, linkTab, type TabsState } from './tabs.ts';
 import { useTabs } from './useTabs.ts';
 import { Workbench } from './Workbench.tsx';
@@ -42,6 +44,7 @@ const openSaved = (state: TabsState, query: SavedQuery): TabsState => {
 function Console({ user, tab: id, saved }: ConsolePageProps & { user: string }) {
   const { state, tab, ready, change, go, close } = useTabs(user, saved ? undefined : (id ?? ''));
   const [dialog, setDialog] = useState<'history' | 'saved' | null>(null);
+  const [closing, setClosing] = useState<string | null>(null);
   const linkedQuery = useQuery({
     queryKey: ['saved-query', saved],
     queryFn: () => loadSavedQuery(saved ?? ''),
@@ -94,7 +97,7 @@ function Console({ user, tab: id, saved }: ConsolePageProps & { user: string }) 
             state={state}
             current={id}
             onOpen={(last) => go((old) => ({ ...old, last }))}
-            onClose={close}
+            onClose={(closed) => (isTransactionOpen(sessionOf(closed)) ? setClosing(closed) : close(closed))}
             onNew={() => go((old) => addTab(old, ''))}
           />
           {linkedQuery.error && <ErrorNote error={linkedQuery.error} />}
@@ -110,6 +113,15 @@ function Console({ user, tab: id, saved }: ConsolePageProps & { user: string }) 
           )}
         </div>
       </div>
+      {closing !== null && (
+        <ConfirmRollback
+          onCancel={() => setClosing(null)}
+          onConfirm={() => {
+            close(closing);
+            setClosing(null);
+          }}
+        />
+      )}
       {dialog === 'saved' && (
         <SavedQueries
           onChoose={(query) => {
@@ -164,6 +176,7 @@ function TabBar({ state, current, onOpen, onClose, onNew }: TabBarProps) {
             onClick={() => onOpen(tab.id)}
           >
             <span className="ell">{tab.name}</span>
+            <TransactionMark tab={tab.id} />
           </button>
           <button
             type="button"

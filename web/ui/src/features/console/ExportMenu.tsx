@@ -17,10 +17,12 @@ const FORMATS: { label: string; format: ExportFormat }[] = [
 ];
 
 async function save(result: RunResult, format: ExportFormat) {
-  if (format === 'CSV' && result.rowCount <= BROWSER_EXPORT_ROWS_MAX) {
+  if (format === 'CSV' && (result.rowCount <= BROWSER_EXPORT_ROWS_MAX || result.sessionOnly)) {
     download(`${result.status.id}.csv`, delimited(result.columns, await loadAllRows(result), ','));
     return;
   }
+  // A worker runs the statement again, outside the session.
+  if (result.sessionOnly) throw new Error('only CSV is available in a transaction or with temporary tables');
   const cluster = selectedCluster();
   const job = await exportQuery({ sql: result.statement, format, ...(cluster && { cluster }) });
   Object.assign(document.createElement('a'), { href: exportFileUrl(job.id), download: '' }).click();

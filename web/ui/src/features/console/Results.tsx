@@ -26,6 +26,11 @@ const AddToDashboard = lazy(() =>
 );
 
 const RECENT = 3;
+const TRANSACTION_OUTCOMES: Record<string, string> = {
+  BEGIN: 'The transaction has begun.',
+  COMMIT: 'Committed.',
+  ROLLBACK: 'Rolled back.',
+};
 type TabName = 'rows' | 'chart' | 'profile';
 
 interface ResultsProps {
@@ -137,6 +142,8 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
 
 /** Renders a confirmation for a write, plain text for EXPLAIN, and a grid for all other results. */
 function Rows({ result }: { result: RunResult }) {
+  const outcome = TRANSACTION_OUTCOMES[result.status.statementKind ?? ''];
+  if (outcome) return <p className="note">{outcome}</p>;
   if (result.columns.length === 0)
     return <p className="note">Done. {result.status.statementKind} changed the table.</p>;
   const plan = result.status.statementKind?.toUpperCase().startsWith('EXPLAIN') && result.columns.length <= 2;

@@ -11,6 +11,8 @@ import { Results } from './Results.tsx';
 import { cancelRun, isRunning, startRun, useRun } from './runs.ts';
 import { SaveQuery } from './SaveQuery.tsx';
 import { statementsOf } from './statements.ts';
+import { TransactionBar } from './TransactionBar.tsx';
+import { hasPrivateData, useTabSession } from './tabSession.ts';
 import type { QueryTab } from './tabs.ts';
 import { type Description, useDescription } from './useDescription.ts';
 
@@ -46,13 +48,14 @@ interface WorkbenchProps {
 export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchProps) {
   const run = useRun(tab.id);
   const running = isRunning(run);
+  const session = useTabSession(tab.id);
   const wide = useWide();
   const [rowsMax, setRowsMax] = useState(100_000);
   const [selection, setSelection] = useState('');
   const chosen = selection.trim() === '' ? tab.sql : selection;
   const statements = statementsOf(chosen);
   // The server validates only single statements. The errors of a script are reported when it runs.
-  const description = useDescription(statementsOf(tab.sql).length > 1 ? '' : tab.sql);
+  const description = useDescription(statementsOf(tab.sql).length > 1 ? '' : tab.sql, session);
   const start = (sql: string, job = false) => {
     if (sql.trim() !== '') void startRun(tab.id, sql, rowsMax, job);
   };
@@ -101,8 +104,12 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
         <button
           type="button"
           className="btn"
-          disabled={running || statements.length !== 1}
-          title="The query keeps running if you leave the page. Find it under Activity > Jobs."
+          disabled={running || statements.length !== 1 || hasPrivateData(session)}
+          title={
+            hasPrivateData(session)
+              ? 'A background job cannot see the transaction or the temporary tables of this tab.'
+              : 'The query keeps running if you leave the page. Find it under Activity > Jobs.'
+          }
           onClick={() => start(chosen, true)}
         >
           Run in the background
@@ -126,6 +133,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
         {statements.length > 1 && <span className="validity mut">{statements.length} statements</span>}
         <Validity description={description} />
       </div>
+      <TransactionBar session={session} disabled={running} onRun={start} />
       <div className="editor-box">
         <Suspense fallback={<Loading label="Loading the editor" />}>
           <Editor
@@ -152,9 +160,9 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
   );
 }
 
-const CHANGES_TABLES = /^(CREATE|DROP|ALTER)/i;
+const CHANGES_TABLES = /^(CREATE|DROP|UNDROP|ALTER|COMMIT)/i;
 
-/** Reloads the schema tree after a CREATE, DROP or ALTER statement. */
+/** Reloads the schema tree after a statement that may have changed it. */
 function useFreshCatalog(kind: string | null | undefined, queryId: string | undefined) {
   const client = useQueryClient();
   // biome-ignore lint/correctness/useExhaustiveDependencies: `queryId` triggers the effect for every run.

@@ -11,6 +11,7 @@ import {
 import type { QueryStatus, ResultColumn } from '../../api/types.ts';
 import { selectCluster, selectedCluster } from './cluster.ts';
 import { statementsOf } from './statements.ts';
+import { hasPrivateData, sessionFields, sessionOf, trackStatement } from './tabSession.ts';
 
 /** Results up to this size are held in memory and sortable; larger results are paged from the server. */
 export const HELD_ROWS_MAX = 10_000;
@@ -39,6 +40,8 @@ export interface RunResult {
   rowCount: number;
   /** All rows of a small result, or the first rows of a large one. */
   rows: unknown[][];
+  /** Whether the statement ran in a transaction or with temporary tables, so a job cannot repeat it. */
+  sessionOnly?: boolean;
 }
 
 // Module state, so that a query is still tracked after its tab or page unmounts.
@@ -91,7 +94,12 @@ export async function startRun(tab: string, sql: string, rowsMax: number, job = 
   for (const [i, statement] of statements.entries()) {
     const part = statements.length > 1 ? { at: i + 1, of: statements.length } : undefined;
     const submit = () =>
-      submitQuery({ sql: statement, rowsMax, ...(cluster && { cluster }), ...(job && { async: true }) });
+      submitQuery({
+        sql: statement,
+        rowsMax,
+        ...(cluster && { cluster }),
+        ...(job ? { async: true } : sessionFields(sessionOf(tab))),
+      });
     const warnings = (i > 0 && runs.get(tab)?.warnings) || [];
     await runOne(tab, { sql, startedAt: Date.now(), warnings, ...(part && { part }) }, statement, submit);
     if (latest.get(tab) !== runId || runs.get(tab)?.error !== undefined) return;
@@ -134,10 +142,12 @@ async function runOne(tab: string, initial: Run, statement: string, start: () =>
             reject,
           ),
         );
+    await trackStatement(tab, statement, status);
     if (status.state !== 'SUCCEEDED') fail(failureOf(status));
     else {
       const warnings = [...new Set([...(run.warnings ?? []), ...(status.warnings ?? [])])];
-      update({ result: await loadResult(status, run.sql, statement), warnings });
+      const result = await loadResult(status, run.sql, statement);
+      update({ result: { ...result, sessionOnly: hasPrivateData(sessionOf(tab)) }, warnings });
     }
   } catch (error) {
     fail(error);

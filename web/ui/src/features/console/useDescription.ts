@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { describeStatement } from '../../api/index.ts';
 import type { StatementDescription } from '../../api/types.ts';
+import { sessionFields, type TabSession } from './tabSession.ts';
 
 /** Debounce delay before the SQL is validated. */
 const DEBOUNCE_MILLIS = 350;
@@ -11,7 +12,7 @@ export type Description =
   | { state: 'invalid'; error: unknown };
 
 /** Validates and describes a statement on the server as the user types, without running it. */
-export function useDescription(sql: string): Description {
+export function useDescription(sql: string, session: TabSession): Description {
   const [result, setResult] = useState<Description>({ state: 'empty' });
   useEffect(() => {
     if (sql.trim() === '') {
@@ -21,7 +22,7 @@ export function useDescription(sql: string): Description {
     const abort = new AbortController();
     const timer = setTimeout(async () => {
       try {
-        const description = await describeStatement(sql, abort.signal);
+        const description = await describeStatement(sql, abort.signal, sessionFields(session));
         setResult({ state: 'valid', description });
       } catch (error) {
         if (!abort.signal.aborted) setResult({ state: 'invalid', error });
@@ -32,6 +33,6 @@ export function useDescription(sql: string): Description {
       clearTimeout(timer);
       abort.abort();
     };
-  }, [sql]);
+  }, [sql, session]);
   return result;
 }

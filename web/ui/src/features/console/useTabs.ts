@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useLocation, useSearchParams } from 'wouter';
 import { deleteConsoleTab, listConsoleTabs, putConsoleTab } from '../../api/index.ts';
+import { closeSession } from './tabSession.ts';
 import {
   addTab,
   closeTab,
@@ -35,8 +36,10 @@ export function useTabs(user: string, id: string | undefined) {
     // If the deletion fails, the tab reappears on the next visit.
     for (const { id: closedId } of before.tabs.filter(
       (old) => !now.current.tabs.some((t) => t.id === old.id),
-    ))
+    )) {
+      closeSession(closedId);
       deleteConsoleTab(closedId).catch(() => undefined);
+    }
   };
   const ready = useServerSync(state, change);
   const [search] = useSearchParams();

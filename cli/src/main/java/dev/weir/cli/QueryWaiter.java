@@ -21,8 +21,17 @@ final class QueryWaiter {
       status = client.get(path);
     }
     Terminal.endProgress();
-    Runtime.getRuntime().removeShutdownHook(canceller);
+    removeShutdownHook(canceller);
     return status;
+  }
+
+  /** Removes a hook, unless the process is already running it. */
+  static void removeShutdownHook(Thread hook) {
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException shuttingDown) {
+      // The process ends when its hooks have run.
+    }
   }
 
   private static boolean isFinal(String state) {

@@ -2,7 +2,6 @@ package dev.weir.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.client.ApiErrors;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
@@ -12,13 +11,16 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.script.SqlScript;
 import dev.weir.contracts.script.SqlScript.Statement;
 import dev.weir.contracts.script.StatementSource;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.Stack;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,9 @@ import picocli.CommandLine.Spec;
     name = "sql",
     description = {
       "Run statements and print their results.",
-      "Separate statements with semicolons. They run in order until one fails."
+      "Separate statements with semicolons. They run in order until one fails.",
+      "A transaction that is still open at the end is rolled back. Without statements, the"
+          + " command prompts for them."
     },
     preprocessor = SqlCommand.LeadingCommentPreprocessor.class,
     footer = {
@@ -55,6 +59,14 @@ import picocli.CommandLine.Spec;
     })
 final class SqlCommand implements Callable<Integer> {
   private static final String STANDARD_INPUT = "-";
+
+  /** The statements that only change the session. Their results are not printed. */
+  private static final Set<String> SILENT_KINDS =
+      Set.of(
+          QueryStatus.USE_CLUSTER_KIND,
+          QueryStatus.BEGIN_KIND,
+          QueryStatus.COMMIT_KIND,
+          QueryStatus.ROLLBACK_KIND);
 
   @Mixin ServerOptions target;
   @Spec CommandSpec spec;
@@ -113,7 +125,23 @@ final class SqlCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     RestClient client = target.client();
-    String script = readScript();
+    boolean typed = file == null && statement == null && Terminal.isInteractive();
+    try (SqlSession session = new SqlSession(client, settings())) {
+      if (typed && !async && export == null) {
+        SqlShell shell =
+            new SqlShell(
+                session,
+                script -> run(client, session, script, SqlScript.split(script)),
+                spec.commandLine());
+        boolean succeeded =
+            shell.run(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+        return succeeded && !session.inTransaction() ? 0 : 1;
+      }
+      return runScript(client, session, readScript());
+    }
+  }
+
+  private int runScript(RestClient client, SqlSession session, String script) throws IOException {
     try {
       List<Statement> statements = SqlScript.split(script);
       if (statements.isEmpty()) {
@@ -130,9 +158,15 @@ final class SqlCommand implements Callable<Integer> {
         }
         new ResultExport(client, export).run(statements.getFirst().sql(), namespace, cluster);
       } else if (async) {
-        submitAll(client, script, statements);
+        submitAll(session, script, statements);
       } else {
-        run(client, script, statements);
+        run(client, session, script, statements);
+      }
+      if (session.inTransaction()) {
+        throw new WeirException(
+            ErrorCode.BAD_REQUEST,
+            "The script ends inside a transaction.",
+            "End the transaction with COMMIT or ROLLBACK in the same script.");
       }
       return 0;
     } catch (WeirException failure) {
@@ -142,57 +176,42 @@ final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  private void run(RestClient client, String script, List<Statement> statements)
+  private void run(RestClient client, SqlSession session, String script, List<Statement> statements)
       throws IOException {
     boolean printed = false;
     for (int i = 0; i < statements.size(); i++) {
-      Statement each = statements.get(i);
+      boolean inTransaction = session.inTransaction();
       try {
-        JsonNode status = execute(client, each.sql());
-        if (QueryStatus.USE_CLUSTER_KIND.equals(status.path("statementKind").asText())) {
-          continue;
+        JsonNode status = session.execute(statements.get(i).sql());
+        if (!SILENT_KINDS.contains(status.path("statementKind").asText())) {
+          System.out.print(printed ? format.separator() : "");
+          printed = true;
+          format.print(client, status.path("id").asText(), System.out);
         }
-        System.out.print(printed ? format.separator() : "");
-        printed = true;
-        format.print(client, status.path("id").asText(), System.out);
         Terminal.printWarnings(status);
       } catch (WeirException failure) {
-        throw inScript(failure, script, statements, i);
+        throw inScript(failure, script, statements, i, inTransaction);
       }
     }
   }
 
-  /**
-   * Runs a statement to completion and returns its status. A USE CLUSTER statement selects the
-   * compute cluster for the statements that follow.
-   */
-  private JsonNode execute(RestClient client, String sql) {
-    JsonNode status = QueryWaiter.await(client, submit(client, sql, false));
-    JsonNode error = status.path("error");
-    if (!error.isMissingNode() && !error.isNull()) {
-      throw ApiErrors.toException(error);
+  private void submitAll(SqlSession session, String script, List<Statement> statements) {
+    if (statements.stream().anyMatch(each -> SqlScript.needsSession(each.sql()))) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "Background jobs cannot use transactions or temporary tables.",
+          "No statement was submitted. Run the script without --async.");
     }
-    if (QueryStatus.USE_CLUSTER_KIND.equals(status.path("statementKind").asText())) {
-      cluster =
-          client
-              .get("/api/v1/queries/" + status.path("id").asText() + "/rows")
-              .at("/rows/0/0")
-              .asText();
-    }
-    return status;
-  }
-
-  private void submitAll(RestClient client, String script, List<Statement> statements) {
     for (int i = 0; i < statements.size(); i++) {
       try {
         String sql = statements.get(i).sql();
         if (statements.get(i).selectsCluster()) {
-          execute(client, sql);
+          session.execute(sql);
         } else {
-          System.out.println(submit(client, sql, true));
+          System.out.println(session.submitInBackground(sql));
         }
       } catch (WeirException failure) {
-        throw inScript(failure, script, statements, i);
+        throw inScript(failure, script, statements, i, false);
       }
     }
     System.err.println(
@@ -204,7 +223,11 @@ final class SqlCommand implements Callable<Integer> {
 
   /** Translates a statement's failure so that its position refers to the whole script. */
   private WeirException inScript(
-      WeirException failure, String script, List<Statement> statements, int failed) {
+      WeirException failure,
+      String script,
+      List<Statement> statements,
+      int failed,
+      boolean inTransaction) {
     Statement statement = statements.get(failed);
     StatementSource scriptText = new StatementSource(script);
     SourcePosition position = failure.position();
@@ -219,6 +242,10 @@ final class SqlCommand implements Callable<Integer> {
     SourcePosition start =
         scriptText.position(
             statement.offset(), statement.sql().lines().findFirst().orElse("").length());
+    String earlier =
+        inTransaction
+            ? "The statements before BEGIN completed"
+            : "The earlier statements completed";
     String stopped =
         "Statement %d of %d, at line %d%s, failed. %s"
             .formatted(
@@ -227,11 +254,10 @@ final class SqlCommand implements Callable<Integer> {
                 start.line(),
                 file == null || isStandardInput(file) ? "" : " of " + file,
                 failed + 1 == statements.size()
-                    ? "The earlier statements completed."
+                    ? earlier + "."
                     : failed == 0
                         ? "The later statements were not run."
-                        : "The earlier statements completed; the later statements were "
-                            + "not run.");
+                        : earlier + "; the later statements were not run.");
     return new WeirException(
         failure.code(),
         failure.getMessage(),
@@ -279,9 +305,10 @@ final class SqlCommand implements Callable<Integer> {
     return file.toString().equals(STANDARD_INPUT);
   }
 
-  private String submit(RestClient client, String sql, boolean background) {
+  /** Returns the fields that are sent with every statement. */
+  private ObjectNode settings() {
     ObjectNode body = JsonMappers.EXACT_DECIMALS.createObjectNode();
-    body.put("sql", sql);
+
     body.put("origin", "CLI");
     if (cluster != null) {
       body.put("cluster", cluster);
@@ -292,10 +319,7 @@ final class SqlCommand implements Callable<Integer> {
     if (timeoutSeconds > 0) {
       body.put("timeoutMillis", Math.multiplyExact(timeoutSeconds, 1_000));
     }
-    if (background) {
-      body.put("async", true);
-    }
-    return client.post("/api/v1/queries", body).path("id").asText();
+    return body;
   }
 
   /**

@@ -87,11 +87,7 @@ final class BulkIngest {
           "temporary tables are not supported",
           "Ingest into a regular table and drop it afterwards.");
     }
-    if (!command.getTransactionId().isEmpty()) {
-      throw notSupported(
-          "multi-statement transactions are not supported",
-          "Enable auto-commit: every ingest commits on its own.");
-    }
+
     if (command.hasCatalog() && !command.getCatalog().equals(FlightMetadataCalls.CATALOG)) {
       throw notSupported(
           "catalog " + command.getCatalog() + " does not exist",

@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.flight;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
@@ -13,10 +14,29 @@ import org.jspecify.annotations.Nullable;
  * @param namespace namespace for unqualified names; empty for the default
  * @param timeoutMillis statement timeout; 0 for the server's limit
  * @param cluster the ComputeCluster that runs the queries; empty for the default
+ * @param id the session ID, which scopes temporary tables; empty if the client has no session
+ * @param transaction the ID of the warehouse's transaction; empty outside a transaction
  */
-record ClientSession(String namespace, long timeoutMillis, String cluster) {
-  ClientSession withCluster(String name) {
-    return new ClientSession(namespace, timeoutMillis, name);
+record ClientSession(
+    String namespace, long timeoutMillis, String cluster, String id, String transaction) {
+  ClientSession withTransaction(String transactionId) {
+    return new ClientSession(namespace, timeoutMillis, cluster, id, transactionId);
+  }
+
+  /**
+   * Returns the settings for a statement that was prepared with these settings and runs now. The
+   * client may have selected another cluster or begun another transaction in the meantime.
+   */
+  ClientSession continuedIn(ClientSession current) {
+    return new ClientSession(
+        namespace, timeoutMillis, current.cluster, current.id, current.transaction);
+  }
+
+  /** Returns the caller in this session and transaction. */
+  Caller applyTo(Caller caller) {
+    return caller
+        .withSession(id.isEmpty() ? null : id)
+        .withTransaction(transaction.isEmpty() ? null : transaction);
   }
 
   /**

@@ -6,11 +6,13 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.UploadDirectory;
+import io.grpc.ServerBuilder;
 import java.io.IOException;
 import java.net.BindException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.arrow.flight.FlightServer;
 import org.apache.arrow.flight.Location;
 import org.apache.arrow.memory.BufferAllocator;
@@ -29,6 +31,7 @@ public final class FlightSqlServer implements AutoCloseable {
   private final ExecutorService calls;
   private final ExecutorService streams;
   private final IngestStager sent;
+  private final FlightSessions sessions;
   private final BufferAllocator allocator;
 
   private FlightSqlServer(
@@ -36,7 +39,9 @@ public final class FlightSqlServer implements AutoCloseable {
       ExecutorService calls,
       ExecutorService streams,
       IngestStager sent,
+      FlightSessions sessions,
       BufferAllocator allocator) {
+    this.sessions = sessions;
     this.server = server;
     this.calls = calls;
     this.streams = streams;
@@ -69,11 +74,13 @@ public final class FlightSqlServer implements AutoCloseable {
     // start.
     ExecutorService streams = threads("flight-stream-");
     IngestStager sent = new IngestStager(uploads, allocator);
+    FlightSessions sessions = new FlightSessions(new SessionStatements(gateway), calls);
+    Consumer<ServerBuilder<?>> trackConnections =
+        grpc -> ClientConnection.track(grpc, sessions::disconnected);
     StatementCalls statements =
-        new StatementCalls(config, gateway, catalog, sent, allocator, streams);
+        new StatementCalls(config, gateway, catalog, sent, sessions, allocator, streams);
     SqlProducer producer =
-        new SqlProducer(
-            statements, new FlightMetadataCalls(catalog), ServerInfo.of(version), allocator);
+        new SqlProducer(statements, new FlightMetadataCalls(catalog), sessions, version, allocator);
     FlightServer server =
         FlightServer.builder()
             .allocator(allocator)
@@ -83,8 +90,10 @@ public final class FlightSqlServer implements AutoCloseable {
             .middleware(SessionMiddleware.KEY, new SessionMiddleware.Factory())
             .maxInboundMessageSize(config.messageBytesMax())
             .executor(calls)
+            .transportHint("grpc.builderConsumer", trackConnections)
             .build();
-    FlightSqlServer flightServer = new FlightSqlServer(server, calls, streams, sent, allocator);
+    FlightSqlServer flightServer =
+        new FlightSqlServer(server, calls, streams, sent, sessions, allocator);
     try {
       server.start();
       return flightServer;
@@ -106,6 +115,7 @@ public final class FlightSqlServer implements AutoCloseable {
 
   /** Stops accepting calls but lets active streams finish. Clients reconnect to another server. */
   public void startDraining() {
+    sessions.startDraining();
     server.shutdown();
   }
 

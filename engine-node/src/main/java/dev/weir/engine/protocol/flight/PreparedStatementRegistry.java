@@ -28,7 +28,11 @@ final class PreparedStatementRegistry {
    * @throws WeirException QUEUE_FULL if the caller has too many open statements
    */
   ByteString add(
-      Caller caller, String sql, ClientSession session, StatementDescription description) {
+      Caller caller,
+      String sql,
+      ClientSession session,
+      String transactionHandle,
+      StatementDescription description) {
     long held = open.asMap().values().stream().filter(s -> s.belongsTo(caller)).count();
     if (held >= maxPerPrincipal) {
       open.cleanUp();
@@ -38,7 +42,7 @@ final class PreparedStatementRegistry {
           "Close prepared statements after use.");
     }
     ByteString handle = ByteString.copyFromUtf8(UUID.randomUUID().toString());
-    open.put(handle, new PreparedStatement(caller, sql, session, description));
+    open.put(handle, new PreparedStatement(caller, sql, session, transactionHandle, description));
     return handle;
   }
 
@@ -72,6 +76,7 @@ final class PreparedStatementRegistry {
     private final Caller owner;
     private final String sql;
     private final ClientSession session;
+    private final String transactionHandle;
     private final StatementDescription description;
     private volatile Bound bound;
 
@@ -79,7 +84,12 @@ final class PreparedStatementRegistry {
     private record Bound(byte[] parameters, List<ResultColumn> columns) {}
 
     private PreparedStatement(
-        Caller owner, String sql, ClientSession session, StatementDescription description) {
+        Caller owner,
+        String sql,
+        ClientSession session,
+        String transactionHandle,
+        StatementDescription description) {
+      this.transactionHandle = transactionHandle;
       this.owner = owner;
       this.sql = sql;
       this.session = session;
@@ -95,6 +105,11 @@ final class PreparedStatementRegistry {
       return session;
     }
 
+    /** Returns the driver transaction in which the statement was prepared, or an empty string. */
+    String transactionHandle() {
+      return transactionHandle;
+    }
+
     StatementDescription description() {
       return description;
     }
@@ -108,12 +123,9 @@ final class PreparedStatementRegistry {
       return bound.columns();
     }
 
-    /**
-     * Returns a Flight ticket that runs this statement on {@code cluster}. The cluster is a
-     * parameter because the client may have selected another one since preparing the statement.
-     */
-    StatementTicket ticket(String cluster) {
-      return StatementTicket.of(sql, session.withCluster(cluster), bound.parameters());
+    /** Returns a Flight ticket that runs this statement in the client's current session. */
+    StatementTicket ticket(ClientSession current) {
+      return StatementTicket.of(sql, session.continuedIn(current), bound.parameters());
     }
 
     private boolean belongsTo(Caller caller) {

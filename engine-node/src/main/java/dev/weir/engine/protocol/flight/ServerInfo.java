@@ -84,7 +84,10 @@ final class ServerInfo {
 
   private ServerInfo() {}
 
-  static SqlInfoBuilder of(String version) {
+  /**
+   * @param transactions whether the client has a session, which a transaction requires
+   */
+  static SqlInfoBuilder of(String version, boolean transactions) {
     return limits(supported(names(new SqlInfoBuilder())))
         .withFlightSqlServerName("Weir")
         .withFlightSqlServerVersion(version)
@@ -92,9 +95,13 @@ final class ServerInfo {
         .withFlightSqlServerReadOnly(false)
         .withFlightSqlServerSql(true)
         .withFlightSqlServerSubstrait(false)
-        .withFlightSqlServerTransaction(SqlSupportedTransaction.SQL_SUPPORTED_TRANSACTION_NONE)
+        .withFlightSqlServerTransaction(
+            transactions
+                ? SqlSupportedTransaction.SQL_SUPPORTED_TRANSACTION_TRANSACTION
+                : SqlSupportedTransaction.SQL_SUPPORTED_TRANSACTION_NONE)
         .withFlightSqlServerCancel(true)
         .withFlightSqlServerBulkIngestion(true)
+        .withFlightSqlServerBulkIngestionTransaction(transactions)
         .withFlightSqlServerStatementTimeout(0)
         .withFlightSqlServerTransactionTimeout(0)
         .withSqlDdlCatalog(false)
@@ -121,6 +128,7 @@ final class ServerInfo {
             SqlSupportedSubqueries.SQL_SUBQUERIES_IN_INS,
             SqlSupportedSubqueries.SQL_SUBQUERIES_IN_QUANTIFIEDS)
         .withSqlSupportedUnions(SqlSupportedUnions.SQL_UNION, SqlSupportedUnions.SQL_UNION_ALL)
+        // The JDBC driver reports this flag, and its commit() and rollback() do nothing.
         .withSqlTransactionsSupported(false)
         .withSqlDefaultTransactionIsolation(0);
   }

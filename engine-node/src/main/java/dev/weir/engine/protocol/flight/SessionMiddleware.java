@@ -4,6 +4,9 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import org.apache.arrow.flight.CallHeaders;
 import org.apache.arrow.flight.CallInfo;
 import org.apache.arrow.flight.CallStatus;
@@ -13,11 +16,11 @@ import org.apache.arrow.flight.RequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session of a client: its default schema, statement timeout and cluster. The server holds no
- * session state, so any gateway can serve the client. The client sends the settings with each call,
- * in cookies or in the headers {@code schema}, {@code statement_timeout} and {@code cluster}. The
- * JDBC driver sets these headers from the URL's properties. A cookie overrides the corresponding
- * header.
+ * The session of a client: its ID, transaction, default schema, statement timeout and cluster. So
+ * that any gateway can serve the client, the client sends the settings with each call, in cookies
+ * or in the headers {@code schema}, {@code statement_timeout} and {@code cluster}. The JDBC driver
+ * sets these headers from the URL's properties. A cookie overrides the corresponding header. A
+ * client without cookies has the session ID of its {@link ClientConnection}.
  */
 final class SessionMiddleware implements FlightServerMiddleware {
   static final Key<SessionMiddleware> KEY = Key.of("weir-session");
@@ -39,6 +42,25 @@ final class SessionMiddleware implements FlightServerMiddleware {
    */
   private static final String CLUSTER_PREFIX = "c";
 
+  private static final String SESSION_COOKIE = "weir_session";
+  private static final String TRANSACTION_COOKIE = "weir_transaction";
+
+  /** Keeps the transaction cookie non-empty, like {@link #CLUSTER_PREFIX}. */
+  private static final String TRANSACTION_PREFIX = "t";
+
+  private static final Pattern SESSION_ID = Pattern.compile("[0-9a-f-]{36}");
+
+  /** Headers that show that the connection belongs to a proxy, and may serve several clients. */
+  private static final List<String> PROXY_HEADERS =
+      List.of("forwarded", "via", "x-forwarded-for", "x-forwarded-proto", "l5d-dst-canonical");
+
+  private final boolean proxied;
+  private final boolean adbc;
+  private final String sessionOfCookie;
+  private volatile String sessionId;
+  private volatile String transaction;
+  private volatile boolean transactionChanged;
+  private volatile @Nullable ClientConnection connection;
   private final @Nullable String timeout;
   private final @Nullable String clusterOfHeader;
   private final boolean storesCookies;
@@ -55,6 +77,59 @@ final class SessionMiddleware implements FlightServerMiddleware {
     String cluster = cookie(incoming, CLUSTER_COOKIE);
     this.storesCookies = cluster.startsWith(CLUSTER_PREFIX);
     this.clusterOfCookie = storesCookies ? decode(cluster.substring(CLUSTER_PREFIX.length())) : "";
+    this.proxied = PROXY_HEADERS.stream().anyMatch(incoming::containsKey);
+    this.adbc = String.valueOf(incoming.get("user-agent")).startsWith("ADBC");
+    String session = cookie(incoming, SESSION_COOKIE);
+    this.sessionOfCookie = SESSION_ID.matcher(session).matches() ? session : "";
+    this.sessionId = sessionOfCookie;
+    String open = cookie(incoming, TRANSACTION_COOKIE);
+    this.transaction = open.isEmpty() ? "" : open.substring(TRANSACTION_PREFIX.length());
+  }
+
+  /** Records the connection of the call, before the call is dispatched. */
+  void arrivedOn(ClientConnection transport) {
+    if (!proxied) {
+      connection = transport;
+      sessionId = sessionId.isEmpty() ? transport.session() : sessionId;
+    }
+  }
+
+  /** Returns the client's own connection, or null if the call came through a proxy. */
+  @Nullable ClientConnection directConnection() {
+    return connection;
+  }
+
+  /** Returns the session ID; empty for a client without cookies behind a proxy. */
+  String sessionId() {
+    return sessionId;
+  }
+
+  /** Continues the session of a driver transaction, which may be that of an earlier connection. */
+  void resume(String id) {
+    sessionId = id;
+    ClientConnection direct = connection;
+    if (direct != null && sessionOfCookie.isEmpty()) {
+      direct.resume(id);
+    }
+  }
+
+  /** Returns the ID of the transaction that the client began with SQL, or an empty string. */
+  String transaction() {
+    return transaction;
+  }
+
+  /** Sets the transaction of later calls. Only effective before the response headers are sent. */
+  void setTransaction(String id) {
+    transactionChanged |= !id.equals(transaction);
+    transaction = id;
+  }
+
+  boolean isAdbc() {
+    return adbc;
+  }
+
+  boolean storesCookies() {
+    return storesCookies;
   }
 
   static SessionMiddleware of(CallContext context) {
@@ -69,7 +144,11 @@ final class SessionMiddleware implements FlightServerMiddleware {
   /** Returns the client's session settings. */
   ClientSession session() {
     return new ClientSession(
-        schema == null ? "" : schema, ClientSession.millis(timeout), cluster());
+        schema == null ? "" : schema,
+        ClientSession.millis(timeout),
+        cluster(),
+        sessionId,
+        transaction);
   }
 
   /** Returns the selected cluster, or an empty string for the default cluster. */
@@ -97,11 +176,16 @@ final class SessionMiddleware implements FlightServerMiddleware {
    */
   void requireCookies() {
     if (!storesCookies) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "The cluster of a session is stored in a cookie, and this client sent none.",
-          "Send the header 'cluster' instead, or enable cookies: in ADBC, set adbc.flight.sql.rpc.with_cookie_middleware to true.");
+      throw cookiesRequired(
+          "The cluster of a session", "Send the header 'cluster' instead, or enable cookies");
     }
+  }
+
+  static WeirException cookiesRequired(String subject, String advice) {
+    return new WeirException(
+        ErrorCode.BAD_REQUEST,
+        subject + " is stored in a cookie, and this client sent none.",
+        advice + ": in ADBC, set adbc.flight.sql.rpc.with_cookie_middleware to true.");
   }
 
   void setSchema(@Nullable String changed) {
@@ -113,6 +197,14 @@ final class SessionMiddleware implements FlightServerMiddleware {
   public void onBeforeSendingHeaders(CallHeaders outgoing) {
     if (cookieToSend != null) {
       outgoing.insert("set-cookie", cookieToSend);
+    }
+    if (sessionOfCookie.isEmpty()) {
+      ClientConnection direct = connection;
+      String id = direct == null ? UUID.randomUUID().toString() : direct.newCookieSession();
+      outgoing.insert("set-cookie", SESSION_COOKIE + "=" + id);
+    }
+    if (transactionChanged) {
+      outgoing.insert("set-cookie", TRANSACTION_COOKIE + "=" + TRANSACTION_PREFIX + transaction);
     }
     if (clusterChanged || !storesCookies) {
       outgoing.insert(

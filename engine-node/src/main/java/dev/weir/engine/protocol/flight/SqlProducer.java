@@ -3,6 +3,8 @@ package dev.weir.engine.protocol.flight;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,9 +28,12 @@ import org.apache.arrow.flight.SetSessionOptionsResult;
 import org.apache.arrow.flight.SetSessionOptionsResult.ErrorValue;
 import org.apache.arrow.flight.sql.CancelResult;
 import org.apache.arrow.flight.sql.FlightSqlProducer;
-import org.apache.arrow.flight.sql.SqlInfoBuilder;
+import org.apache.arrow.flight.sql.impl.FlightSql.ActionBeginTransactionRequest;
+import org.apache.arrow.flight.sql.impl.FlightSql.ActionBeginTransactionResult;
 import org.apache.arrow.flight.sql.impl.FlightSql.ActionClosePreparedStatementRequest;
 import org.apache.arrow.flight.sql.impl.FlightSql.ActionCreatePreparedStatementRequest;
+import org.apache.arrow.flight.sql.impl.FlightSql.ActionEndTransactionRequest;
+import org.apache.arrow.flight.sql.impl.FlightSql.ActionEndTransactionRequest.EndTransaction;
 import org.apache.arrow.flight.sql.impl.FlightSql.CommandGetCatalogs;
 import org.apache.arrow.flight.sql.impl.FlightSql.CommandGetCrossReference;
 import org.apache.arrow.flight.sql.impl.FlightSql.CommandGetDbSchemas;
@@ -61,17 +66,20 @@ final class SqlProducer implements FlightSqlProducer {
 
   private final StatementCalls statements;
   private final FlightMetadataCalls catalog;
-  private final SqlInfoBuilder serverInfo;
+  private final FlightSessions sessions;
+  private final String version;
   private final BufferAllocator allocator;
 
   SqlProducer(
       StatementCalls statements,
       FlightMetadataCalls catalog,
-      SqlInfoBuilder serverInfo,
+      FlightSessions sessions,
+      String version,
       BufferAllocator allocator) {
     this.statements = statements;
     this.catalog = catalog;
-    this.serverInfo = serverInfo;
+    this.sessions = sessions;
+    this.version = version;
     this.allocator = allocator;
   }
 
@@ -81,14 +89,14 @@ final class SqlProducer implements FlightSqlProducer {
   public FlightInfo getFlightInfoStatement(
       CommandStatementQuery command, CallContext context, FlightDescriptor descriptor) {
     return statements.info(
-        caller(context), command.getQuery(), SessionMiddleware.of(context), descriptor);
+        scope(context, command.getTransactionId()), command.getQuery(), descriptor);
   }
 
   @Override
   public SchemaResult getSchemaStatement(
       CommandStatementQuery command, CallContext context, FlightDescriptor descriptor) {
     return new SchemaResult(
-        statements.schema(caller(context), command.getQuery(), session(context)));
+        statements.schema(scope(context, command.getTransactionId()), command.getQuery()));
   }
 
   @Override
@@ -104,9 +112,8 @@ final class SqlProducer implements FlightSqlProducer {
       CallContext context,
       FlightStream rows,
       StreamListener<PutResult> response) {
-    Caller caller = caller(context);
-    SessionMiddleware session = SessionMiddleware.of(context);
-    return () -> respondWithCount(statements.update(caller, command.getQuery(), session), response);
+    CallScope scope = scope(context, command.getTransactionId());
+    return () -> respondWithCount(statements.update(scope, command.getQuery()), response);
   }
 
   @Override
@@ -115,9 +122,8 @@ final class SqlProducer implements FlightSqlProducer {
       CallContext context,
       FlightStream rows,
       StreamListener<PutResult> response) {
-    Caller caller = caller(context);
-    ClientSession session = session(context);
-    return () -> respondWithCount(statements.ingest(caller, command, session, rows), response);
+    CallScope scope = scope(context, command.getTransactionId());
+    return () -> respondWithCount(statements.ingest(scope, command, rows), response);
   }
 
   // Prepared statements
@@ -127,7 +133,10 @@ final class SqlProducer implements FlightSqlProducer {
       ActionCreatePreparedStatementRequest request,
       CallContext context,
       StreamListener<Result> listener) {
-    Message result = statements.prepare(caller(context), request.getQuery(), session(context));
+    ByteString transaction = request.getTransactionId();
+    Message result =
+        statements.prepare(
+            scope(context, transaction), request.getQuery(), transaction.toStringUtf8());
     listener.onNext(new Result(Any.pack(result).toByteArray()));
     listener.onCompleted();
   }
@@ -175,7 +184,8 @@ final class SqlProducer implements FlightSqlProducer {
       StreamListener<PutResult> response) {
     Caller caller = caller(context);
     return () -> {
-      statements.bind(caller, command.getPreparedStatementHandle(), rows);
+      statements.bind(
+          caller, command.getPreparedStatementHandle(), SessionMiddleware.of(context), rows);
       response.onCompleted();
     };
   }
@@ -192,6 +202,37 @@ final class SqlProducer implements FlightSqlProducer {
         respondWithCount(
             statements.updatePrepared(caller, command.getPreparedStatementHandle(), session, rows),
             response);
+  }
+
+  // Transactions
+
+  @Override
+  public void beginTransaction(
+      ActionBeginTransactionRequest request,
+      CallContext context,
+      StreamListener<ActionBeginTransactionResult> listener) {
+    String handle = sessions.begin(caller(context), SessionMiddleware.of(context));
+    listener.onNext(
+        ActionBeginTransactionResult.newBuilder()
+            .setTransactionId(ByteString.copyFromUtf8(handle))
+            .build());
+    listener.onCompleted();
+  }
+
+  @Override
+  public void endTransaction(
+      ActionEndTransactionRequest request, CallContext context, StreamListener<Result> listener) {
+    boolean commit = request.getAction() == EndTransaction.END_TRANSACTION_COMMIT;
+    if (!commit && request.getAction() != EndTransaction.END_TRANSACTION_ROLLBACK) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST, "EndTransaction has no action.", "Specify commit or rollback.");
+    }
+    sessions.end(
+        caller(context),
+        SessionMiddleware.of(context),
+        request.getTransactionId().toStringUtf8(),
+        commit);
+    listener.onCompleted();
   }
 
   // Cancellation
@@ -259,6 +300,7 @@ final class SqlProducer implements FlightSqlProducer {
       CloseSessionRequest request,
       CallContext context,
       StreamListener<CloseSessionResult> listener) {
+    sessions.close(caller(context), SessionMiddleware.of(context));
     SessionMiddleware.of(context).setSchema(null);
     SessionMiddleware.of(context).setCluster("");
     listener.onNext(new CloseSessionResult(CloseSessionResult.Status.CLOSED));
@@ -287,7 +329,7 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public void getStreamSchemas(
       CommandGetDbSchemas command, CallContext context, ServerStreamListener listener) {
-    catalog.schemas(command, caller(context)).send(listener, allocator);
+    catalog.schemas(command, scope(context).caller()).send(listener, allocator);
   }
 
   @Override
@@ -304,7 +346,7 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public void getStreamTables(
       CommandGetTables command, CallContext context, ServerStreamListener listener) {
-    catalog.tables(command, caller(context)).send(listener, allocator);
+    catalog.tables(command, scope(context).caller()).send(listener, allocator);
   }
 
   @Override
@@ -327,7 +369,7 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public void getStreamPrimaryKeys(
       CommandGetPrimaryKeys command, CallContext context, ServerStreamListener listener) {
-    catalog.primaryKeys(command, caller(context)).send(listener, allocator);
+    catalog.primaryKeys(command, scope(context).caller()).send(listener, allocator);
   }
 
   // Foreign keys are not supported, so these calls return empty results.
@@ -379,7 +421,8 @@ final class SqlProducer implements FlightSqlProducer {
   @Override
   public void getStreamSqlInfo(
       CommandGetSqlInfo command, CallContext context, ServerStreamListener listener) {
-    serverInfo.send(command.getInfoList(), listener);
+    boolean hasSession = !SessionMiddleware.of(context).sessionId().isEmpty();
+    ServerInfo.of(version, hasSession).send(command.getInfoList(), listener);
   }
 
   @Override
@@ -409,8 +452,13 @@ final class SqlProducer implements FlightSqlProducer {
     return CallerMiddleware.callerOf(context);
   }
 
-  private static ClientSession session(CallContext context) {
-    return SessionMiddleware.of(context).session();
+  private CallScope scope(CallContext context) {
+    return scope(context, ByteString.EMPTY);
+  }
+
+  private CallScope scope(CallContext context, ByteString transaction) {
+    return sessions.scope(
+        caller(context), SessionMiddleware.of(context), transaction.toStringUtf8());
   }
 
   private void respondWithCount(long rows, StreamListener<PutResult> response) {
@@ -443,7 +491,7 @@ final class SqlProducer implements FlightSqlProducer {
         } else {
           // An unknown cluster fails the whole call, because Flight's per-option error (ErrorValue)
           // has no message in which to list the valid clusters.
-          statements.useCluster(caller(context), text, session);
+          statements.useCluster(scope(context), text);
         }
         yield null;
       }

@@ -18,6 +18,7 @@ import dev.weir.engine.result.ArrowTypeMapping;
 import dev.weir.sql.SqlText;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.arrow.flight.FlightDescriptor;
 import org.apache.arrow.flight.FlightEndpoint;
 import org.apache.arrow.flight.FlightInfo;
@@ -43,6 +44,7 @@ final class StatementCalls {
   private final EngineGateway gateway;
   private final BufferAllocator allocator;
   private final Executor streams;
+  private final FlightSessions sessions;
   private final RunningStatements running;
   private final PreparedStatementRegistry prepared;
   private final BulkIngest ingest;
@@ -61,12 +63,14 @@ final class StatementCalls {
       EngineGateway gateway,
       RelationCatalog catalog,
       IngestStager stager,
+      FlightSessions sessions,
       BufferAllocator allocator,
       Executor streams) {
     this.config = config;
     this.gateway = gateway;
     this.allocator = allocator;
     this.streams = streams;
+    this.sessions = sessions;
     this.ingest = new BulkIngest(catalog);
     this.stager = stager;
     this.running = new RunningStatements(config.streamsMax());
@@ -79,13 +83,13 @@ final class StatementCalls {
    * Returns the FlightInfo of a query, with its result schema and ticket. If the statement is an
    * update, executes it immediately instead.
    */
-  FlightInfo info(
-      Caller caller, String sql, SessionMiddleware client, FlightDescriptor descriptor) {
-    ClientSession session = client.session();
+  FlightInfo info(CallScope scope, String sql, FlightDescriptor descriptor) {
+    Caller caller = scope.caller();
+    ClientSession session = scope.session();
     QueryRequest request = request(caller, sql, session, List.of());
     String kind = gateway.kind(request);
     if (!StatementKind.returnsRows(kind)) {
-      return updateInfo(execute(request, kind, client), descriptor);
+      return updateInfo(execute(scope, sql, kind, () -> request(scope, sql)), descriptor);
     }
     StatementTicket ticket = StatementTicket.of(sql, session, new byte[0]);
     RunningStatements.Run eager = startEagerly(caller, ticket);
@@ -106,12 +110,13 @@ final class StatementCalls {
   FlightInfo preparedInfo(
       Caller caller, ByteString handle, SessionMiddleware client, FlightDescriptor descriptor) {
     PreparedStatement statement = prepared.find(handle, caller);
-    StatementTicket ticket = statement.ticket(client.cluster());
+    CallScope scope = sessions.preparedScope(caller, client, statement.transactionHandle());
+    StatementTicket ticket = statement.ticket(scope.session());
     String kind = statement.description().kind();
     if (!StatementKind.returnsRows(kind)) {
       List<@Nullable Object> parameters = FlightParameters.unpack(ticket.parameters(), allocator);
       return updateInfo(
-          execute(request(caller, ticket.sql(), ticket.session(), parameters), kind, client),
+          execute(scope, ticket.sql(), kind, () -> request(scope, statement, parameters)),
           descriptor);
     }
     var unused = startEagerly(caller, ticket);
@@ -119,9 +124,8 @@ final class StatementCalls {
   }
 
   /** Returns the schema of a statement's result. */
-  Schema schema(Caller caller, String sql, ClientSession session) {
-    return ArrowTypeMapping.schemaOf(
-        gateway.describe(request(caller, sql, session, List.of())).columns());
+  Schema schema(CallScope scope, String sql) {
+    return ArrowTypeMapping.schemaOf(gateway.describe(request(scope, sql)).columns());
   }
 
   /** Returns the schema of a prepared statement's result. */
@@ -131,16 +135,20 @@ final class StatementCalls {
 
   /** Returns the ticket for a prepared statement that the client fetches by handle. */
   StatementTicket preparedTicket(Caller caller, ByteString handle, SessionMiddleware client) {
-    return prepared.find(handle, caller).ticket(client.cluster());
+    PreparedStatement statement = prepared.find(handle, caller);
+    return statement.ticket(
+        sessions.preparedScope(caller, client, statement.transactionHandle()).session());
   }
 
   /**
    * Prepares a statement. An update gets an empty result schema, which is how the JDBC driver knows
    * to execute it as an update.
    */
-  ActionCreatePreparedStatementResult prepare(Caller caller, String sql, ClientSession session) {
-    StatementDescription description = gateway.describe(request(caller, sql, session, List.of()));
-    ByteString handle = prepared.add(caller, sql, session, description);
+  ActionCreatePreparedStatementResult prepare(
+      CallScope scope, String sql, String transactionHandle) {
+    StatementDescription description = gateway.describe(request(scope, sql));
+    ByteString handle =
+        prepared.add(scope.caller(), sql, scope.session(), transactionHandle, description);
     Schema result =
         StatementKind.returnsRows(description.kind())
             ? ArrowTypeMapping.schemaOf(description.columns())
@@ -159,8 +167,9 @@ final class StatementCalls {
   }
 
   /** Binds the single row of {@code rows} to a prepared query. */
-  void bind(Caller caller, ByteString handle, FlightStream rows) {
+  void bind(Caller caller, ByteString handle, SessionMiddleware client, FlightStream rows) {
     PreparedStatement statement = prepared.find(handle, caller);
+    CallScope scope = sessions.preparedScope(caller, client, statement.transactionHandle());
     int bound = 0;
     while (rows.next()) {
       VectorSchemaRoot batch = rows.getRoot();
@@ -173,19 +182,19 @@ final class StatementCalls {
                 + "for updates.");
       }
       if (batch.getRowCount() == 1) {
-        statement.bind(FlightParameters.pack(batch), columns(caller, statement, batch));
+        statement.bind(FlightParameters.pack(batch), columns(scope, statement, batch));
       }
     }
   }
 
   /** Returns the result columns, which can depend on the parameter types that the client chose. */
   private List<ResultColumn> columns(
-      Caller caller, PreparedStatement statement, VectorSchemaRoot row) {
+      CallScope scope, PreparedStatement statement, VectorSchemaRoot row) {
     requireAllParameters(statement, row);
     return FlightParameters.matchesAdvertised(
             row.getSchema(), statement.description().parameterTypes())
         ? statement.description().columns()
-        : gateway.describe(request(caller, statement, FlightParameters.row(row, 0))).columns();
+        : gateway.describe(request(scope, statement, FlightParameters.row(row, 0))).columns();
   }
 
   private static void requireAllParameters(PreparedStatement statement, VectorSchemaRoot bound) {
@@ -200,9 +209,8 @@ final class StatementCalls {
   }
 
   /** Runs a statement and returns the number of affected rows. */
-  long update(Caller caller, String sql, SessionMiddleware client) {
-    QueryRequest request = request(caller, sql, client.session(), List.of());
-    return execute(request, gateway.kind(request), client);
+  long update(CallScope scope, String sql) {
+    return execute(scope, sql, gateway.kind(request(scope, sql)), () -> request(scope, sql));
   }
 
   /**
@@ -210,18 +218,27 @@ final class StatementCalls {
    *
    * @throws WeirException BAD_REQUEST for an unknown cluster, or a client that stores no cookies
    */
-  void useCluster(Caller caller, String name, SessionMiddleware client) {
-    long unused = update(caller, "USE CLUSTER " + SqlText.string(name), client);
+  void useCluster(CallScope scope, String name) {
+    long unused = update(scope, "USE CLUSTER " + SqlText.string(name));
   }
 
-  /** Runs a statement that returns no rows; USE CLUSTER changes the client's session. */
-  private long execute(QueryRequest request, String kind, SessionMiddleware client) {
-    if (!kind.equals(UseClusterCommand.KIND)) {
-      return update(request);
+  /**
+   * Runs a statement that returns no rows; it may change the client's session.
+   *
+   * @param request called once the transaction of the statement is known
+   */
+  private long execute(CallScope scope, String sql, String kind, Supplier<QueryRequest> request) {
+    if (scope.controlTransaction(kind)) {
+      return 0;
     }
+    if (!kind.equals(UseClusterCommand.KIND)) {
+      scope.beforeUpdate(sql, kind);
+      return update(request.get());
+    }
+    SessionMiddleware client = scope.client();
     client.requireCookies();
-    long rows = update(request);
-    if (CommandParser.parse(request.sql()).orElseThrow() instanceof UseClusterCommand use) {
+    long rows = update(request.get());
+    if (CommandParser.parse(sql).orElseThrow() instanceof UseClusterCommand use) {
       client.setCluster(use.cluster());
     }
     return rows;
@@ -234,34 +251,38 @@ final class StatementCalls {
   long updatePrepared(
       Caller caller, ByteString handle, SessionMiddleware client, FlightStream rows) {
     PreparedStatement statement = prepared.find(handle, caller);
-    QueryRequest request =
-        request(
-            caller, statement.sql(), statement.session().withCluster(client.cluster()), List.of());
+    CallScope scope = sessions.preparedScope(caller, client, statement.transactionHandle());
+    String kind = statement.description().kind();
+    String sql = statement.sql();
+    Supplier<QueryRequest> request = () -> request(scope, statement, List.of());
     if (!rows.next() || rows.getRoot().getFieldVectors().isEmpty()) {
-      return execute(request, statement.description().kind(), client);
+      return execute(scope, sql, kind, request);
     }
     VectorSchemaRoot batch = rows.getRoot();
     requireAllParameters(statement, batch);
-    if (batch.getRowCount() > 1 && gateway.supportsBatch(request)) {
+    if (batch.getRowCount() > 1 && gateway.supportsBatch(request.get())) {
       return stager.withStagedFile(
-          caller, rows, true, file -> update(request.withParameterRows(file)));
+          caller,
+          rows,
+          true,
+          file -> execute(scope, sql, kind, () -> request.get().withParameterRows(file)));
     }
     long changed = 0;
     do {
       for (int row = 0; row < batch.getRowCount(); row++) {
-        changed += update(request.withParameters(FlightParameters.row(batch, row)));
+        List<@Nullable Object> values = FlightParameters.row(batch, row);
+        changed += execute(scope, sql, kind, () -> request(scope, statement, values));
       }
     } while (rows.next());
     return changed;
   }
 
   /** Loads rows into a table and returns their number. */
-  long ingest(
-      Caller caller, CommandStatementIngest command, ClientSession session, FlightStream rows) {
+  long ingest(CallScope scope, CommandStatementIngest command, FlightStream rows) {
     List<String> columns = rows.getSchema().getFields().stream().map(Field::getName).toList();
-    CopyStatement copy = ingest.copy(command, caller, session.namespace(), columns);
+    CopyStatement copy = ingest.copy(command, scope.caller(), scope.session().namespace(), columns);
     return stager.withStagedFile(
-        caller, rows, false, file -> update(request(caller, copy.from(file), session, List.of())));
+        scope.caller(), rows, false, file -> update(scope, copy.from(file)));
   }
 
   /**
@@ -344,15 +365,23 @@ final class StatementCalls {
     return new FlightInfo(schema, descriptor, List.of(new FlightEndpoint(ticket.pack())), -1, -1);
   }
 
+  private static QueryRequest request(CallScope scope, String sql) {
+    return request(scope.caller(), sql, scope.session(), List.of());
+  }
+
   private static QueryRequest request(
-      Caller caller, PreparedStatement statement, List<@Nullable Object> parameters) {
-    return request(caller, statement.sql(), statement.session(), parameters);
+      CallScope scope, PreparedStatement statement, List<@Nullable Object> parameters) {
+    return request(
+        scope.caller(),
+        statement.sql(),
+        statement.session().continuedIn(scope.session()),
+        parameters);
   }
 
   private static QueryRequest request(
       Caller caller, String sql, ClientSession session, List<@Nullable Object> parameters) {
     return new QueryRequest(
-        caller,
+        session.applyTo(caller),
         sql,
         parameters,
         List.of(),

@@ -50,9 +50,11 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
         out.write(part);
       }
       out.writeLong(session.timeoutMillis());
-      byte[] cluster = utf8(session.cluster());
-      out.writeInt(cluster.length);
-      out.write(cluster);
+      for (byte[] part :
+          new byte[][] {utf8(session.cluster()), utf8(session.id()), utf8(session.transaction())}) {
+        out.writeInt(part.length);
+        out.write(part);
+      }
     } catch (IOException impossible) {
       throw new IllegalStateException(impossible);
     }
@@ -72,8 +74,13 @@ record StatementTicket(String id, String sql, ClientSession session, byte[] para
       // Tickets of earlier releases lack the remaining fields.
       long timeoutMillis = in.available() == 0 ? 0 : in.readLong();
       String cluster = in.available() == 0 ? "" : text(readField(in));
+      String session = in.available() == 0 ? "" : text(readField(in));
+      String transaction = in.available() == 0 ? "" : text(readField(in));
       return new StatementTicket(
-          id, sql, new ClientSession(namespace, timeoutMillis, cluster), parameters);
+          id,
+          sql,
+          new ClientSession(namespace, timeoutMillis, cluster, session, transaction),
+          parameters);
     } catch (IOException malformed) {
       throw malformed(malformed);
     }

@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sql a single statement
  * @param namespace the namespace of unqualified names; null for {@code default}
+ * @param session the session whose temporary tables are visible; null for none
+ * @param transaction the transaction whose changes are visible; null for none
  */
 @Schema(description = "A statement to validate without running it")
-public record DescribeStatement(String sql, @Nullable String namespace) {}
+public record DescribeStatement(
+    String sql,
+    @Nullable String namespace,
+    @Nullable String session,
+    @Nullable String transaction) {}

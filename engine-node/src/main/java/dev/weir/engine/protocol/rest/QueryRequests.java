@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.contracts.script.SqlScript;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts REST request bodies to gateway requests. */
@@ -26,11 +28,53 @@ final class QueryRequests {
   /** Maximum number of queries in one prefetch request: half of a cluster's default queue limit. */
   private static final int WARMED_MAX = 100;
 
+  private static final Pattern ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+
   private QueryRequests() {}
 
+  /**
+   * Returns the caller in the session and transaction of a request.
+   *
+   * @throws WeirException BAD_REQUEST if an ID is malformed, or a transaction has no session
+   */
+  static Caller inSession(Caller caller, @Nullable String session, @Nullable String transaction) {
+    requireId(
+        "session",
+        session,
+        "Use a random ID of up to 64 letters, digits, - and _, such as a UUID.");
+    requireId("transaction", transaction, "Send the ID that BEGIN returned, or omit the field.");
+    if (transaction != null && session == null) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The request has a 'transaction' but no 'session'.",
+          "Send the session ID with which BEGIN was submitted.");
+    }
+    return caller.withSession(session).withTransaction(transaction);
+  }
+
+  private static void requireId(String field, @Nullable String id, String hint) {
+    if (id != null && !ID.matcher(id).matches()) {
+      throw new WeirException(ErrorCode.BAD_REQUEST, "'" + field + "' is not a valid ID.", hint);
+    }
+  }
+
+  private static void requireNoSession(SubmitQuery body) {
+    if (body.session() != null
+        || body.transaction() != null
+        || SqlScript.needsSession(requireSql(body.sql()))) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "A background job has no session, so it cannot use transactions or temporary tables.",
+          "Run the statement in the foreground.");
+    }
+  }
+
   static QueryRequest of(Caller caller, SubmitQuery body) {
+    if (Boolean.TRUE.equals(body.async())) {
+      requireNoSession(body);
+    }
     return new QueryRequest(
-        caller,
+        inSession(caller, body.session(), body.transaction()),
         requireSql(body.sql()),
         parameters(body.parameters()),
         List.of(),
@@ -45,7 +89,7 @@ final class QueryRequests {
 
   static QueryRequest of(Caller caller, DescribeStatement body) {
     return new QueryRequest(
-        caller,
+        inSession(caller, body.session(), body.transaction()),
         requireSql(body.sql()),
         List.of(),
         List.of(),
@@ -66,7 +110,9 @@ final class QueryRequests {
           "The field 'queries' is empty or has too many statements.",
           "Send 1 to " + WARMED_MAX + " statements.");
     }
-    return queries.stream().map(sql -> new DescribeStatement(sql, body.namespace())).toList();
+    return queries.stream()
+        .map(sql -> new DescribeStatement(sql, body.namespace(), null, null))
+        .toList();
   }
 
   /** Throws unless the statement is a query, because data can be prefetched only for queries. */

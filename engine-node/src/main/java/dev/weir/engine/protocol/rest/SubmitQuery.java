@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param origin CONSOLE, CLI or REST; defaults to REST
  * @param async true to run as a background job that survives server restarts, may run for up to a
  *     day and retains its result for a week; defaults to false
+ * @param session a random ID that the client generates, which scopes temporary tables; required for
+ *     BEGIN
+ * @param transaction the ID that BEGIN returned; null to commit the statement on its own
  */
 @Schema(description = "A statement to run")
 public record SubmitQuery(
@@ -31,4 +34,6 @@ public record SubmitQuery(
     @Nullable Long rowsMax,
     @Nullable Boolean cache,
     @Schema(enumeration = {"CONSOLE", "CLI", "REST"}) @Nullable String origin,
-    @Nullable Boolean async) {}
+    @Nullable Boolean async,
+    @Nullable String session,
+    @Nullable String transaction) {}

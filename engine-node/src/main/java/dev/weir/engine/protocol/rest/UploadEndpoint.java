@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.rest;
 
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.FileUploads;
@@ -22,6 +23,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -59,7 +63,8 @@ public class UploadEndpoint {
           "Options that are not specified are detected from the file. For a file "
               + "without a header, 'columns' (a,b) lists the table columns that the file "
               + "contains. The response is sent once the whole file is received; the query's "
-              + "'stats' report the progress of the load.")
+              + "'stats' report the progress of the load. With the parameters 'session' and "
+              + "'transaction', the load is part of that transaction.")
   @APIResponse(
       responseCode = "202",
       description = "The current status of the query that loads the file",
@@ -135,7 +140,14 @@ public class UploadEndpoint {
       @Nullable String format,
       String fileName,
       long bytes) {
-    return new FileUpload(
-        RequestCaller.of(request), table, format, fileName, bytes, uri.getQueryParameters());
+    Map<String, List<String>> options = new HashMap<>(uri.getQueryParameters());
+    List<String> session = options.remove("session");
+    List<String> transaction = options.remove("transaction");
+    Caller caller =
+        QueryRequests.inSession(
+            RequestCaller.of(request),
+            session == null ? null : session.getLast(),
+            transaction == null ? null : transaction.getLast());
+    return new FileUpload(caller, table, format, fileName, bytes, options);
   }
 }

@@ -6,6 +6,7 @@ import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Splits a SQL script into statements at semicolons. Stateless. */
 public final class SqlScript {
@@ -29,6 +30,43 @@ public final class SqlScript {
   }
 
   private SqlScript() {}
+
+  /** Returns whether a statement begins or ends a transaction, or concerns temporary tables. */
+  public static boolean needsSession(String sql) {
+    Token first = new SqlLexer(sql).next();
+    return Stream.of("BEGIN", "START", "ROLLBACK", "ABORT", "DISCARD").anyMatch(first::isWord)
+        || commits(sql)
+        || createsTemporaryTable(sql);
+  }
+
+  /** Returns whether a statement is COMMIT or END. */
+  public static boolean commits(String sql) {
+    Token first = new SqlLexer(sql).next();
+    return first.isWord("COMMIT") || first.isWord("END");
+  }
+
+  /** Returns whether a statement is CREATE TEMPORARY TABLE, in any spelling. */
+  public static boolean createsTemporaryTable(String sql) {
+    SqlLexer lexer = new SqlLexer(sql);
+    if (!lexer.next().isWord("CREATE")) {
+      return false;
+    }
+    Token token = lexer.next();
+    while (Stream.of("OR", "REPLACE", "LOCAL", "GLOBAL").anyMatch(token::isWord)) {
+      token = lexer.next();
+    }
+    return token.isWord("TEMP") || token.isWord("TEMPORARY");
+  }
+
+  /** Returns whether a semicolon ends the script's last statement, or the script has none. */
+  public static boolean isComplete(String script) {
+    SqlLexer lexer = new SqlLexer(script);
+    boolean complete = true;
+    for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
+      complete = token.isSymbol(';');
+    }
+    return complete;
+  }
 
   /**
    * Returns the script's statements in order; empty if the script has only comments.

@@ -1,0 +1,104 @@
+package dev.weir.engine.protocol.flight;
+
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.script.SqlScript;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The session and transaction in which one Flight SQL call runs its statements. */
+final class CallScope {
+  private final Caller user;
+  private final SessionMiddleware client;
+  private final @Nullable DriverTransaction driverTransaction;
+  private final SessionStatements statements;
+  private final Supplier<SessionState> state;
+
+  /**
+   * @param driverTransaction null if the driver is in autocommit mode; the client may then be in a
+   *     transaction that it began with SQL
+   * @param state registers the session on first use
+   */
+  CallScope(
+      Caller user,
+      SessionMiddleware client,
+      @Nullable DriverTransaction driverTransaction,
+      SessionStatements statements,
+      Supplier<SessionState> state) {
+    this.user = user;
+    this.client = client;
+    this.driverTransaction = driverTransaction;
+    this.statements = statements;
+    this.state = state;
+  }
+
+  SessionMiddleware client() {
+    return client;
+  }
+
+  /** Returns the client's settings, session ID and current transaction. */
+  ClientSession session() {
+    ClientSession session = client.session();
+    return driverTransaction == null
+        ? session
+        : session.withTransaction(Objects.requireNonNullElse(driverTransaction.id(), ""));
+  }
+
+  /** Returns the user, in the session and its current transaction. */
+  Caller caller() {
+    return session().applyTo(user);
+  }
+
+  /** Prepares the session for a statement that returns no rows. May begin the transaction. */
+  void beforeUpdate(String sql, String kind) {
+    if (driverTransaction != null && StatementKind.isTransactional(kind)) {
+      String unused = driverTransaction.begin(caller());
+    }
+    if (!client.sessionId().isEmpty() && SqlScript.createsTemporaryTable(sql)) {
+      state.get().mayHaveTemporaryTables();
+    }
+  }
+
+  /** Runs BEGIN, COMMIT or ROLLBACK, and returns false for any other statement. */
+  boolean controlTransaction(String kind) {
+    boolean commit = kind.equals(QueryStatus.COMMIT_KIND);
+    boolean ends = commit || kind.equals(QueryStatus.ROLLBACK_KIND);
+    if (kind.equals(QueryStatus.BEGIN_KIND) && !caller().inTransaction()) {
+      begin();
+    } else if (ends && driverTransaction != null) {
+      driverTransaction.end(caller(), commit);
+    } else if (ends && caller().inTransaction()) {
+      endSqlTransaction(commit);
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void begin() {
+    if (driverTransaction != null) {
+      String unused = driverTransaction.begin(caller());
+      return;
+    }
+    // Held by the connection instead, the transaction would turn into autocommit on a reconnect.
+    if (!client.storesCookies()) {
+      throw SessionMiddleware.cookiesRequired(
+          "The transaction that BEGIN starts", "Turn off autocommit instead, or enable cookies");
+    }
+    String id = statements.begin(caller());
+    state.get().beganWithSql(id);
+    client.setTransaction(id);
+  }
+
+  private void endSqlTransaction(boolean commit) {
+    Caller caller = caller();
+    state.get().endedWithSql(client.transaction());
+    client.setTransaction("");
+    if (commit) {
+      statements.commit(caller);
+    } else {
+      statements.rollback(caller);
+    }
+  }
+}
