@@ -82,6 +82,40 @@ describe('console', () => {
     await page.getByTestId('grid').and(page.locator('[data-rows="2"]')).waitFor();
   });
 
+  test('holds a transaction in one tab until it is committed or the tab is closed', async () => {
+    const page = await open(at(''));
+    const bar = page.getByTestId('transaction');
+    const execute = async (sql) => {
+      await editor(page).click();
+      await page.keyboard.press('Control+a');
+      await page.keyboard.insertText(sql);
+      await page.keyboard.press('Control+Enter');
+    };
+    const cell = (text) => page.locator('.ag-cell', { hasText: text }).first().waitFor();
+    const count = "SELECT count(*) || ' in till' FROM till";
+
+    await execute(`BEGIN; CREATE OR REPLACE TABLE till AS SELECT 1 AS id; ${count}`);
+    await cell('1 in till');
+    await bar.getByText('Transaction open').waitFor();
+    assert.ok(await page.getByRole('button', { name: 'Run in the background' }).isDisabled());
+    await screenshot(page, 'console-transaction-light');
+    await bar.getByRole('button', { name: 'Commit' }).click();
+    await page.getByText('Committed.').waitFor();
+    assert.equal(await bar.count(), 0);
+
+    await execute(`BEGIN; INSERT INTO till VALUES (2); ${count}`);
+    await cell('2 in till');
+    await page.locator('.query-tabs .on .close').click();
+    await screenshot(page, 'console-transaction-close-light');
+    await page.getByRole('button', { name: 'Roll back and close' }).click();
+    await page.getByRole('button', { name: 'New query (t)' }).click();
+    await execute(count);
+    await cell('1 in till');
+    await execute('DROP TABLE till');
+    await page.getByText('edited since run').waitFor({ state: 'detached' });
+    assert.deepEqual(page.problems, []);
+  });
+
   test('cancels a long query', async () => {
     const page = await open(at('SELECT count(*) FROM flights a, flights b WHERE a.delay + b.delay > 12'));
     await run(page);

@@ -148,7 +148,8 @@ spec:
                         pinned npm package; on Kubernetes it is fetched from the registry
                         configured in the operator's chart. Any other value is a path
                         relative to the file that defines this resource, and works
-                        only in standalone mode.
+                        only in standalone mode. A key or path may also be a directory
+                        or a glob, whose files are loaded in one commit.
                       maxLength: 2000
                       minLength: 1
                       type: string

@@ -318,6 +318,8 @@ export interface DeletedResource {
 export interface DescribeStatement {
   sql: string;
   namespace?: string | null;
+  session?: string | null;
+  transaction?: string | null;
 }
 
 export interface DescriptionRequest {
@@ -989,6 +991,8 @@ export interface SubmitQuery {
   cache?: boolean | null;
   origin?: "CONSOLE" | "CLI" | "REST" | null;
   async?: boolean | null;
+  session?: string | null;
+  transaction?: string | null;
 }
 
 export interface TableColumn {
@@ -1624,13 +1628,13 @@ export interface Operations {
   };
   'POST /uploads/preview': {
     path: undefined;
-    query: { format?: string; name?: string; partial?: boolean; table?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string };
+    query: { format?: string; name?: string; partial?: boolean; table?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string; hivePartitioning?: string };
     body: undefined;
     response: FilePreview;
   };
   'POST /uploads/{table}': {
     path: { table: string };
-    query: { format?: string; name?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string };
+    query: { format?: string; name?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string; hivePartitioning?: string };
     body: undefined;
     response: QueryStatus;
   };

@@ -141,7 +141,8 @@ final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  private int runScript(RestClient client, SqlSession session, String script) throws IOException {
+  private int runScript(RestClient client, SqlSession session, String script)
+      throws IOException, InterruptedException {
     try {
       List<Statement> statements = SqlScript.split(script);
       if (statements.isEmpty()) {

@@ -189,6 +189,24 @@ class LoadCommandIT {
                 "[[1,1234.5,\"2024-03-02\",\"São|Luís\"],[2,null,\"2024-03-03\",\"x\"]]"));
   }
 
+  @Test
+  void shouldLoadADirectoryOrAGlob() throws Exception {
+    Path east = Files.createDirectories(temp.resolve("region=east"));
+    Path west = Files.createDirectories(temp.resolve("region=west"));
+    Files.writeString(east.resolve("a.csv"), "id,n\n1,1\n");
+    Files.writeString(west.resolve("a.csv"), "id,n\n2,2\n");
+    Files.writeString(temp.resolve(".DS_Store"), "x");
+
+    Run loaded = run("load", "regions", temp.toString(), "--primary-key", "id");
+    Files.writeString(west.resolve("b.csv"), "id,n\n3,x\n");
+    Run refused = run("load", "regions", temp + "/*/b.csv");
+
+    assertThat(loaded.out()).contains("2 files: 2 rows", ".DS_Store");
+    assertThat(refused.err()).contains("region=west/b.csv: line 2, column n");
+    assertThat(admin.rows("SELECT region FROM regions ORDER BY id"))
+        .hasToString("[[\"east\"],[\"west\"]]");
+  }
+
   private record Run(int code, String out, String err) {}
 
   private Run run(String... args) throws IOException {

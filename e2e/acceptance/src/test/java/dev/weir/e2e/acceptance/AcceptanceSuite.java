@@ -308,6 +308,13 @@ abstract class AcceptanceSuite {
   @Order(135)
   void shouldLoadSeveralFilesInOneCommit() throws Exception {
     FileLoads.loadSeveralFiles(this);
+    FileLoads.loadDirectory(this);
+  }
+
+  @Test
+  @Order(136)
+  void shouldRunATransactionThroughEachClient() throws Exception {
+    ClientTransactions.transfer(this, flightUrl());
   }
 
   @Test
@@ -456,12 +463,13 @@ abstract class AcceptanceSuite {
   }
 
   private List<Long> flightSql(String properties, String sql) throws SQLException {
-    String url =
-        "jdbc:arrow-flight-sql://127.0.0.1:"
-            + target.flightPort()
-            + "?useEncryption=false&token="
-            + adminToken
-            + properties;
-    return Jdbc.longs(url, sql);
+    return Jdbc.longs(flightUrl() + properties, sql);
+  }
+
+  private String flightUrl() {
+    return "jdbc:arrow-flight-sql://127.0.0.1:"
+        + target.flightPort()
+        + "?useEncryption=false&token="
+        + adminToken;
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The acceptance step that loads several files at once. */
+/** The acceptance steps that load several files at once. */
 final class FileLoads {
   private FileLoads() {}
 
@@ -29,5 +29,21 @@ final class FileLoads {
     assertThat(output).contains("2 files: 3 rows");
     assertThat(suite.admin.sql("SELECT sum(kg) FROM weeks")).hasToString("[[32.5]]");
     suite.cli("sql", "DROP TABLE weeks");
+  }
+
+  static void loadDirectory(AcceptanceSuite suite) throws Exception {
+    Path export = suite.folder.resolve("harvest");
+    for (int year : new int[] {2025, 2026}) {
+      Path partition = Files.createDirectories(export.resolve("year=" + year));
+      Files.writeString(partition.resolve("part-0.csv"), "id,kg\n1," + (year - 2000) + "\n");
+    }
+    Files.writeString(export.resolve("_SUCCESS"), "");
+
+    String output = suite.cli("load", "harvest", export.toString(), "--primary-key", "year,id");
+
+    assertThat(output).contains("2 files: 2 rows", "_SUCCESS");
+    assertThat(suite.admin.sql("SELECT year, kg FROM harvest ORDER BY 1"))
+        .hasToString("[[2025,25],[2026,26]]");
+    suite.cli("sql", "DROP TABLE harvest");
   }
 }

@@ -67,6 +67,11 @@ class ExternalClientsIT {
   }
 
   @Test
+  void shouldRunAdbcTransactions() throws Exception {
+    assertThat(runPython(withFlight("adbc_transactions.py"))).endsWith("all steps passed\n");
+  }
+
+  @Test
   void shouldShareTablesWithDuckDbAndPyIceberg() throws Exception {
     assertThat(runPython(withFlight("shared_session.py"))).endsWith("all steps passed\n");
   }

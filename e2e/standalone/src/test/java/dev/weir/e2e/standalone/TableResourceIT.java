@@ -99,6 +99,33 @@ class TableResourceIT {
         .contains("warnings:", "2.125");
   }
 
+  @Test
+  void shouldLoadADirectoryAndAPrefix(RunningWeir weir) throws Exception {
+    // Given
+    Path objects = DataDirectory.at(weir.data()).objects();
+    Files.writeString(
+        Files.createDirectories(folder.resolve("in/id=1")).resolve("a.csv"), "n\n10\n");
+    Files.writeString(
+        Files.createDirectories(objects.resolve("in/id=2")).resolve("a.csv"), "n\n20\n");
+    Path file =
+        writeTable(
+            """
+              columns:
+                - { name: id, type: BIGINT }
+                - { name: n, type: BIGINT }
+              primaryKey: [id]
+              load:
+                - { source: in/, format: Csv }
+                - { source: "bucket:in/**/*.csv" }
+            """);
+
+    // When
+    weir.succeed("apply", "-f", file.toString());
+
+    // Then
+    assertThat(weir.api().rows("SELECT * FROM parts ORDER BY id")).hasToString("[[1,10],[2,20]]");
+  }
+
   private static JsonNode catalog(RunningWeir weir) {
     return TestingApi.json(weir.api().get("/api/v1/catalog/default/parts"));
   }

@@ -22,6 +22,31 @@ class RequestBodiesTest {
   private static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), false);
 
   @Test
+  void shouldRunTheStatementInTheGivenSessionAndTransaction() throws Exception {
+    Caller caller =
+        submit("{\"sql\":\"COMMIT\",\"session\":\"s-1\",\"transaction\":\"t\"}").caller();
+
+    assertThat(caller).isEqualTo(ADA.withSession("s-1").withTransaction("t"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'sql':'DELETE FROM t','session':'s','transaction':''",
+        "'sql':'DELETE FROM t','transaction':'t'",
+        "'sql':'DELETE FROM t','session':'a/b'",
+        "'sql':'DELETE FROM t','session':'s','transaction':'t','async':true",
+        "'sql':'/* first */ begin','async':true",
+        "'sql':'CREATE OR REPLACE TEMP TABLE t (n INT)','async':true"
+      })
+  void shouldRejectARequestThatWouldLeaveItsSession(String fields) {
+    assertThatThrownBy(() -> submit("{" + fields.replace('\'', '"') + "}"))
+        .isInstanceOfSatisfying(
+            WeirException.class,
+            failure -> assertThat(failure.code()).isEqualTo(ErrorCode.BAD_REQUEST));
+  }
+
+  @Test
   void shouldParseAllQueryFields() throws Exception {
     // When
     QueryRequest request =
