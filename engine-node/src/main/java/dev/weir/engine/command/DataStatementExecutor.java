@@ -13,7 +13,6 @@ import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.Origin;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
-import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.load.BucketObjects;
 import dev.weir.engine.load.CopyFiles;
@@ -38,7 +37,6 @@ import dev.weir.engine.write.QuerySource.OpenQuery;
 import dev.weir.engine.write.RowChangeExecutor;
 import dev.weir.engine.write.RowPolicyCheck;
 import dev.weir.engine.write.RowReplacement;
-import dev.weir.engine.write.SingleRow;
 import dev.weir.engine.write.SqlFailures;
 import dev.weir.engine.write.StagedWork;
 import dev.weir.engine.write.StagingArea;
@@ -67,8 +65,8 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes data modification statements: INSERT, COPY, UPDATE, DELETE, TRUNCATE and CREATE TABLE
- * AS. Thread-safe.
+ * Executes data modification statements: INSERT, COPY, UPDATE, DELETE, MERGE, TRUNCATE and CREATE
+ * TABLE AS. Thread-safe.
  */
 public final class DataStatementExecutor implements AutoCloseable {
   private final WriteConfig config;
@@ -214,6 +212,7 @@ public final class DataStatementExecutor implements AutoCloseable {
       case DataCommand.Copy copy -> copy(copy, context, progress);
       case DataCommand.Delete delete -> changes.delete(delete, rows, context, progress);
       case DataCommand.Update update -> changes.update(update, rows, context, progress);
+      case DataCommand.Merge merge -> changes.merge(merge, context, progress);
       case DataCommand.Truncate truncate -> changes.truncate(truncate, context);
     };
   }
@@ -230,13 +229,14 @@ public final class DataStatementExecutor implements AutoCloseable {
   }
 
   private WriteResult insert(
-      DataCommand.Insert insert,
+      DataCommand.Insert written,
       @Nullable ParameterRows rows,
       QueryContext context,
       Progress progress)
       throws InterruptedException {
     Relation relation =
-        access.require(insert.table(), RelationKind.TABLE, Privilege.INSERT, context);
+        access.require(written.table(), RelationKind.TABLE, Privilege.INSERT, context);
+    DataCommand.Insert insert = InsertColumns.byPosition(written, sessions, context);
     if (insert.conflict() != null) {
       return upserts.run(insert, relation, context, progress);
     }
@@ -249,7 +249,7 @@ public final class DataStatementExecutor implements AutoCloseable {
     Table table = VerifiedCommits.load(catalogs, name, context);
     List<String> columns = InsertColumns.of(insert, TableLayout.of(table));
     InsertRows values = new InsertRows(insert, TableLayout.of(table));
-    ComposedSql text = query(insert, values, rows);
+    ComposedSql text = rows == null ? values.addTo(new ComposedSql()) : values.batchQuery(rows);
     QueryContext bound = text.bind(context);
     try {
       OpenQuery query =
@@ -264,17 +264,6 @@ public final class DataStatementExecutor implements AutoCloseable {
     } catch (WeirException failure) {
       throw values.explain(failure, sessions, context);
     }
-  }
-
-  private static ComposedSql query(
-      DataCommand.Insert insert, InsertRows values, @Nullable ParameterRows rows) {
-    SqlSlice row = rows == null ? null : SingleRow.of(insert.query());
-    return rows == null || row == null
-        ? values.addTo(new ComposedSql())
-        : new ComposedSql(rows)
-            .add("SELECT ")
-            .add(row)
-            .add("\n, " + ParameterRows.NUMBER + " FROM " + rows.placeholder());
   }
 
   /**

@@ -19,7 +19,7 @@ final class CredentialRedactor {
 
   private static final Pattern DATA_STATEMENT =
       Pattern.compile(
-          "[\\s(]*+(SELECT|WITH|FROM|VALUES|INSERT|UPDATE|DELETE|EXPLAIN)\\b",
+          "[\\s(]*+(SELECT|WITH|FROM|VALUES|INSERT|UPDATE|DELETE|MERGE|EXPLAIN)\\b",
           Pattern.CASE_INSENSITIVE);
   private static final Pattern KEYWORD =
       Pattern.compile(

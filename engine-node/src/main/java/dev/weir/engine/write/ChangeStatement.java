@@ -1,15 +1,17 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.SqlSlice;
-import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
@@ -17,16 +19,51 @@ import org.jspecify.annotations.Nullable;
 /**
  * A DELETE (no assignments) or UPDATE, bound to the table's current layout.
  *
+ * @param joined the tables after FROM or USING; null if there are none
  * @param rows the parameter rows of a batch execution; null for a single execution
  */
 record ChangeStatement(
     TableIdentifier name,
     @Nullable String alias,
     List<Assignment> assignments,
+    @Nullable SqlSlice joined,
     @Nullable SqlSlice where,
+    DataCommand.@Nullable With with,
     TableLayout layout,
     @Nullable ParameterRows rows)
     implements RowChanges {
+
+  static ChangeStatement of(
+      TableIdentifier name,
+      DataCommand.Update update,
+      TableLayout layout,
+      @Nullable ParameterRows rows) {
+    return new ChangeStatement(
+        name,
+        update.alias(),
+        update.assignments(),
+        update.from(),
+        update.where(),
+        update.with(),
+        layout,
+        rows);
+  }
+
+  static ChangeStatement of(
+      TableIdentifier name,
+      DataCommand.Delete delete,
+      TableLayout layout,
+      @Nullable ParameterRows rows) {
+    return new ChangeStatement(
+        name,
+        delete.alias(),
+        List.of(),
+        delete.using(),
+        delete.where(),
+        delete.with(),
+        layout,
+        rows);
+  }
 
   @Override
   public boolean writesRows() {
@@ -39,70 +76,111 @@ record ChangeStatement(
   }
 
   @Override
-  public ComposedSql query() {
-    ComposedSql query = new ComposedSql(rows);
-    String table = SqlText.name(alias == null ? name.name() : alias);
-    String keys =
-        layout.identityColumns().stream()
-            .map(column -> table + "." + SqlText.name(column))
-            .collect(Collectors.joining(", "));
-    query.add("SELECT " + (writesRows() ? UPDATE : DELETE) + ", " + keys);
-    if (!assignments.isEmpty()) {
-      addRow(query, table);
-    }
-    if (rows != null) {
-      query.add(", " + ParameterRows.NUMBER);
-    }
-    String target = SqlText.table(name.namespace().levels(), name.name());
-    // Identical rows of a table without a key are told apart by number.
-    boolean numbered = rows != null && layout.keyColumns().isEmpty();
-    query.add(
-        " FROM "
-            + (numbered
-                ? "(SELECT *, row_number() OVER () AS weir_row FROM " + target + ")"
-                : target)
-            + " AS "
-            + table);
-    if (rows != null) {
-      query.add(", " + rows.placeholder());
-    }
-    if (where != null) {
-      query.add(" WHERE (").add(where).add("\n)");
-    }
-    if (rows != null) {
-      // Emulates sequential execution: if two parameter rows match the same table row, the later
-      // one wins.
-      query.add(
-          " QUALIFY row_number() OVER (PARTITION BY "
-              + (numbered ? table + ".weir_row" : keys)
-              + " ORDER BY "
-              + ParameterRows.NUMBER
-              + " DESC) = 1");
-    }
-    return query;
+  public List<@Nullable String> changedColumns() {
+    return changedColumns(layout, writesRows());
   }
 
-  @Override
-  public List<@Nullable String> changedColumns() {
+  /** Implements {@link RowChanges#changedColumns} for any statement. */
+  static List<@Nullable String> changedColumns(TableLayout layout, boolean writesRows) {
     List<@Nullable String> columns =
         new ArrayList<>(Collections.nCopies(1 + layout.identityColumns().size(), null));
-    if (!assignments.isEmpty()) {
+    if (writesRows) {
       layout.schema().columns().forEach(field -> columns.add(field.name()));
     }
     return columns;
   }
 
-  private void addRow(ComposedSql query, String table) {
+  @Override
+  public WeirException changedTwice(DuplicateKey key) {
+    if (assignments.stream().anyMatch(each -> unnests(each.value()))) {
+      return new WeirException(
+          ErrorCode.VALUE_ERROR,
+          "the UPDATE would give the row with " + key + " several values",
+          "Nothing was written. Assign one element of the list instead of using UNNEST.");
+    }
+    if (joined == null || !writesRows()) {
+      return RowChanges.super.changedTwice(key);
+    }
+    return new WeirException(
+        ErrorCode.VALUE_ERROR,
+        "the UPDATE would give the row with "
+            + key
+            + " different values: it matches several rows of the FROM clause",
+        "Nothing was written. Keep one match for each row, for example with GROUP BY in a"
+            + " subquery, or make the WHERE condition more specific.");
+  }
+
+  private static boolean unnests(SqlSlice value) {
+    return value.outerTokens().stream().anyMatch(token -> token.isWord("UNNEST"));
+  }
+
+  @Override
+  public ComposedSql query() {
+    ComposedSql query = new ComposedSql(rows).add(with);
+    query.add("SELECT " + (writesRows() ? UPDATE : DELETE));
+    TargetReference target = TargetReference.of(name, alias, joined);
+    return joined == null ? addFiltered(query, target) : addJoined(query, target, joined);
+  }
+
+  private ComposedSql addFiltered(ComposedSql query, TargetReference target) {
+    String identity =
+        layout.identityColumns().stream().map(target::column).collect(Collectors.joining(", "));
+    addNewRow(query.add(", " + identity), target);
+    if (rows == null) {
+      return addWhere(query.add(" FROM " + target.table()));
+    }
+    query.add(", " + ParameterRows.NUMBER + " FROM " + target.table() + ", " + rows.placeholder());
+    // Emulates sequential execution: if two parameter rows match the same table row, the later one
+    // wins.
+    return addWhere(query)
+        .add(" QUALIFY " + ParameterRows.NUMBER + " = max(" + ParameterRows.NUMBER + ")")
+        .add(" OVER (PARTITION BY " + identity + ")");
+  }
+
+  /**
+   * Matches that give a row the same values count once. Matches with different values remain
+   * separate result rows, which the executor rejects.
+   */
+  private ComposedSql addJoined(ComposedSql query, TargetReference target, SqlSlice tables) {
+    List<String> identity = layout.identityColumns();
+    int count = changedColumns().size() - 1;
+    List<String> names = IntStream.range(0, count).mapToObj(i -> "c" + i).toList();
+    names.forEach(column -> query.add(", weir_matches." + column));
+    query.add(" FROM (SELECT DISTINCT ");
+    query.add(identity.stream().map(target::column).collect(Collectors.joining(", ")));
+    addNewRow(query, target);
+    addWhere(query.add(" FROM " + target.table() + ", ").add(tables).add("\n"));
+    query.add(") AS weir_matches(" + String.join(", ", names) + ")");
+    if (!layout.keyColumns().isEmpty()) {
+      return query;
+    }
+    // DISTINCT has also merged identical rows of the table, so join the table to count each copy.
+    TargetReference copies = TargetReference.of(name, "weir_copies", null);
+    return query.add(
+        IntStream.range(0, identity.size())
+            .mapToObj(
+                i -> copies.column(identity.get(i)) + " IS NOT DISTINCT FROM weir_matches.c" + i)
+            .collect(Collectors.joining(" AND ", " JOIN " + copies.table() + " ON ", "")));
+  }
+
+  private void addNewRow(ComposedSql query, TargetReference target) {
+    if (!writesRows()) {
+      return;
+    }
     Map<String, SqlSlice> values = values(assignments, layout);
     for (Types.NestedField field : layout.schema().columns()) {
       SqlSlice value = values.get(field.name());
       query.add(", ");
       if (value == null) {
-        query.add(table + "." + SqlText.name(field.name()));
+        query.add(target.column(field.name()));
       } else {
-        query.add("(").add(value).add("\n)");
+        query.addValue(value, field, layout);
       }
     }
+  }
+
+  private ComposedSql addWhere(ComposedSql query) {
+    return where == null ? query : query.add(" WHERE (").add(where).add("\n)");
   }
 
   /** Returns the assigned expressions by exact column name. */

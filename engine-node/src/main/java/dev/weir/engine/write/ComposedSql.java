@@ -4,12 +4,14 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.script.StatementSource;
+import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.session.QueryContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +68,18 @@ public final class ComposedSql {
     }
     addSegment(slice, from, slice.text().substring(from));
     return this;
+  }
+
+  /** Appends the WITH clause of a write statement, if it has one. */
+  ComposedSql add(DataCommand.@Nullable With with) {
+    return with == null ? this : add(with.clause()).add("\n");
+  }
+
+  /** Appends a value for a column, in parentheses. DEFAULT becomes the column's default. */
+  ComposedSql addValue(SqlSlice value, Types.NestedField column, TableLayout layout) {
+    return value.isDefault()
+        ? add("(" + layout.defaultSql(column) + ")")
+        : add("(").add(value).add("\n)");
   }
 
   private void addSegment(SqlSlice slice, int from, String written) {

@@ -41,11 +41,19 @@ public record ParameterRows(Path file, List<String> types) {
     return switch (command) {
       case DataCommand.Insert insert ->
           insert.conflict() == null
+              && insert.with() == null
               && SingleRow.of(insert.query()) != null
               && !hasSubquery(insert.query());
-      case DataCommand.Delete delete -> delete.where() != null && !hasSubquery(delete.where());
+      case DataCommand.Delete delete ->
+          delete.with() == null
+              && delete.using() == null
+              && delete.where() != null
+              && !hasSubquery(delete.where());
       case DataCommand.Update update ->
-          update.where() != null && readsNoAssignedColumn(update.assignments(), update.where());
+          update.with() == null
+              && update.from() == null
+              && update.where() != null
+              && readsNoAssignedColumn(update.assignments(), update.where());
       default -> false;
     };
   }

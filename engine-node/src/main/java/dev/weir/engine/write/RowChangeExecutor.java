@@ -7,8 +7,6 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
-import dev.weir.engine.analyzer.command.DataCommand.Assignment;
-import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.QuerySource.OpenQuery;
@@ -59,10 +57,13 @@ public final class RowChangeExecutor {
       Progress progress)
       throws InterruptedException {
     Relation relation = require(delete.table(), Privilege.DELETE, context);
-    if (delete.where() == null && relation.getPolicy().getRowFiltersCount() == 0) {
+    boolean all = delete.where() == null && delete.using() == null && delete.with() == null;
+    if (all && relation.getPolicy().getRowFiltersCount() == 0) {
       return deleteAll(relation, context);
     }
-    return change(relation, delete.alias(), List.of(), delete.where(), rows, context, progress);
+    TableIdentifier name = TableAccess.identifier(relation);
+    return execute(
+        relation, layout -> ChangeStatement.of(name, delete, layout, rows), context, progress);
   }
 
   /** Deletes all rows. */
@@ -92,8 +93,9 @@ public final class RowChangeExecutor {
       Progress progress)
       throws InterruptedException {
     Relation relation = require(update.table(), Privilege.UPDATE, context);
-    return change(
-        relation, update.alias(), update.assignments(), update.where(), rows, context, progress);
+    TableIdentifier name = TableAccess.identifier(relation);
+    return execute(
+        relation, layout -> ChangeStatement.of(name, update, layout, rows), context, progress);
   }
 
   /** Returns the target table after checking that the caller may change its rows. */
@@ -164,21 +166,23 @@ public final class RowChangeExecutor {
     return rows;
   }
 
-  private WriteResult change(
-      Relation relation,
-      @Nullable String alias,
-      List<Assignment> assignments,
-      @Nullable SqlSlice where,
-      @Nullable ParameterRows rows,
-      QueryContext context,
-      Progress progress)
+  /** Executes a MERGE, which requires the privilege of each action that it has. */
+  public WriteResult merge(DataCommand.Merge merge, QueryContext context, Progress progress)
       throws InterruptedException {
+    Relation relation = require(merge.table(), Privilege.SELECT, context);
+    merge
+        .privileges()
+        .forEach(each -> TableAccess.requirePrivilege(relation, each, context.caller()));
     TableIdentifier name = TableAccess.identifier(relation);
-    return execute(
-        relation,
-        layout -> new ChangeStatement(name, alias, assignments, where, layout, rows),
-        context,
-        progress);
+    try {
+      return execute(
+          relation,
+          layout -> new MergeStatement(name, merge, layout, sessions, context),
+          context,
+          progress);
+    } catch (WeirException failure) {
+      throw MergeErrors.explain(failure, merge);
+    }
   }
 
   /**
@@ -259,7 +263,14 @@ public final class RowChangeExecutor {
     long oldRows = statement.changesKey() ? changes.countOldRows(scope) : changes.rows();
     Expression range = oldRows == 0 ? Expressions.alwaysFalse() : changes.oldRange();
     TableVersion version = TableVersion.of(scope.table(), base, range);
-    RowPositions removed = new RowLocator(scope, layout).find(version.all(), changes.oldRows());
+    RowLocator locator = new RowLocator(scope, layout);
+    RowPositions removed = locator.find(version.all(), changes.oldRows());
+    if (layout.keyColumns().isEmpty() && removed.rows() > 0 && removed.rows() < oldRows) {
+      repeated = locator.findOverused(changes.oldRows(), removed, version);
+      if (repeated.isPresent()) {
+        throw statement.changedTwice(repeated.get());
+      }
+    }
     requireAllFound(removed.rows(), oldRows);
 
     List<WrittenFile> files =

@@ -36,7 +36,11 @@ public interface RowChanges {
   /** Returns the target table column of each column of {@link #query}; null if it has none. */
   List<@Nullable String> changedColumns();
 
-  /** Returns the error for a primary key that occurs in two result rows of {@link #query}. */
+  /**
+   * Returns the error for a table row that occurs in two result rows of {@link #query}.
+   *
+   * @param key the row's identity
+   */
   default WeirException changedTwice(DuplicateKey key) {
     return new WeirException(
         ErrorCode.PRIMARY_KEY_DUPLICATE,

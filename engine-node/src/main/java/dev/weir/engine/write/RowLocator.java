@@ -80,6 +80,21 @@ public final class RowLocator {
                     FILE_AND_POSITION));
   }
 
+  /**
+   * Returns a row of a table without a key that is wanted more often than it is stored.
+   *
+   * @param found the result of {@link #find} for the wanted rows; not empty
+   */
+  Optional<DuplicateKey> findOverused(String wanted, RowPositions found, TableVersion version)
+      throws InterruptedException {
+    List<String> columns = allColumns();
+    String stored = "SELECT * FROM " + values(found, version, columns);
+    String query =
+        "(SELECT %s FROM %s EXCEPT ALL %s) INTERSECT %s LIMIT 1"
+            .formatted(keyNames(columns.size()), wanted, stored, stored);
+    return scope.sql(connection -> KeyCheck.first(scope.run(), connection, query, columns));
+  }
+
   private RowPositions locate(
       List<LiveFile> files, List<String> columns, Function<StoredRows, String> query)
       throws InterruptedException {

@@ -6,7 +6,6 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DataCommand;
-import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
@@ -14,6 +13,8 @@ import dev.weir.engine.execution.duckdb.ParameterTypes;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.session.SqlSession;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Infers the parameter types of write statements: the type of the column that a parameter is
@@ -41,37 +41,28 @@ public final class StatementParameters {
   /** Returns the parameter types in statement order; empty for most commands. */
   public List<String> types(Command command, QueryContext context) {
     return switch (command) {
-      case DataCommand.Insert insert when hasParameters(insert) -> insert(insert, context);
-      case DataCommand.Update update ->
-          change(
-              update.table(),
-              update.alias(),
-              update.assignments(),
-              update.where(),
-              Privilege.UPDATE,
-              context);
-      case DataCommand.Delete delete ->
-          change(
-              delete.table(), delete.alias(), List.of(), delete.where(), Privilege.DELETE, context);
+      case DataCommand.Insert insert when hasParameters(context) -> insert(insert, context);
+      case DataCommand.Update update when hasParameters(context) -> update(update, context);
+      case DataCommand.Delete delete when hasParameters(context) -> delete(delete, context);
+      case DataCommand.Merge merge when hasParameters(context) -> merge(merge, context);
       case TableCommand.CreateTableAs create when !create.query().parameters().isEmpty() ->
           inferTypes(new ComposedSql().add(create.query()), Map.of(), context);
       default -> List.of();
     };
   }
 
-  private static boolean hasParameters(DataCommand.Insert insert) {
-    List<SqlSlice> slices = new ArrayList<>(List.of(insert.query()));
-    if (insert.conflict() != null) {
-      insert.conflict().assignments().forEach(each -> slices.add(each.value()));
-      if (insert.conflict().where() != null) {
-        slices.add(insert.conflict().where());
-      }
+  private static boolean hasParameters(QueryContext context) {
+    SqlLexer lexer = new SqlLexer(context.request().sql());
+    Token token = lexer.next();
+    while (token.kind() != Token.Kind.PARAMETER && token.kind() != Token.Kind.END) {
+      token = lexer.next();
     }
-    return slices.stream().anyMatch(slice -> !slice.parameters().isEmpty());
+    return token.kind() == Token.Kind.PARAMETER;
   }
 
-  private List<String> insert(DataCommand.Insert insert, QueryContext context) {
-    TargetTable target = target(insert.table(), Privilege.INSERT, context);
+  private List<String> insert(DataCommand.Insert written, QueryContext context) {
+    TargetTable target = target(written.table(), Privilege.INSERT, context);
+    DataCommand.Insert insert = InsertColumns.byPosition(written, sessions, context);
     TableLayout layout = target.layout();
     List<String> columns = InsertColumns.of(insert, layout);
     Map<Integer, String> known = new HashMap<>();
@@ -86,41 +77,53 @@ public final class StatementParameters {
     if (insert.conflict() == null) {
       return inferTypes(rows.addTo(new ComposedSql()), known, context);
     }
-    known.putAll(assigned(insert.conflict().assignments(), layout));
+    known.putAll(assigned(ChangeStatement.values(insert.conflict().assignments(), layout), layout));
     UpsertStatement statement =
         new UpsertStatement(target.name(), insert, insert.conflict(), columns, rows, layout);
     return inferTypes(statement.query(), known, context);
   }
 
-  /** Returns the types of the parameters that are assigned directly to a column. */
-  private static Map<Integer, String> assigned(List<Assignment> assignments, TableLayout layout) {
-    Map<Integer, String> types = new HashMap<>();
-    for (Assignment assignment : assignments) {
-      if (BareParameters.isBare(assignment.value())) {
-        types.put(
-            assignment.value().parameters().getFirst().index(),
-            typeOf(assignment.column(), layout));
-      }
-    }
-    return types;
+  private List<String> update(DataCommand.Update update, QueryContext context) {
+    TargetTable target = target(update.table(), Privilege.UPDATE, context);
+    TableLayout layout = target.layout();
+    return inferTypes(
+        ChangeStatement.of(target.name(), update, layout, null).query(),
+        assigned(ChangeStatement.values(update.assignments(), layout), layout),
+        context);
   }
 
-  private List<String> change(
-      TableIdentifier name,
-      @Nullable String alias,
-      List<Assignment> assignments,
-      @Nullable SqlSlice where,
-      Privilege privilege,
-      QueryContext context) {
-    boolean any = where != null && !where.parameters().isEmpty();
-    if (!any && assignments.stream().allMatch(each -> each.value().parameters().isEmpty())) {
-      return List.of();
-    }
-    TargetTable target = target(name, privilege, context);
-    ChangeStatement statement =
-        new ChangeStatement(target.name(), alias, assignments, where, target.layout(), null);
+  private List<String> delete(DataCommand.Delete delete, QueryContext context) {
+    TargetTable target = target(delete.table(), Privilege.DELETE, context);
+    return inferTypes(
+        ChangeStatement.of(target.name(), delete, target.layout(), null).query(),
+        Map.of(),
+        context);
+  }
 
-    return inferTypes(statement.query(), assigned(assignments, target.layout()), context);
+  private List<String> merge(DataCommand.Merge merge, QueryContext context) {
+    TargetTable target = target(merge.table(), Privilege.SELECT, context);
+    MergeStatement statement =
+        new MergeStatement(target.name(), merge, target.layout(), sessions, context);
+    Map<Integer, String> known = new HashMap<>();
+    statement
+        .sourceParameters()
+        .forEach((index, column) -> known.put(index, typeOf(column, target.layout())));
+    merge
+        .clauses()
+        .forEach(each -> known.putAll(assigned(statement.values(each), target.layout())));
+    return inferTypes(statement.query(), known, context);
+  }
+
+  /** Returns the types of the parameters that are assigned directly to a column. */
+  private static Map<Integer, String> assigned(Map<String, SqlSlice> values, TableLayout layout) {
+    Map<Integer, String> types = new HashMap<>();
+    values.forEach(
+        (column, value) -> {
+          if (BareParameters.isBare(value)) {
+            types.put(value.parameters().getFirst().index(), typeOf(column, layout));
+          }
+        });
+    return types;
   }
 
   private record TargetTable(TableIdentifier name, TableLayout layout) {}

@@ -70,7 +70,7 @@ record UpsertStatement(
 
   /** Returns a query for the rows to write, with all table columns in order. */
   ComposedSql query() {
-    ComposedSql query = new ComposedSql();
+    ComposedSql query = new ComposedSql().add(insert.with());
     return conflict.assignments().isEmpty() ? newRows(query) : allRows(query);
   }
 
@@ -78,14 +78,17 @@ record UpsertStatement(
    * DO NOTHING: selects the rows whose key is not in the table, keeping the first row for each key.
    */
   private ComposedSql newRows(ComposedSql query) {
-    query.add("SELECT " + join(layout.schema().columns(), this::given));
-    query.add(" FROM (SELECT *, row_number() OVER () AS weir_row FROM (");
-    rows.addTo(query);
+    // Compute the values in a subquery, so that a volatile default is evaluated once per row.
+    Function<Types.NestedField, String> value = field -> "weir_value_" + field.fieldId();
+    List<Types.NestedField> fields = layout.schema().columns();
+    query.add("SELECT " + join(fields, value) + " FROM (SELECT ");
+    query.add(join(fields, field -> given(field) + " AS " + value.apply(field)));
+    rows.addQuery(query.add(", row_number() OVER () AS weir_row FROM ("));
     query.add(
         "\n) AS weir_rows(" + columnAliases() + ")) AS weir_new ANTI JOIN " + table() + " ON ");
-    query.add(sameKey(this::given));
+    query.add(sameKey(value));
     return query
-        .add(" QUALIFY row_number() OVER (PARTITION BY " + join(key(), this::given))
+        .add(" QUALIFY row_number() OVER (PARTITION BY " + join(key(), value))
         .add(" ORDER BY weir_row) = 1");
   }
 
@@ -103,7 +106,7 @@ record UpsertStatement(
       if (value == null) {
         query.add(alias() + "." + SqlText.name(field.name()));
       } else {
-        query.add("CAST((").add(value).add("\n)" + toColumn);
+        query.add("CAST(").addValue(value, field, layout).add(toColumn);
       }
       query.add(" END");
       before = ", ";
@@ -116,7 +119,7 @@ record UpsertStatement(
                 layout.schema().columns(),
                 field -> SqlText.name(field.name()) + " := " + given(field))
             + ") AS excluded FROM (");
-    rows.addTo(query).add("\n) AS weir_rows(" + columnAliases() + ")) AS weir_new LEFT JOIN ");
+    rows.addQuery(query).add("\n) AS weir_rows(" + columnAliases() + ")) AS weir_new LEFT JOIN ");
     query.add(table() + " ON " + sameKey(this::excluded));
     if (conflict.where() != null) {
       query.add(" WHERE " + isNew + " OR (").add(conflict.where()).add("\n)");

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,55 @@ class PolicyWritesIT {
     assertThat(db.runAs(NORA, "DELETE FROM t WHERE id = 1").affectedRows()).isEqualTo(1);
     assertThat(db.runAs(SAM, "DELETE FROM t").affectedRows()).isEqualTo(1);
     assertThat(rows()).containsExactly("2,north,21", "4,null,40");
+  }
+
+  @Test
+  void shouldMergeAndJoinOnlyVisibleRows() throws Exception {
+    String merge = "MERGE INTO t USING (VALUES (%s)) s(id, region) USING (id) ";
+    String insert = "WHEN NOT MATCHED THEN INSERT BY NAME";
+
+    // A hidden row is not matched, so inserting its key fails as it does for INSERT.
+    WeirExceptionAssert.by(() -> db.runAs(NORA, merge.formatted("3, 'north'") + insert))
+        .has(ErrorCode.PRIMARY_KEY_DUPLICATE);
+    assertDenied(NORA, merge.formatted("5, 'south'") + insert);
+    assertDenied(NORA, merge.formatted("1, 'south'") + "WHEN MATCHED THEN UPDATE BY NAME");
+    WeirExceptionAssert.by(
+            () -> db.runAs(NORA, merge.formatted("1, ''") + "WHEN MATCHED THEN ERROR t.region"))
+        .hasText("THEN ERROR")
+        .lacksText("north");
+
+    db.runAs(NORA, merge.formatted("1, ''") + "WHEN NOT MATCHED BY SOURCE THEN DELETE");
+    db.runAs(SAM, "UPDATE t SET salary = n FROM range(9) r(n) WHERE id = n");
+    assertThat(rows()).containsExactly("1,north,10", "3,south,3", "4,null,40");
+    db.runAs(BOTH, "WITH r AS (FROM range(9)) DELETE FROM t USING r");
+    assertThat(rows()).containsExactly("4,null,40");
+  }
+
+  @Test
+  void shouldRequireThePrivilegeOfEachMergeAction() throws Exception {
+    String merge = "MERGE INTO t USING (SELECT 1 AS id) USING (id) WHEN MATCHED THEN ";
+    Map<Privilege, String> actions =
+        Map.of(
+            Privilege.SELECT, "DELETE",
+            Privilege.INSERT, "INSERT (id) VALUES (8)",
+            Privilege.UPDATE, "UPDATE SET salary = 1",
+            Privilege.DELETE, "DELETE");
+    actions.forEach(
+        (missing, action) -> {
+          Caller caller = caller("no_" + missing);
+          grant(
+              caller,
+              Policy.newBuilder()
+                  .addAllPrivileges(ALL.stream().filter(each -> each != missing).toList()));
+          assertDenied(caller, merge + action);
+        });
+    assertDenied(MASKED, merge + "DELETE");
+    assertDenied(MASKED, "DELETE FROM t USING copy");
+
+    db.runAs(caller("no_UPDATE"), merge + "DELETE");
+    db.runAs(MASKED, "MERGE INTO copy USING t USING (id) WHEN NOT MATCHED THEN INSERT");
+    assertThat(db.rows("FROM copy ORDER BY id"))
+        .containsExactly("2,north,0", "3,south,0", "4,null,0");
   }
 
   @Test

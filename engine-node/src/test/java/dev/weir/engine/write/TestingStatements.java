@@ -144,6 +144,23 @@ public final class TestingStatements implements AutoCloseable {
     return statements.run(command, context(caller, sql, parameters), (rows, bytes, percent) -> {});
   }
 
+  /** Runs a statement with {@code namespace} as the default namespace. */
+  public CommandResult runIn(String namespace, String sql) throws InterruptedException {
+    QueryContext plain = context(ADMIN, sql);
+    QueryRequest request =
+        new QueryRequest(
+            ADMIN, sql, List.of(), List.of(), namespace, plain.origin(), null, null, 0, 0, true);
+    return statements.run(
+        statements.parse(sql).orElseThrow(),
+        new QueryContext(plain.queryId(), request, plain.submitted(), plain.deadline()),
+        (rows, bytes, percent) -> {});
+  }
+
+  /** Returns the parameter types that a prepared statement reports. */
+  public List<String> parameterTypes(String sql) {
+    return statements.parameterTypes(statements.parse(sql).orElseThrow(), context(ADMIN, sql));
+  }
+
   /** Runs a statement and returns its warnings. */
   public List<String> warningsOf(String sql) throws InterruptedException {
     List<String> warnings = new ArrayList<>();

@@ -3,8 +3,7 @@ package dev.weir.web.remote;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
-import dev.weir.sql.SqlLexer;
-import dev.weir.sql.Token;
+import dev.weir.sql.MainKeyword;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -24,7 +23,6 @@ final class GatewayFailures {
   private static final List<String> READ_ONLY_KEYWORDS =
       List.of(
           "SELECT",
-          "WITH",
           "FROM",
           "VALUES",
           "TABLE",
@@ -40,12 +38,7 @@ final class GatewayFailures {
 
   /** Returns whether the statement is known to be read-only. */
   static boolean isReadOnly(String sql) {
-    SqlLexer lexer = new SqlLexer(sql);
-    Token first = lexer.next();
-    while (first.isSymbol('(') || first.isSymbol(';')) {
-      first = lexer.next();
-    }
-    return READ_ONLY_KEYWORDS.stream().anyMatch(first::isWord);
+    return READ_ONLY_KEYWORDS.stream().anyMatch(MainKeyword.of(sql)::isWord);
   }
 
   /**

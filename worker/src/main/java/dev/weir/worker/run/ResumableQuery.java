@@ -34,7 +34,7 @@ public final class ResumableQuery {
    * resubmission detects it.
    */
   private static final Set<String> DEDUPLICATED =
-      Set.of("INSERT", "COPY", "UPDATE", "DELETE", "TRUNCATE", "CREATE TABLE AS");
+      Set.of("INSERT", "COPY", "UPDATE", "DELETE", "MERGE", "TRUNCATE", "CREATE TABLE AS");
 
   /**
    * Errors after which the statement may have committed. A restarted gateway reports

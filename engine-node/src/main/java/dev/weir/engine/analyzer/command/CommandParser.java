@@ -54,7 +54,6 @@ public final class CommandParser {
           Map.entry(
               "DEALLOCATE",
               "Use ? or $1 placeholders and send the parameter values with the statement."),
-          Map.entry("MERGE", "Use INSERT OR REPLACE INTO, UPDATE or DELETE."),
           Map.entry("COMMENT", "Specify comments in CREATE TABLE or ALTER TABLE … ADD COLUMN."));
 
   private CommandParser() {}
@@ -85,10 +84,12 @@ public final class CommandParser {
     }
     return switch (head) {
       case "CREATE", "DROP", "ALTER" -> changeCatalog(reader, head);
-      case "INSERT" -> DataParser.insert(reader);
+      case "INSERT" -> DataParser.insert(reader, null);
       case "COPY" -> DataParser.copy(reader);
-      case "DELETE" -> DataParser.delete(reader);
-      case "UPDATE" -> DataParser.update(reader);
+      case "DELETE" -> ChangeParser.delete(reader, null);
+      case "UPDATE" -> ChangeParser.update(reader, null);
+      case "MERGE" -> MergeParser.merge(reader, null);
+      case "WITH" -> ChangeParser.with(reader);
       case "TRUNCATE" -> DataParser.truncate(reader);
       case "OPTIMIZE" -> AlterParser.optimize(reader);
       case "SHOW" -> ShowParser.show(reader);

@@ -1,7 +1,10 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.meta.v1.Privilege;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +15,22 @@ public sealed interface DataCommand extends Command {
   TableIdentifier table();
 
   /**
+   * A WITH clause before a write statement.
+   *
+   * @param clause the text, including the keyword WITH
+   * @param names the names that the clause defines
+   */
+  record With(SqlSlice clause, List<String> names) {}
+
+  /** How the values of an INSERT are matched to the target columns. */
+  enum Mapping {
+    BY_POSITION,
+    BY_NAME,
+    /** The statement has no query and inserts one row of defaults. */
+    DEFAULT_VALUES
+  }
+
+  /**
    * A parsed {@code INSERT INTO} statement.
    *
    * @param alias table alias for use in the ON CONFLICT clause; null if absent
@@ -19,6 +38,7 @@ public sealed interface DataCommand extends Command {
    * @param orReplace whether existing rows with the same key are replaced
    * @param conflict action for a row whose key already exists; if null, such a row fails the
    *     statement
+   * @param with null if absent
    */
   record Insert(
       TableIdentifier table,
@@ -26,8 +46,16 @@ public sealed interface DataCommand extends Command {
       List<String> columns,
       boolean orReplace,
       SqlSlice query,
-      @Nullable Conflict conflict)
+      @Nullable Conflict conflict,
+      Mapping mapping,
+      @Nullable With with)
       implements DataCommand {
+    /** Returns a copy that inserts the query's columns, by position, into the given columns. */
+    public Insert into(List<String> targets) {
+      return new Insert(
+          table, alias, targets, orReplace, query, conflict, Mapping.BY_POSITION, with);
+    }
+
     @Override
     public String kind() {
       return "INSERT";
@@ -64,9 +92,16 @@ public sealed interface DataCommand extends Command {
    * A parsed {@code DELETE FROM} statement.
    *
    * @param alias table alias; null if absent
+   * @param using the joined tables; null if absent
    * @param where row filter; null for all rows
+   * @param with null if absent
    */
-  record Delete(TableIdentifier table, @Nullable String alias, @Nullable SqlSlice where)
+  record Delete(
+      TableIdentifier table,
+      @Nullable String alias,
+      @Nullable SqlSlice using,
+      @Nullable SqlSlice where,
+      @Nullable With with)
       implements DataCommand {
     @Override
     public String kind() {
@@ -81,17 +116,60 @@ public sealed interface DataCommand extends Command {
    * A parsed {@code UPDATE} statement.
    *
    * @param alias table alias; null if absent
+   * @param from the joined tables; null if absent
    * @param where row filter; null for all rows
+   * @param with null if absent
    */
   record Update(
       TableIdentifier table,
       @Nullable String alias,
       List<Assignment> assignments,
-      @Nullable SqlSlice where)
+      @Nullable SqlSlice from,
+      @Nullable SqlSlice where,
+      @Nullable With with)
       implements DataCommand {
     @Override
     public String kind() {
       return "UPDATE";
+    }
+  }
+
+  /**
+   * A parsed {@code MERGE INTO} statement.
+   *
+   * @param alias table alias; null if absent
+   * @param source one item of a FROM clause, including its alias
+   * @param on the join condition; null if the statement has {@code USING (columns)}
+   * @param using the join columns; empty if the statement has ON
+   * @param with null if absent
+   */
+  record Merge(
+      TableIdentifier table,
+      @Nullable String alias,
+      SqlSlice source,
+      @Nullable SqlSlice on,
+      List<String> using,
+      List<MergeClause> clauses,
+      @Nullable With with)
+      implements DataCommand {
+    @Override
+    public String kind() {
+      return "MERGE";
+    }
+
+    /** Returns the privileges that the actions require on the target table. */
+    public Set<Privilege> privileges() {
+      Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
+      for (MergeClause clause : clauses) {
+        if (clause.inserts()) {
+          privileges.add(Privilege.INSERT);
+        } else if (clause.updates()) {
+          privileges.add(Privilege.UPDATE);
+        } else if (clause.deletes()) {
+          privileges.add(Privilege.DELETE);
+        }
+      }
+      return privileges;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.DataCommand.Conflict;
+import dev.weir.engine.analyzer.command.DataCommand.Mapping;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
@@ -13,14 +14,14 @@ import java.util.Set;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** Parses INSERT, COPY, DELETE, UPDATE and TRUNCATE. Stateless. */
+/** Parses INSERT, COPY and TRUNCATE. Stateless. */
 final class DataParser {
   private static final Set<String> QUERY_KEYWORDS =
       Set.of("SELECT", "VALUES", "FROM", "WITH", "TABLE", "PIVOT", "UNPIVOT");
 
   private DataParser() {}
 
-  static Command insert(TokenReader reader) {
+  static Command insert(TokenReader reader, DataCommand.@Nullable With with) {
     reader.expect("INSERT");
     boolean orReplace = reader.accept("OR", "REPLACE");
     boolean orIgnore = reader.accept("OR", "IGNORE");
@@ -34,16 +35,33 @@ final class DataParser {
     reader.expect("INTO");
     TableIdentifier table = reader.tableName("the name of the table");
     String alias = reader.accept("AS") ? reader.name("an alias") : null;
+    Mapping mapping = byName(reader) ? Mapping.BY_NAME : Mapping.BY_POSITION;
     List<String> columns = List.of();
     if (reader.peek().isSymbol('(') && !startsQuery(reader.peek(1))) {
       columns = reader.nameList("the name of a column");
     }
     Token query = reader.peek();
-    if (!query.isSymbol('(') && !startsQuery(query)) {
+    boolean defaults = query.isWord("DEFAULT") && reader.peek(1).isWord("VALUES");
+    if (defaults && !columns.isEmpty()) {
+      throw reader.error(
+          query, "DEFAULT VALUES cannot have a column list", "Remove the column list.");
+    }
+    if (mapping == Mapping.BY_NAME && (defaults || query.isWord("VALUES") || !columns.isEmpty())) {
+      throw reader.error(
+          query,
+          "INSERT … BY NAME takes the column names from a query, without a column list",
+          "Write INSERT INTO t BY NAME SELECT 1 AS id, or remove BY NAME.");
+    }
+    if (!defaults && !query.isSymbol('(') && !startsQuery(query)) {
       throw reader.unexpected("VALUES or a query");
     }
     SqlSlice slice =
-        reader.sliceUntil("VALUES or a query", token -> isReturning(token) || isConflict(reader));
+        reader.sliceUntil(
+            "VALUES or a query",
+            token ->
+                defaults
+                    ? !token.isWord("DEFAULT") && !token.isWord("VALUES")
+                    : isReturning(token) || isConflict(reader));
     Conflict conflict = orIgnore ? new Conflict(query.start(), List.of(), List.of(), null) : null;
     Token on = reader.peek();
     if (reader.accept("ON", "CONFLICT")) {
@@ -56,7 +74,20 @@ final class DataParser {
       conflict = conflict(reader);
     }
     rejectReturning(reader);
-    return new DataCommand.Insert(table, alias, columns, orReplace, slice, conflict);
+    return new DataCommand.Insert(
+        table,
+        alias,
+        columns,
+        orReplace,
+        slice,
+        conflict,
+        defaults ? Mapping.DEFAULT_VALUES : mapping,
+        with);
+  }
+
+  /** Parses an optional BY NAME or BY POSITION. */
+  static boolean byName(TokenReader reader) {
+    return reader.accept("BY") && reader.expectOneOf("NAME", "POSITION").equals("NAME");
   }
 
   /**
@@ -88,21 +119,21 @@ final class DataParser {
     }
     reader.expect("UPDATE");
     reader.expect("SET");
-    List<Assignment> assignments = assignments(reader);
+    List<Assignment> assignments = ChangeParser.assignments(reader);
     SqlSlice where =
         reader.accept("WHERE") ? reader.sliceUntil("a condition", DataParser::isReturning) : null;
     return new Conflict(target.start(), key, assignments, where);
   }
 
-  private static boolean startsQuery(Token token) {
+  static boolean startsQuery(Token token) {
     return token.kind() == Kind.WORD && QUERY_KEYWORDS.contains(TokenReader.upper(token.value()));
   }
 
-  private static boolean isReturning(Token token) {
+  static boolean isReturning(Token token) {
     return token.isWord("RETURNING");
   }
 
-  private static void rejectReturning(TokenReader reader) {
+  static void rejectReturning(TokenReader reader) {
     if (reader.peek().isWord("RETURNING")) {
       throw CommandParser.notSupported(
           reader,
@@ -162,97 +193,6 @@ final class DataParser {
     if (options.put(name, text) != null) {
       throw reader.error(at, "the option " + name + " is specified twice", null);
     }
-  }
-
-  static Command delete(TokenReader reader) {
-    reader.expect("DELETE");
-    reader.expect("FROM");
-    TableIdentifier table = reader.tableName("the name of the table");
-    String alias = alias(reader);
-    rejectUsing(reader);
-    return new DataCommand.Delete(table, alias, where(reader));
-  }
-
-  static Command update(TokenReader reader) {
-    reader.expect("UPDATE");
-    TableIdentifier table = reader.tableName("the name of the table");
-    String alias = alias(reader);
-    reader.expect("SET");
-    List<Assignment> assignments = assignments(reader);
-    if (reader.peek().isWord("FROM")) {
-      throw CommandParser.notSupported(
-          reader,
-          reader.peek(),
-          "UPDATE … FROM is not supported",
-          "Use a subquery: SET a = (SELECT … WHERE …).");
-    }
-    return new DataCommand.Update(table, alias, assignments, where(reader));
-  }
-
-  private static List<Assignment> assignments(TokenReader reader) {
-    List<Assignment> assignments = new ArrayList<>();
-    do {
-      assignments.add(assignment(reader));
-    } while (reader.accept(','));
-    return List.copyOf(assignments);
-  }
-
-  private static Assignment assignment(TokenReader reader) {
-    Token first = reader.peek();
-    if (first.isSymbol('(')) {
-      throw CommandParser.notSupported(
-          reader, first, "SET (a, b) = … is not supported", "Write SET a = …, b = ….");
-    }
-    String column = reader.name("the name of a column");
-    reader.expect('=');
-    if (reader.peek().isWord("DEFAULT")) {
-      throw CommandParser.notSupported(
-          reader,
-          reader.peek(),
-          "column defaults are not supported",
-          "Specify NULL or a value instead of DEFAULT.");
-    }
-    SqlSlice value =
-        reader.sliceUntil(
-            "a value",
-            token ->
-                token.isSymbol(',')
-                    || token.isWord("WHERE")
-                    || token.isWord("FROM")
-                    || token.isWord("RETURNING"));
-    return new Assignment(column, first.start(), value);
-  }
-
-  private static @Nullable String alias(TokenReader reader) {
-    if (reader.accept("AS")) {
-      return reader.name("an alias");
-    }
-    Token token = reader.peek();
-    boolean clause =
-        token.isWord("WHERE")
-            || token.isWord("SET")
-            || token.isWord("USING")
-            || token.isWord("RETURNING");
-    return token.isName() && !clause ? reader.next().value() : null;
-  }
-
-  private static void rejectUsing(TokenReader reader) {
-    if (reader.peek().isWord("USING")) {
-      throw CommandParser.notSupported(
-          reader,
-          reader.peek(),
-          "DELETE … USING is not supported",
-          "Use a subquery: WHERE id IN (SELECT …).");
-    }
-  }
-
-  private static @Nullable SqlSlice where(TokenReader reader) {
-    SqlSlice where = null;
-    if (reader.accept("WHERE")) {
-      where = reader.sliceUntil("a condition", DataParser::isReturning);
-    }
-    rejectReturning(reader);
-    return where;
   }
 
   static Command truncate(TokenReader reader) {

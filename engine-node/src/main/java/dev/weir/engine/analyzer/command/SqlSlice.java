@@ -1,6 +1,9 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.script.StatementSource;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +35,38 @@ public record SqlSlice(
             .map(each -> new Parameter(each.offset() - start, each.length(), each.index()))
             .toList();
     return new SqlSlice(statement, offset + start, text.substring(start, end), inside);
+  }
+
+  /**
+   * Returns the tokens outside brackets, with each bracketed part reduced to its opening bracket.
+   */
+  public List<Token> outerTokens() {
+    List<Token> outer = new ArrayList<>();
+    int depth = 0;
+    for (Token token : SqlLexer.tokenize(text)) {
+      if (depth == 0) {
+        outer.add(token);
+      }
+      char symbol = token.kind() == Token.Kind.SYMBOL ? text.charAt(token.start()) : ' ';
+      depth += "([{".indexOf(symbol) >= 0 ? 1 : ")]}".indexOf(symbol) >= 0 ? -1 : 0;
+    }
+    return outer;
+  }
+
+  /** Returns whether the text is the keyword DEFAULT, possibly in parentheses. */
+  public boolean isDefault() {
+    SqlLexer lexer = new SqlLexer(text);
+    Token token = lexer.next();
+    while (token.isSymbol('(')) {
+      token = lexer.next();
+    }
+    if (!token.isWord("DEFAULT")) {
+      return false;
+    }
+    do {
+      token = lexer.next();
+    } while (token.isSymbol(')'));
+    return token.kind() == Token.Kind.END;
   }
 
   /**

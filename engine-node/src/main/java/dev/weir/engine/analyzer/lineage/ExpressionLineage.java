@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.SourceColumn;
 import dev.weir.engine.analyzer.parse.SyntaxTree;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -102,8 +103,13 @@ final class ExpressionLineage {
     return new Visit(lambda.path("expr"), parameters);
   }
 
+  /** Returns the lineage of each field if the expression builds a struct; otherwise empty. */
   private Map<String, ValueLineage> fields(JsonNode expression, Scope scope) {
-    if (!SyntaxTree.text(expression, "function_name").equals("struct_pack")) {
+    String function = SyntaxTree.text(expression, "function_name");
+    if (function.equals("unnest") && expression.path("arguments").size() == 1) {
+      return fieldsOfCase(expression.path("arguments").path(0).path("expression"), scope);
+    }
+    if (!function.equals("struct_pack")) {
       return Map.of();
     }
     Map<String, ValueLineage> fields = new HashMap<>();
@@ -113,6 +119,31 @@ final class ExpressionLineage {
           read(argument.path("expression"), scope));
     }
     return fields;
+  }
+
+  /**
+   * Returns the lineage of each field of {@code CASE WHEN … THEN [struct_pack(…)] … END}, which is
+   * how the query of a MERGE chooses a row. Empty for any other expression.
+   */
+  private Map<String, ValueLineage> fieldsOfCase(JsonNode choice, Scope scope) {
+    List<JsonNode> results = new ArrayList<>(List.of(choice.path("else_expr")));
+    choice.path("case_checks").forEach(check -> results.add(check.path("then_expr")));
+    Map<String, ValueLineage> all = new HashMap<>();
+    for (JsonNode result : results) {
+      if (SyntaxTree.text(result, "class").equals("CONSTANT")) {
+        continue;
+      }
+      JsonNode elements = result.path("arguments");
+      if (!SyntaxTree.text(result, "function_name").equals("list_value") || elements.size() != 1) {
+        return Map.of();
+      }
+      Map<String, ValueLineage> fields = fields(elements.path(0).path("expression"), scope);
+      if (fields.isEmpty()) {
+        return Map.of();
+      }
+      fields.forEach((name, lineage) -> all.merge(name, lineage, ValueLineage::union));
+    }
+    return all;
   }
 
   static Set<String> lower(Collection<String> names) {

@@ -91,13 +91,17 @@ public record Dialect(Mode mode, EditedText query) {
     }
     boolean timeTravel = mentions(sql, "of");
     boolean defaultNamespace = mentions(sql, "default");
-    if (timeTravel || defaultNamespace || rejected) {
+    boolean catalog = mentions(sql, "weir.") || mentions(sql, "weir\".");
+    if (timeTravel || defaultNamespace || catalog || rejected) {
       List<Token> tokens = SqlLexer.tokenize(sql, queryStart, Integer.MAX_VALUE);
       if (timeTravel) {
         addTimeTravel(sql, tokens, edits);
       }
       if (defaultNamespace) {
         DefaultNamespace.quote(tokens, edits);
+      }
+      if (catalog) {
+        CatalogPrefix.remove(tokens, edits);
       }
       if (rejected) {
         PivotLists.add(sql, tokens, edits);
@@ -111,7 +115,7 @@ public record Dialect(Mode mode, EditedText query) {
    * Returns whether the lowercase {@code word} occurs in the SQL, ignoring case. This cheap check
    * avoids tokenizing most statements.
    */
-  private static boolean mentions(String sql, String word) {
+  public static boolean mentions(String sql, String word) {
     char first = word.charAt(0);
     for (int at = 0; at <= sql.length() - word.length(); at++) {
       if ((sql.charAt(at) | LOWER_CASE_BIT) == first

@@ -110,7 +110,7 @@ public final class StatementParser {
     if (!parsed.path("error_type").asText().equals("parser")) {
       return new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "this statement is not supported: " + message,
+          "only a query can be used here, not a statement that modifies tables or settings",
           "Start a query with SELECT, VALUES, FROM, WITH, PIVOT or UNPIVOT.");
     }
     SourcePosition position = null;

@@ -34,6 +34,13 @@ final class StatementScan {
   private static final Set<String> QUERY_NODES =
       Set.of("SELECT_NODE", "SET_OPERATION_NODE", "RECURSIVE_CTE_NODE", "CTE_NODE");
 
+  /**
+   * Functions that Weir overrides with a macro. A qualified call would reach DuckDB's version and
+   * return the name of an internal database.
+   */
+  private static final Set<String> CATALOG_FUNCTIONS =
+      Set.of("current_database", "current_catalog");
+
   private record Visit(JsonNode node, Set<String> cteNames) {}
 
   private final SourceText source;
@@ -101,7 +108,11 @@ final class StatementScan {
    */
   private void scanQuery(JsonNode node, String type, Set<String> outer) {
     if (!QUERY_NODES.contains(type)) {
-      throw notAllowed(ErrorCode.STATEMENT_NOT_SUPPORTED, "this query form", node, null);
+      throw notAllowed(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "this query form",
+          node,
+          "A WITH clause can define only queries. Run INSERT, UPDATE and DELETE on their own.");
     }
     Set<String> seen = outer;
     for (JsonNode entry : node.get("cte_map").path("map")) {
@@ -185,6 +196,13 @@ final class StatementScan {
 
   private void scanFunction(JsonNode node, boolean allowed) {
     String name = SyntaxTree.text(node, "function_name").toLowerCase(Locale.ROOT);
+    if (CATALOG_FUNCTIONS.contains(name) && node.path("qualified_name").path("path").size() > 1) {
+      throw notAllowed(
+          ErrorCode.FUNCTION_NOT_ALLOWED,
+          "a schema before " + name,
+          node,
+          "Write " + name + "() without a qualifier.");
+    }
     if (policy.isVolatile(name)) {
       repeatable = false;
     } else if (!allowed) {

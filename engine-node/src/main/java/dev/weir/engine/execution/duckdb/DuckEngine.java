@@ -105,6 +105,8 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
         "SET allow_community_extensions = false",
         "CREATE MACRO numbers(n) AS TABLE SELECT range::UBIGINT AS number FROM range(n::BIGINT)",
         "CREATE MACRO numbers_mt(n) AS TABLE SELECT range::UBIGINT AS number FROM range(n::BIGINT)",
+        "CREATE MACRO current_database() AS 'weir'",
+        "CREATE MACRO current_catalog() AS 'weir'",
         "SET allowed_directories = " + SqlText.strings(directories),
         "SET enable_external_access = false",
         "SET allowed_configs = ['search_path', 'enable_profiling', 'enable_progress_bar', "

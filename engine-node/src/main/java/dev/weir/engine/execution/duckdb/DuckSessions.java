@@ -393,7 +393,10 @@ public final class DuckSessions implements SessionOpener {
       files = locator.lease(reads, context.deadline(), context.peer());
       ViewSetSql sql =
           new ViewSetSql(plan, namespace, filters, policies, scans, schemaViews, files);
-      String template = resolution.relations().isEmpty() ? null : sql.write();
+      // current_schema reads the search path, which only a connection with views has.
+      boolean plain =
+          resolution.relations().isEmpty() && !Dialect.mentions(statement.sql(), "current_schema");
+      String template = plain ? null : sql.write();
       EditedText text = sql.pinned(statement, namespace);
       session = connect(statement, plan, text, template, namespace, files, hot);
       return inTimeZone(session, context);

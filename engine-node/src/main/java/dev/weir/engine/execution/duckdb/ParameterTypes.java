@@ -57,7 +57,7 @@ public final class ParameterTypes {
   }
 
   /** Returns the query with its parameters cast to the given types. */
-  static String withCasts(String sql, Map<Integer, String> types) {
+  public static String withCasts(String sql, Map<Integer, String> types) {
     return replaceParameters(
         sql,
         number ->

@@ -197,7 +197,9 @@ final class ViewSetCache {
     try (Statement statement = connection.createStatement()) {
       statement.execute("ATTACH ':memory:' AS " + name);
       try {
-        statement.execute(template.replace(ViewSetSql.DATABASE, name));
+        if (!template.isEmpty()) {
+          statement.execute(template.replace(ViewSetSql.DATABASE, name));
+        }
       } catch (SQLException e) {
         try (Statement cleanup = connection.createStatement()) {
           cleanup.execute("DETACH " + name);

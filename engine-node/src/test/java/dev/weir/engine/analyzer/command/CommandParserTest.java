@@ -220,11 +220,11 @@ class CommandParserTest {
         "CREATE TABLE t (a INT DEFAULT 1)",
         "DROP SCHEMA s CASCADE",
         "INSERT INTO t VALUES (1) RETURNING a",
-        "UPDATE t SET a = 1 FROM b",
-        "DELETE FROM t USING b",
+        "UPDATE t SET (a, b) = (SELECT 1, 2)",
+        "WITH t AS (SELECT 1) DELETE FROM t",
         "SHOW ALL",
         "VACUUM",
-        "MERGE INTO t USING s ON a = b"
+        "MERGE INTO t USING s ON a = b WHEN MATCHED THEN DELETE RETURNING a"
       })
   void shouldRejectUnsupportedStatementWithHint(String sql) {
     assertThatThrownBy(() -> CommandParser.parse(sql))

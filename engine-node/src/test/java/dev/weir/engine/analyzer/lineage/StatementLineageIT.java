@@ -157,6 +157,35 @@ class StatementLineageIT {
     assertThat(log.uses()).hasSize(10);
   }
 
+  @Test
+  void shouldRecordTheColumnsOfMergeAndJoinedChanges() {
+    // Given
+    node.administer("CREATE TABLE merged (id INT PRIMARY KEY, n INT, label VARCHAR)");
+    node.administer("CREATE TABLE bag (n INT, m INT)");
+    TableUseLog before = node.gateway().listTableUses(Map.of()).getFirst();
+    long known = before.uses().getLast().number();
+
+    // When
+    node.administer(
+        "MERGE INTO merged USING (FROM t JOIN u USING (a)) s ON id = a"
+            + " WHEN MATCHED AND x > 0 THEN UPDATE SET label = b WHEN MATCHED THEN DO NOTHING"
+            + " WHEN NOT MATCHED THEN INSERT (id, n) VALUES (a, x + 1)"
+            + " WHEN NOT MATCHED BY SOURCE THEN DELETE");
+    node.administer("UPDATE bag SET m = x FROM u WHERE n = a");
+    node.administer("WITH w AS (FROM u) DELETE FROM merged USING w WHERE id = a");
+    node.administer("WITH w AS (FROM u) INSERT INTO bag BY NAME SELECT x AS m FROM w");
+
+    // Then
+    TableUseLog log = node.gateway().listTableUses(Map.of(before.id(), known)).getFirst();
+    assertThat(log.uses().stream().flatMap(use -> use.made().stream()))
+        .extracting(StatementLineageIT::text)
+        .containsExactly(
+            "merged of t u: {id=[t.a], n=[u.x], label=[t.b]}",
+            "bag of u: {m=[u.x]}",
+            "merged of u: {}",
+            "bag of u: {m=[u.x]}");
+  }
+
   private static String text(Derivation derivation) {
     String columns =
         derivation.columns() == null

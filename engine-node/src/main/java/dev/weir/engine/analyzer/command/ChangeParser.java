@@ -1,0 +1,185 @@
+package dev.weir.engine.analyzer.command;
+
+import dev.weir.engine.analyzer.command.DataCommand.Assignment;
+import dev.weir.engine.analyzer.command.DataCommand.With;
+import dev.weir.sql.MainKeyword;
+import dev.weir.sql.Token;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/** Parses DELETE and UPDATE, and the clauses that they share with INSERT and MERGE. Stateless. */
+final class ChangeParser {
+  private ChangeParser() {}
+
+  /**
+   * Parses a write statement that starts with a WITH clause.
+   *
+   * @return null if the clause belongs to a query
+   */
+  static @Nullable Command with(TokenReader reader) {
+    Token main = MainKeyword.of(reader.statement().sql());
+    if (Stream.of("INSERT", "UPDATE", "DELETE", "MERGE").noneMatch(main::isWord)) {
+      return null;
+    }
+    SqlSlice clause = reader.sliceUntil("a WITH clause", token -> token.start() == main.start());
+    With with = new With(clause, definedNames(clause));
+    return switch (TokenReader.upper(main.value())) {
+      case "INSERT" -> DataParser.insert(reader, with);
+      case "UPDATE" -> update(reader, with);
+      case "DELETE" -> delete(reader, with);
+      default -> MergeParser.merge(reader, with);
+    };
+  }
+
+  private static List<String> definedNames(SqlSlice clause) {
+    List<Token> tokens = clause.outerTokens();
+    List<String> names = new ArrayList<>();
+    for (int i = 1; i < tokens.size(); i++) {
+      Token before = tokens.get(i - 1);
+      boolean first = i == 1 || (i == 2 && before.isWord("RECURSIVE"));
+      if ((first || before.isSymbol(',')) && tokens.get(i).isName()) {
+        names.add(tokens.get(i).value());
+      }
+    }
+    return List.copyOf(names);
+  }
+
+  static Command delete(TokenReader reader, @Nullable With with) {
+    reader.expect("DELETE");
+    reader.expect("FROM");
+    TableIdentifier table = target(reader, with);
+    String alias = alias(reader);
+    SqlSlice using = reader.accept("USING") ? tables(reader) : null;
+    return new DataCommand.Delete(table, alias, using, where(reader), with);
+  }
+
+  static Command update(TokenReader reader, @Nullable With with) {
+    reader.expect("UPDATE");
+    TableIdentifier table = target(reader, with);
+    String alias = alias(reader);
+    reader.expect("SET");
+    List<Assignment> assignments = assignments(reader);
+    SqlSlice from = reader.accept("FROM") ? tables(reader) : null;
+    return new DataCommand.Update(table, alias, assignments, from, where(reader), with);
+  }
+
+  /** Parses the name of the table whose rows are changed, which the WITH clause must not hide. */
+  static TableIdentifier target(TokenReader reader, @Nullable With with) {
+    Token first = reader.peek();
+    TableIdentifier table = reader.tableName("the name of the table");
+    if (with != null
+        && !table.hasNamespace()
+        && with.names().stream().anyMatch(table.name()::equalsIgnoreCase)) {
+      throw CommandParser.notSupported(
+          reader,
+          first,
+          table.name() + " is defined by the WITH clause, and only a table can be modified",
+          "Rename the WITH query, or write the table as namespace.table.");
+    }
+    return table;
+  }
+
+  static @Nullable String alias(TokenReader reader) {
+    if (reader.accept("AS")) {
+      return reader.name("an alias");
+    }
+    Token token = reader.peek();
+    boolean clause = Stream.of("WHERE", "SET", "USING", "RETURNING").anyMatch(token::isWord);
+    return token.isName() && !clause ? reader.next().value() : null;
+  }
+
+  private static SqlSlice tables(TokenReader reader) {
+    return reader.sliceUntil("a table or a subquery", ClauseEnd.ofTables(token -> false));
+  }
+
+  /** Parses the assignments after SET. */
+  static List<Assignment> assignments(TokenReader reader) {
+    List<Assignment> assignments = new ArrayList<>();
+    do {
+      if (reader.peek().isSymbol('(')) {
+        assignments.addAll(rowAssignment(reader));
+      } else {
+        int offset = reader.peek().start();
+        String column = column(reader);
+        reader.expect('=');
+        assignments.add(
+            new Assignment(column, offset, expression(reader, ",", "WHERE", "FROM", "WHEN")));
+      }
+    } while (reader.accept(','));
+    return List.copyOf(assignments);
+  }
+
+  private static String column(TokenReader reader) {
+    Token first = reader.peek();
+    String column = reader.name("the name of a column");
+    if (reader.peek().isSymbol('.')) {
+      throw reader.error(
+          first,
+          "a column after SET cannot be qualified",
+          "Write only the column's name: SET amount = ….");
+    }
+    return column;
+  }
+
+  /** Parses {@code (a, b) = (1, 2)}. */
+  private static List<Assignment> rowAssignment(TokenReader reader) {
+    Token first = reader.peek();
+    List<String> columns = reader.nameList("the name of a column");
+    reader.expect('=');
+    reader.accept("ROW");
+    if (reader.peek().isSymbol('(') && DataParser.startsQuery(reader.peek(1))) {
+      throw CommandParser.notSupported(
+          reader,
+          reader.peek(1),
+          "SET (a, b) = (SELECT …) is not supported",
+          "Join the query with FROM, and write SET a = …, b = ….");
+    }
+    List<SqlSlice> values = row(reader);
+    if (values.size() != columns.size()) {
+      throw reader.error(
+          first,
+          values.size() + " values are given for " + columns.size() + " columns",
+          "Give one value for each column.");
+    }
+    return IntStream.range(0, columns.size())
+        .mapToObj(i -> new Assignment(columns.get(i), first.start(), values.get(i)))
+        .toList();
+  }
+
+  /** Parses {@code (value, …)}. */
+  static List<SqlSlice> row(TokenReader reader) {
+    reader.expect('(');
+    List<SqlSlice> values = new ArrayList<>();
+    do {
+      values.add(expression(reader, ",", ")"));
+    } while (reader.accept(',') && !reader.peek().isSymbol(')'));
+    reader.expect(')');
+    return List.copyOf(values);
+  }
+
+  /** Consumes an expression up to RETURNING or one of the given keywords and symbols. */
+  static SqlSlice expression(TokenReader reader, String... ends) {
+    return reader.sliceUntil(
+        "an expression",
+        new ClauseEnd(
+            token ->
+                DataParser.isReturning(token)
+                    || Stream.of(ends)
+                        .anyMatch(
+                            end ->
+                                end.length() == 1
+                                    ? token.isSymbol(end.charAt(0))
+                                    : token.isWord(end))));
+  }
+
+  private static @Nullable SqlSlice where(TokenReader reader) {
+    SqlSlice where =
+        reader.accept("WHERE") ? reader.sliceUntil("a condition", DataParser::isReturning) : null;
+    DataParser.rejectReturning(reader);
+    return where;
+  }
+}
