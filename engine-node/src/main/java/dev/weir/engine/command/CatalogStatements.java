@@ -8,48 +8,61 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.analyzer.command.IcebergTypeMapping;
 import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.IcebergCatalogCalls;
-import dev.weir.engine.write.NearestName;
+import dev.weir.engine.write.QueryColumns;
+import dev.weir.engine.write.RowPolicyCheck;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TableOptions;
+import dev.weir.engine.write.TableRestorer;
+import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.engine.write.maintenance.Compaction;
 import dev.weir.engine.write.maintenance.Vacuum;
 import dev.weir.storage.iceberg.RowExpiration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.UpdateProperties;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.apache.iceberg.types.Type;
-import org.apache.iceberg.types.Types;
 
-/** Runs DDL for namespaces and tables, and delegates view DDL to {@link ViewStatements}. */
+/** Creates and renames namespaces and tables, and dispatches all other DDL. */
 final class CatalogStatements {
   private final CatalogProvider catalogs;
   private final TableAccess access;
   private final DataStatementExecutor data;
   private final ViewStatements views;
+  private final QueryColumns queries;
+  private final DropStatements drops;
+  private final DroppedTables dropped;
+  private final ColumnStatements columns;
+  private final CommentStatements comments;
   private final DdlRetries retries = new DdlRetries();
 
   CatalogStatements(
       CatalogProvider catalogs,
       TableAccess access,
       DataStatementExecutor data,
-      ViewStatements views) {
+      ViewStatements views,
+      QueryColumns queries,
+      DropStatements drops,
+      DroppedTables dropped) {
     this.catalogs = catalogs;
     this.access = access;
     this.data = data;
     this.views = views;
+    this.queries = queries;
+    this.drops = drops;
+    this.dropped = dropped;
+    this.columns = new ColumnStatements(catalogs, access, data);
+    this.comments = new CommentStatements(catalogs, access);
   }
 
   CommandResult run(TableCommand command, QueryContext context, Progress progress)
@@ -61,16 +74,31 @@ final class CatalogStatements {
       throws InterruptedException {
     return switch (command) {
       case TableCommand.CreateNamespace create -> createNamespace(create, context);
-      case TableCommand.DropNamespace drop -> dropNamespace(drop, context);
+      case TableCommand.DropNamespace drop -> drops.namespace(drop, context, progress);
       case TableCommand.CreateTable create -> createTable(create, context, progress);
       case TableCommand.CreateTableAs create -> createTableAs(create, context, progress);
-      case TableCommand.DropRelation drop when drop.view() -> views.drop(drop, context);
-      case TableCommand.DropRelation drop -> dropTable(drop, context);
+      case TableCommand.CreateTableLike create ->
+          createTable(
+              new CopiedDefinition(catalogs, access).expand(create, context), context, progress);
+      case TableCommand.DropRelation drop -> drops.relation(drop, context, progress);
+      case TableCommand.Undrop undrop -> dropped.undrop(undrop, context, progress);
+      case TableCommand.Purge purge -> dropped.purge(purge, context);
+      case TableCommand.Restore restore -> restore(restore, context, progress);
+      case TableCommand.AlterIfExists alter ->
+          access.find(alter.name(), context).isPresent()
+              ? run(alter.change(), context, progress)
+              : CommandResults.status(
+                  TableAccess.qualified(alter.name(), context) + " does not exist");
       case TableCommand.CreateView create -> views.create(create, context, progress);
-      case TableCommand.AddColumn add -> addColumn(add, context);
-      case TableCommand.DropColumn drop -> dropColumn(drop, context);
-      case TableCommand.RenameColumn rename -> renameColumn(rename, context);
-      case TableCommand.CommentColumn comment -> commentColumn(comment, context);
+      case TableCommand.AddColumn add -> columns.addColumn(add, context, progress);
+      case TableCommand.DropColumn drop -> columns.dropColumn(drop, context);
+      case TableCommand.RenameColumn rename -> columns.renameColumn(rename, context);
+      case TableCommand.SetDefault set -> columns.setDefault(set, context);
+      case TableCommand.SetType set -> columns.setType(set, context);
+      case TableCommand.SetRequired set -> columns.setRequired(set, context);
+      case TableCommand.CommentColumn comment -> comments.column(comment, context);
+      case TableCommand.CommentRelation comment -> comments.relation(comment, context);
+      case TableCommand.CommentNamespace comment -> comments.namespace(comment, context);
       case TableCommand.SetOptions set -> setOptions(set, context);
       case TableCommand.Optimize optimize -> optimize(optimize, context, progress);
       case TableCommand.Vacuum vacuum -> vacuum(vacuum, context);
@@ -87,27 +115,12 @@ final class CatalogStatements {
     if (existing && create.ifNotExists()) {
       return CommandResults.status("namespace " + namespace + " already exists");
     }
+    Map<String, String> properties =
+        create.comment() == null ? Map.of() : Map.of(CommentStatements.PROPERTY, create.comment());
     IcebergCatalogCalls.run(
         "create the namespace " + namespace,
-        () -> catalogs.namespaces(context.caller()).createNamespace(namespace));
+        () -> catalogs.namespaces(context.caller()).createNamespace(namespace, properties));
     return CommandResults.status("namespace " + namespace + " created");
-  }
-
-  private CommandResult dropNamespace(TableCommand.DropNamespace drop, QueryContext context) {
-    Namespace namespace = drop.namespace();
-    TableAccess.requireAdmin(context.caller(), "DROP NAMESPACE");
-    boolean dropped =
-        IcebergCatalogCalls.call(
-            "drop the namespace " + namespace,
-            () -> catalogs.namespaces(context.caller()).dropNamespace(namespace));
-    if (!dropped && !drop.ifExists()) {
-      throw new WeirException(
-          ErrorCode.NAMESPACE_NOT_FOUND,
-          "namespace " + namespace + " does not exist",
-          "Run SHOW NAMESPACES to list the namespaces.");
-    }
-    return CommandResults.status(
-        "namespace " + namespace + (dropped ? " dropped" : " does not exist"));
   }
 
   private CommandResult createTable(
@@ -142,6 +155,18 @@ final class CatalogStatements {
     } else {
       requireAbsent(existing, name);
     }
+    if (!create.withData()) {
+      TableDefinition definition =
+          TableDefinition.derived(
+              queries.describe(create.query(), List.of(), context), create.clauses());
+      progress.reportLineage(Derivation.ofEmptyTable(name.toString()), List.of());
+      if (existing.isPresent()) {
+        data.creation().replace(TableAccess.identifier(existing.get()), definition, context);
+      } else {
+        data.creation().create(name, definition, context);
+      }
+      return CommandResults.count(0);
+    }
     return CommandResults.count(
         data.createAs(create, existing.isPresent(), context, progress).rows());
   }
@@ -154,109 +179,6 @@ final class CatalogStatements {
           (view ? "view " : "table ") + TableAccess.identifier(existing.get()) + " already exists",
           "Choose another name, or drop the existing table or view first.");
     }
-  }
-
-  private CommandResult dropTable(TableCommand.DropRelation drop, QueryContext context) {
-    TableIdentifier name = TableAccess.qualified(drop.name(), context);
-    if (drop.ifExists() && access.find(name, context).isEmpty()) {
-      return CommandResults.status("table " + name + " does not exist");
-    }
-    TableIdentifier exact = require(name, Privilege.DROP, context);
-    IcebergCatalogCalls.run(
-        "drop the table " + exact, () -> catalogs.tables(context.caller()).dropTable(exact, true));
-    return CommandResults.status("table " + exact + " dropped");
-  }
-
-  private CommandResult addColumn(TableCommand.AddColumn add, QueryContext context) {
-    TableIdentifier name = require(add.table(), Privilege.ALTER, context);
-    Table table = load(name, context);
-    String column = add.column().name();
-    boolean existing = findColumn(table, column).isPresent();
-    if (existing && add.ifNotExists()) {
-      return CommandResults.status("column " + column + " already exists");
-    }
-    if (existing) {
-      throw new WeirException(
-          ErrorCode.ALREADY_EXISTS,
-          "the table already has a column " + column,
-          "Choose another name.");
-    }
-    if (add.column().required()) {
-      throw new WeirException(
-          ErrorCode.NULL_NOT_ALLOWED,
-          "a new column cannot be NOT NULL: existing rows have no value for it",
-          "Remove NOT NULL from the column definition.");
-    }
-    if (table.schema().columns().size() >= TableDefinition.COLUMNS_MAX) {
-      throw new WeirException(
-          ErrorCode.TOO_MANY_COLUMNS,
-          "the table already has the maximum of " + TableDefinition.COLUMNS_MAX + " columns",
-          "Drop a column, or group related columns in a STRUCT.");
-    }
-    Type type = IcebergTypeMapping.declared(column, add.column().type(), new AtomicInteger());
-    IcebergCatalogCalls.run(
-        "add the column " + column,
-        () -> table.updateSchema().addColumn(null, column, type, add.column().comment()).commit());
-    return CommandResults.status("column " + column + " added");
-  }
-
-  private CommandResult dropColumn(TableCommand.DropColumn drop, QueryContext context) {
-    TableIdentifier name = require(drop.table(), Privilege.ALTER, context);
-    Table table = load(name, context);
-    Optional<Types.NestedField> column = findColumn(table, drop.column());
-    if (column.isEmpty() && drop.ifExists()) {
-      return CommandResults.status("column " + drop.column() + " does not exist");
-    }
-    Types.NestedField field = column.orElseThrow(() -> unknownColumn(table, drop.column()));
-    boolean sorted =
-        table.sortOrder().fields().stream().anyMatch(f -> f.sourceId() == field.fieldId())
-            || table.spec().fields().stream().anyMatch(f -> f.sourceId() == field.fieldId());
-    if (table.schema().identifierFieldIds().contains(field.fieldId()) || sorted) {
-      throw new WeirException(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "cannot drop column "
-              + field.name()
-              + ": it is part of the primary key, the sort order or the partitioning",
-          "Copy the table with a different key: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
-    }
-    IcebergCatalogCalls.run(
-        "drop the column " + field.name(),
-        () -> table.updateSchema().deleteColumn(field.name()).commit());
-    return CommandResults.status("column " + field.name() + " dropped");
-  }
-
-  private CommandResult renameColumn(TableCommand.RenameColumn rename, QueryContext context) {
-    TableIdentifier name = require(rename.table(), Privilege.ALTER, context);
-    Table table = load(name, context);
-    String old =
-        findColumn(table, rename.column())
-            .orElseThrow(() -> unknownColumn(table, rename.column()))
-            .name();
-    Optional<Types.NestedField> conflicting = findColumn(table, rename.newName());
-    if (conflicting.isPresent() && !conflicting.get().name().equals(old)) {
-      throw new WeirException(
-          ErrorCode.ALREADY_EXISTS,
-          "the table already has a column " + conflicting.get().name(),
-          "Choose another name.");
-    }
-    IcebergCatalogCalls.run(
-        "rename the column " + old,
-        () -> table.updateSchema().renameColumn(old, rename.newName()).commit());
-    return CommandResults.status("column " + old + " renamed to " + rename.newName());
-  }
-
-  private CommandResult commentColumn(TableCommand.CommentColumn comment, QueryContext context) {
-    TableIdentifier name = require(comment.table(), Privilege.ALTER, context);
-    Table table = load(name, context);
-    String column =
-        findColumn(table, comment.column())
-            .orElseThrow(() -> unknownColumn(table, comment.column()))
-            .name();
-    String text = comment.comment().isEmpty() ? null : comment.comment();
-    IcebergCatalogCalls.run(
-        "set the comment of the column " + column,
-        () -> table.updateSchema().updateColumnDoc(column, text).commit());
-    return CommandResults.status("comment of column " + column + " set");
   }
 
   private CommandResult setOptions(TableCommand.SetOptions set, QueryContext context) {
@@ -277,6 +199,39 @@ final class CatalogStatements {
           update.commit();
         });
     return CommandResults.status("options of " + name + " set");
+  }
+
+  private CommandResult restore(
+      TableCommand.Restore restore, QueryContext context, Progress progress)
+      throws InterruptedException {
+    Relation relation =
+        access.require(restore.table(), RelationKind.TABLE, Privilege.SELECT, context);
+    for (Privilege privilege : List.of(Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE)) {
+      TableAccess.requirePrivilege(relation, privilege, context.caller());
+    }
+    RowPolicyCheck.requireUnrestricted(relation);
+    TableIdentifier name = TableAccess.identifier(relation);
+    long snapshot =
+        new TableRestorer(data.writer())
+            .restore(
+                RelationName.of(relation.getName()),
+                VerifiedCommits.load(catalogs, name, context),
+                pinOf(restore),
+                context,
+                progress);
+    return CommandResults.status("table " + name + " restored to snapshot " + snapshot);
+  }
+
+  private static Pin pinOf(TableCommand.Restore restore) {
+    try {
+      return Pin.parse(restore.byTime(), restore.target());
+    } catch (WeirException invalid) {
+      throw new WeirException(
+          invalid.code(),
+          String.valueOf(invalid.getMessage()),
+          "Write TO VERSION and an ID from SHOW SNAPSHOTS, or TO TIMESTAMP '2026-01-31 12:00:00'.",
+          invalid);
+    }
   }
 
   private CommandResult optimize(
@@ -335,20 +290,5 @@ final class CatalogStatements {
   private Table load(TableIdentifier name, QueryContext context) {
     return IcebergCatalogCalls.call(
         "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
-  }
-
-  private static Optional<Types.NestedField> findColumn(Table table, String name) {
-    String folded = name.toLowerCase(Locale.ROOT);
-    Types.NestedField exact = table.schema().asStruct().field(name);
-    return exact != null
-        ? Optional.of(exact)
-        : table.schema().columns().stream()
-            .filter(field -> field.name().toLowerCase(Locale.ROOT).equals(folded))
-            .findFirst();
-  }
-
-  private static WeirException unknownColumn(Table table, String name) {
-    return NearestName.unknownColumn(
-        name, table.schema().columns().stream().map(Types.NestedField::name).toList());
   }
 }

@@ -71,13 +71,23 @@ public final class CommandDispatcher implements CommandRunner {
     ViewStatements views = new ViewStatements(catalogs, access, queries);
     this.data = data;
     this.resubmitted = new ResubmittedWrites(catalogs, access);
-    this.catalog = new CatalogStatements(catalogs, access, data, views);
+    DroppedTables dropped = new DroppedTables(meta, access);
+    this.catalog =
+        new CatalogStatements(
+            catalogs,
+            access,
+            data,
+            views,
+            queries,
+            new DropStatements(catalogs, access, meta),
+            dropped);
     this.show =
         new ShowStatements(
             access,
             queries,
             new TableDescriptions(catalogs, access),
-            new TenantLists(meta, access, clusters, usage));
+            new TenantLists(meta, access, clusters, usage),
+            dropped);
     this.accessStatements = new AccessStatements(meta, access);
     this.connectionStatements = new ConnectionStatements(catalogs, connections, databases);
     this.columnRefresher = new ColumnRefresher(catalogs, connections, databases);
@@ -157,7 +167,7 @@ public final class CommandDispatcher implements CommandRunner {
     return switch (command) {
       case DataCommand change -> toCommandResult(data.run(change, context, progress));
       case TableCommand change -> catalog.run(change, context, progress);
-      case ShowCommand showCommand -> show.run(showCommand, context);
+      case ShowCommand showCommand -> show.run(showCommand, context, progress);
       case AccessCommand change -> accessStatements.run(change, context);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);
       case SetCommand set -> CommandResults.status("max_threads = " + set.maxThreads());

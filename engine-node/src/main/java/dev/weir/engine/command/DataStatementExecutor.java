@@ -154,6 +154,10 @@ public final class DataStatementExecutor implements AutoCloseable {
     return new TransactionRebase(writer);
   }
 
+  TableWriter writer() {
+    return writer;
+  }
+
   public TableCreator creation() {
     return creation;
   }

@@ -1,6 +1,7 @@
 package dev.weir.engine.command;
 
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.write.TableOptions;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.RowExpiration;
@@ -15,8 +16,12 @@ import org.apache.iceberg.SortDirection;
 import org.apache.iceberg.SortField;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
+import org.apache.iceberg.view.SQLViewRepresentation;
+import org.apache.iceberg.view.View;
+import org.jspecify.annotations.Nullable;
 
 /** Generates the CREATE statement of a table or view, for SHOW CREATE. Stateless. */
 final class DdlFormatter {
@@ -36,18 +41,32 @@ final class DdlFormatter {
   /**
    * Matches a partition transform as Iceberg prints it, such as {@code day} or {@code bucket[16]}.
    */
-  private static final Pattern TRANSFORM = Pattern.compile("([a-z]+)(?:\\[(\\d+)])?");
+  static final Pattern TRANSFORM = Pattern.compile("([a-z]+)(?:\\[(\\d+)])?");
 
   private DdlFormatter() {}
 
-  static String view(TableIdentifier name, String query) {
-    return "CREATE VIEW " + readable(name) + " AS " + query;
+  static String namespace(Namespace name, String comment) {
+    return "CREATE NAMESPACE " + readable(TableIdentifier.of(name.levels())) + comment(comment);
+  }
+
+  static String view(TableIdentifier name, View view) {
+    SQLViewRepresentation query = view.sqlFor(ViewStatements.DIALECT);
+    return "CREATE VIEW "
+        + readable(name)
+        + comment(view.properties().get(CommentStatements.PROPERTY))
+        + " AS "
+        + (query == null ? "" : query.sql());
+  }
+
+  private static String comment(@Nullable String text) {
+    return text == null || text.isEmpty() ? "" : " COMMENT " + SqlText.string(text);
   }
 
   static String table(TableIdentifier name, Table table) {
     List<String> lines = new ArrayList<>();
+    ColumnDefaults defaults = ColumnDefaults.of(table.schema(), table.properties());
     for (Types.NestedField field : table.schema().columns()) {
-      lines.add(column(field));
+      lines.add(column(field, defaults.describe(field)));
     }
     List<String> key = new ArrayList<>();
     List<String> order = new ArrayList<>();
@@ -94,13 +113,14 @@ final class DdlFormatter {
         .collect(Collectors.joining(", "));
   }
 
-  private static String column(Types.NestedField field) {
+  private static String column(Types.NestedField field, @Nullable String defaultSql) {
     return "  "
         + SqlText.readable(field.name())
         + " "
         + SqlTypeNames.of(field.type())
         + (field.isRequired() ? " NOT NULL" : "")
-        + (field.doc() == null ? "" : " COMMENT " + SqlText.string(field.doc()));
+        + (defaultSql == null ? "" : " DEFAULT " + defaultSql)
+        + comment(field.doc());
   }
 
   private static String options(Table table) {

@@ -46,7 +46,12 @@ final class DdlRetries {
     if (target == null) {
       return attempt.run();
     }
-    Set<ErrorCode> races = command instanceof TableCommand.DropRelation ? DROP_RACES : CREATE_RACES;
+    Set<ErrorCode> races =
+        switch (command) {
+          case TableCommand.DropRelation drop -> DROP_RACES;
+          case TableCommand.AlterIfExists alter -> Set.of(ErrorCode.TABLE_NOT_FOUND);
+          default -> CREATE_RACES;
+        };
     for (int retries = 0; ; retries++) {
       try {
         return retries == 0 ? attempt.run() : runLocked(target, attempt);
@@ -86,6 +91,9 @@ final class DdlRetries {
           TableAccess.qualified(add.table(), context).toString();
       case TableCommand.DropRelation drop when drop.ifExists() ->
           TableAccess.qualified(drop.name(), context).toString();
+      case TableCommand.CreateTableLike create -> targetOf(create.declared(), context);
+      case TableCommand.AlterIfExists alter ->
+          TableAccess.qualified(alter.name(), context).toString();
       default -> null;
     };
   }

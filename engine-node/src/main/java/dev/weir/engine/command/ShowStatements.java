@@ -3,6 +3,7 @@ package dev.weir.engine.command;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.parse.LikePattern;
 import dev.weir.engine.session.QueryContext;
@@ -20,21 +21,31 @@ final class ShowStatements {
   private final QueryColumns queries;
   private final TableDescriptions tables;
   private final TenantLists lists;
+  private final DroppedTables dropped;
 
   ShowStatements(
-      TableAccess access, QueryColumns queries, TableDescriptions tables, TenantLists lists) {
+      TableAccess access,
+      QueryColumns queries,
+      TableDescriptions tables,
+      TenantLists lists,
+      DroppedTables dropped) {
+    this.dropped = dropped;
     this.access = access;
     this.queries = queries;
     this.tables = tables;
     this.lists = lists;
   }
 
-  CommandResult run(ShowCommand command, QueryContext context) throws InterruptedException {
+  CommandResult run(ShowCommand command, QueryContext context, Progress progress)
+      throws InterruptedException {
     return switch (command) {
       case ShowCommand.ShowTables show -> relations(show, context);
       case ShowCommand.ShowColumns show -> tables.columns(show.relation(), context);
       case ShowCommand.DescribeQuery describe -> describe(describe, context);
       case ShowCommand.ShowCreate show -> tables.createStatement(show.relation(), context);
+      case ShowCommand.ShowCreateNamespace show ->
+          tables.createStatement(show.namespace(), context);
+      case ShowCommand.ShowDropped show -> dropped.show(show, context, progress);
       case ShowCommand.ShowSnapshots show -> tables.snapshots(show.table(), context);
       case ShowCommand.ShowFiles show -> tables.files(show.table(), context);
       case ShowCommand.ShowList show -> lists.list(show.subject(), context.caller());
@@ -82,7 +93,7 @@ final class ShowStatements {
     CommandResults.Table table = TableDescriptions.columnsTable();
     queries
         .describe(describe.query(), List.of(), context)
-        .forEach(column -> table.add(column.getKey(), column.getValue(), true, false, null));
+        .forEach(column -> table.add(column.getKey(), column.getValue(), true, false, null, null));
     return table.result();
   }
 }

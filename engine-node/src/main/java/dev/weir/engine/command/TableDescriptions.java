@@ -6,6 +6,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.IcebergCatalogCalls;
@@ -23,13 +24,13 @@ import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.transforms.Transforms;
 import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
-import org.apache.iceberg.view.SQLViewRepresentation;
 import org.apache.iceberg.view.View;
 import org.jspecify.annotations.Nullable;
 
@@ -54,15 +55,17 @@ final class TableDescriptions {
         "key",
         "BOOLEAN",
         "comment",
+        "VARCHAR",
+        "default",
         "VARCHAR");
   }
 
   CommandResult columns(TableIdentifier name, QueryContext context) {
     Relation relation = access.relation(name, context);
-    Schema schema =
-        relation.getKind() == RelationKind.VIEW
-            ? view(relation, context).schema()
-            : table(relation, context).schema();
+    Table table = relation.getKind() == RelationKind.VIEW ? null : table(relation, context);
+    Schema schema = table == null ? view(relation, context).schema() : table.schema();
+    ColumnDefaults defaults =
+        table == null ? ColumnDefaults.NONE : ColumnDefaults.of(schema, table.properties());
     CommandResults.Table result = columnsTable();
     for (Types.NestedField field : schema.columns()) {
       result.add(
@@ -70,7 +73,8 @@ final class TableDescriptions {
           SqlTypeNames.of(field.type()),
           field.isOptional(),
           schema.identifierFieldIds().contains(field.fieldId()),
-          field.doc());
+          field.doc(),
+          defaults.describe(field));
     }
     return result.result();
   }
@@ -81,16 +85,19 @@ final class TableDescriptions {
     TableIdentifier exact = TableAccess.identifier(relation);
     String text =
         relation.getKind() == RelationKind.VIEW
-            ? DdlFormatter.view(exact, sql(view(relation, context)))
+            ? DdlFormatter.view(exact, view(relation, context))
             : DdlFormatter.table(exact, table(relation, context));
     return CommandResults.table("name", "VARCHAR", "statement", "VARCHAR")
         .add(exact.toString(), text)
         .result();
   }
 
-  private static String sql(View view) {
-    SQLViewRepresentation text = view.sqlFor(ViewStatements.DIALECT);
-    return text == null ? "" : text.sql();
+  CommandResult createStatement(Namespace namespace, QueryContext context) {
+    var found = access.requireNamespace(namespace, context);
+    Namespace exact = TableAccess.namespace(found);
+    return CommandResults.table("name", "VARCHAR", "statement", "VARCHAR")
+        .add(exact.toString(), DdlFormatter.namespace(exact, found.getComment()))
+        .result();
   }
 
   CommandResult snapshots(TableIdentifier name, QueryContext context) {

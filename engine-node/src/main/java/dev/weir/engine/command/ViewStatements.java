@@ -84,6 +84,9 @@ final class ViewStatements {
             .withProperty(ViewDefinition.ORDERED, ViewDefinition.serializeOrdered(ordered))
             .withDefaultNamespace(Namespace.of(context.defaultNamespace().split("\\.", -1)))
             .withQuery(DIALECT, queries.text(create.query(), create.columns()));
+    if (create.comment() != null) {
+      builder.withProperty(CommentStatements.PROPERTY, create.comment());
+    }
     IcebergCatalogCalls.run(
         "create the view " + name, () -> (replace ? builder.replace() : builder.create()).name());
     progress.reportLineage(
@@ -123,18 +126,6 @@ final class ViewStatements {
               IcebergTypeMapping.derived(column.getKey(), column.getValue(), nested)));
     }
     return new Schema(fields);
-  }
-
-  CommandResult drop(TableCommand.DropRelation drop, QueryContext context) {
-    TableIdentifier name = TableAccess.qualified(drop.name(), context);
-    if (drop.ifExists() && access.find(name, context).isEmpty()) {
-      return CommandResults.status("view " + name + " does not exist");
-    }
-    TableIdentifier exact =
-        TableAccess.identifier(access.require(name, RelationKind.VIEW, Privilege.DROP, context));
-    IcebergCatalogCalls.run(
-        "drop the view " + exact, () -> catalogs.views(context.caller()).dropView(exact));
-    return CommandResults.status("view " + exact + " dropped");
   }
 
   CommandResult rename(

@@ -27,7 +27,12 @@ final class AuditObjects {
       case TableCommand.CreateView create -> label("View", create.name(), context);
       case TableCommand.CreateTable create -> label("Table", create.table(), context);
       case TableCommand.DropRelation drop ->
-          label(drop.view() ? "View" : "Table", drop.name(), context);
+          label(drop.view() ? "View" : "Table", drop.name(), context)
+              + (drop.dependents() == TableCommand.Dependents.CASCADE ? " CASCADE" : "")
+              + (drop.purge() ? " PURGE" : "");
+      case TableCommand.CreateTableLike create -> of(create.declared(), context);
+      case TableCommand.Undrop undrop -> label("Table", undrop.table(), context);
+      case TableCommand.Purge purge -> label("Table", purge.table(), context);
       case TableCommand.Optimize optimize -> null;
       case TableCommand other -> context.request().sql();
       case DataCommand.Copy load -> label("Table", load.table(), context);

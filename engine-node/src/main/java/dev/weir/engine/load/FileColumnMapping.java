@@ -44,7 +44,8 @@ final class FileColumnMapping {
       if (isGenerated && given) {
         throw generatedKeyExists(key, options);
       }
-      if (!isGenerated && !given && !partitions.contains(key)) {
+      boolean hasDefault = layout.defaults().describe(layout.column(key)) != null;
+      if (!isGenerated && !given && !hasDefault && !partitions.contains(key)) {
         throw new WeirException(
             ErrorCode.PRIMARY_KEY_NULL,
             "the file has no column " + key + ", which is part of the primary key",

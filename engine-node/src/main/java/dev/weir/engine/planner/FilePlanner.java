@@ -116,7 +116,10 @@ public final class FilePlanner {
   }
 
   private List<DataFile> entries(ResolvedTable table, ManifestFile manifest, LocationGuard guard) {
-    DecodedManifest decoded = manifests.load(manifest.path(), path -> read(table, manifest));
+    // Partition values are decoded with the present types of their columns, which can be widened.
+    PartitionSpec spec = table.metadata().spec(manifest.partitionSpecId());
+    String key = spec.isUnpartitioned() ? manifest.path() : manifest.path() + spec.partitionType();
+    DecodedManifest decoded = manifests.load(key, unused -> read(table, manifest));
     // Check the file locations on every use, because the cached manifest may have been loaded for a
     // different table.
     decoded.requireWithin(guard);

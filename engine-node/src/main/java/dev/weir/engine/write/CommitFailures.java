@@ -79,7 +79,7 @@ public final class CommitFailures {
           new WeirException(
               ErrorCode.NAMESPACE_NOT_EMPTY,
               message,
-              "Drop the tables and views in the namespace first.",
+              "Drop the tables and views in the namespace first, or use CASCADE.",
               notEmpty);
       case AlreadyExistsException exists ->
           new WeirException(ErrorCode.ALREADY_EXISTS, message, null, exists);

@@ -7,21 +7,15 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
-import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Properties;
 import java.util.Set;
 import org.apache.iceberg.types.Type;
 
@@ -35,7 +29,6 @@ public final class DefaultExpressions {
   public static final int LENGTH_MAX = 4_096;
 
   private static final int CACHED_MAX = 2_000;
-  private static final String MEMORY_MAX = "64MB";
   private static final String RULE =
       "A default is a constant, or an expression of constants and functions such as now() or"
           + " uuid(). It cannot refer to columns, tables, parameters or the session.";
@@ -46,9 +39,7 @@ public final class DefaultExpressions {
 
   private record Typed(String expression, String type) {}
 
-  /**
-   * Whether a valid expression evaluates to NULL. Starting DuckDB costs more than a small write.
-   */
+  /** The expressions that passed. Starting DuckDB costs more than a small write. */
   private static final Cache<Typed, Boolean> VALID =
       Caffeine.newBuilder().maximumSize(CACHED_MAX).build();
 
@@ -60,14 +51,15 @@ public final class DefaultExpressions {
    * @throws WeirException if the expression is not allowed, or its value does not fit the type
    */
   public static String sql(String column, Type type, String expression) {
-    var unused = isNull(column, type, expression);
+    require(column, type, expression);
     return enclosed(expression);
   }
 
-  /** Validates an expression like {@link #sql} and returns whether it evaluates to NULL. */
-  public static boolean isNull(String column, Type type, String expression) {
+  /** Validates an expression like {@link #sql}. */
+  public static void require(String column, Type type, String expression) {
     try {
-      return VALID.get(new Typed(expression, SqlTypeNames.of(type)), DefaultExpressions::validate);
+      var unused =
+          VALID.get(new Typed(expression, SqlTypeNames.of(type)), DefaultExpressions::validate);
     } catch (WeirException invalid) {
       throw new WeirException(
           invalid.code(),
@@ -84,27 +76,14 @@ public final class DefaultExpressions {
 
   private static boolean validate(Typed typed) {
     requireSingleExpression(typed.expression());
-    Properties settings = new Properties();
-    settings.setProperty("threads", "1");
-    settings.setProperty("memory_limit", MEMORY_MAX);
-    settings.setProperty("temp_directory", "");
-    settings.setProperty("autoinstall_known_extensions", "false");
-    settings.setProperty("autoload_known_extensions", "false");
-    try (Connection connection = DriverManager.getConnection("jdbc:duckdb:", settings);
-        Statement statement = connection.createStatement()) {
-      statement.execute("SET TimeZone = 'UTC'");
-      statement.execute("SET enable_external_access = false");
+    try (SandboxedDuckDb duck = SandboxedDuckDb.start();
+        Statement statement = duck.connection().createStatement()) {
       String sql = enclosed(typed.expression());
-      requireSelfContained(
-          new StatementParser(text -> syntaxTree(connection, text), FunctionPolicy.standard())
-              .parse("SELECT " + sql)
-              .root());
+      requireSelfContained(duck.parse("SELECT " + sql).root());
       // DuckDB's own DEFAULT clause rejects aggregates, window functions and UNNEST.
       statement.execute("CREATE TABLE probe (value " + typed.type() + " DEFAULT " + sql + ")");
-      try (ResultSet row =
-          statement.executeQuery("SELECT CAST(" + sql + " AS " + typed.type() + ") IS NULL")) {
-        return row.next() && row.getBoolean(1);
-      }
+      statement.execute("INSERT INTO probe DEFAULT VALUES");
+      return true;
     } catch (SQLException failure) {
       throw rejected(failure);
     }
@@ -154,19 +133,6 @@ public final class DefaultExpressions {
 
   private static WeirException notAllowed(String construct) {
     return new WeirException(ErrorCode.STATEMENT_NOT_SUPPORTED, "it contains " + construct, RULE);
-  }
-
-  private static String syntaxTree(Connection connection, String sql) {
-    try (PreparedStatement parse =
-        connection.prepareStatement("SELECT json_serialize_sql(?::VARCHAR)")) {
-      parse.setString(1, sql);
-      try (ResultSet tree = parse.executeQuery()) {
-        tree.next();
-        return tree.getString(1);
-      }
-    } catch (SQLException failure) {
-      throw rejected(failure);
-    }
   }
 
   private static WeirException rejected(SQLException failure) {

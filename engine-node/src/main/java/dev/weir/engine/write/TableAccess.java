@@ -158,6 +158,37 @@ public final class TableAccess {
     }
   }
 
+  /**
+   * Returns the namespace with this name, falling back to a case-insensitive match.
+   *
+   * @throws WeirException NAMESPACE_NOT_FOUND if it does not exist or is not visible to the caller
+   */
+  public dev.weir.contracts.meta.v1.Namespace requireNamespace(
+      Namespace name, QueryContext context) {
+    var all = list(context.caller(), name).getNamespacesList();
+    return all.stream()
+        .filter(each -> namespace(each).equals(name))
+        .findFirst()
+        .or(
+            () ->
+                all.stream()
+                    .filter(each -> namespace(each).toString().equalsIgnoreCase(name.toString()))
+                    .findFirst())
+        .orElseThrow(() -> namespaceNotFound(name));
+  }
+
+  public static WeirException namespaceNotFound(Namespace name) {
+    return new WeirException(
+        ErrorCode.NAMESPACE_NOT_FOUND,
+        "namespace " + name + " does not exist",
+        "Run SHOW NAMESPACES to list the namespaces.");
+  }
+
+  /** Returns the exact name of a listed namespace. */
+  public static Namespace namespace(dev.weir.contracts.meta.v1.Namespace listed) {
+    return Namespace.of(listed.getLevelsList().toArray(String[]::new));
+  }
+
   /** Throws PERMISSION_DENIED unless the caller is an administrator. */
   public static void requireAdmin(Caller caller, String operation) {
     if (!caller.admin()) {
@@ -189,7 +220,7 @@ public final class TableAccess {
         relation.getName().getName());
   }
 
-  private static TableName toProto(TableIdentifier name) {
+  public static TableName toProto(TableIdentifier name) {
     return TableName.newBuilder()
         .addAllNamespace(Arrays.asList(name.namespace().levels()))
         .setName(name.name())

@@ -1,7 +1,14 @@
 package dev.weir.engine.write;
 
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
+import org.apache.iceberg.UpdateProperties;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.SupportsNamespaces;
@@ -63,12 +70,40 @@ public final class TableCreator {
         () -> {
           Catalog.TableBuilder builder = builder(name, definition, context);
           try {
-            return VerifiedCommits.ofReplace(builder.replaceTransaction(), context);
+            Transaction replace = VerifiedCommits.ofReplace(builder.replaceTransaction(), context);
+            replaceDefaults(replace, definition);
+            return replace;
           } catch (NoSuchTableException absent) {
             return VerifiedCommits.ofCreate(
                 forCreation(builder, definition).createTransaction(), context);
           }
         });
+  }
+
+  // A replaced table keeps its properties and the field IDs of columns that keep their names.
+  private static void replaceDefaults(Transaction replace, TableDefinition definition) {
+    Table table = replace.table();
+    Map<String, String> defaults = defaults(table.schema(), definition);
+    List<String> stale =
+        table.properties().keySet().stream()
+            .filter(name -> name.startsWith(ColumnDefaults.PREFIX) && !defaults.containsKey(name))
+            .toList();
+    if (!stale.isEmpty() || !defaults.isEmpty()) {
+      UpdateProperties update = replace.updateProperties();
+      stale.forEach(update::remove);
+      defaults.forEach(update::set);
+      update.commit();
+    }
+  }
+
+  private static Map<String, String> defaults(Schema schema, TableDefinition definition) {
+    Map<String, String> properties = new HashMap<>();
+    definition
+        .defaults()
+        .forEach(
+            (column, sql) ->
+                properties.put(ColumnDefaults.property(schema.asStruct().field(column)), sql));
+    return properties;
   }
 
   /** Runs the step that commits {@code creation}, translating catalog failures. */
@@ -91,7 +126,9 @@ public final class TableCreator {
         .buildTable(name, definition.schema())
         .withPartitionSpec(definition.partitioning())
         .withSortOrder(definition.sortOrder())
-        .withProperties(definition.properties());
+        .withProperties(definition.properties())
+        // The catalog numbers the columns of a new table in order, as the definition does.
+        .withProperties(defaults(definition.schema(), definition));
   }
 
   private static Catalog.TableBuilder forCreation(

@@ -34,12 +34,14 @@ import org.jspecify.annotations.Nullable;
  * @param partitioning the partition spec
  * @param sortOrder the primary key, followed by the statement's ORDER BY columns
  * @param properties the Iceberg table properties
+ * @param defaults the validated default expressions, by column name
  */
 public record TableDefinition(
     Schema schema,
     PartitionSpec partitioning,
     SortOrder sortOrder,
-    Map<String, String> properties) {
+    Map<String, String> properties,
+    Map<String, String> defaults) {
   /** Maximum number of columns in a table. */
   public static final int COLUMNS_MAX = 2_000;
 
@@ -51,15 +53,17 @@ public record TableDefinition(
     requireCount(columns.size());
     AtomicInteger ids = new AtomicInteger(columns.size());
     List<Column> typed = new ArrayList<>();
+    Map<String, String> defaults = new HashMap<>();
     for (ColumnDefinition column : columns) {
-      typed.add(
-          new Column(
-              column.name(),
-              IcebergTypeMapping.declared(column.name(), column.type(), ids),
-              column.required(),
-              column.comment()));
+      Type type = IcebergTypeMapping.declared(column.name(), column.type(), ids);
+      typed.add(new Column(column.name(), type, column.required(), column.comment()));
+      String expression = column.defaultSql();
+      if (expression != null) {
+        DefaultExpressions.require(column.name(), type, expression);
+        defaults.put(column.name(), expression);
+      }
     }
-    return of(typed, clauses);
+    return of(typed, clauses, defaults);
   }
 
   /**
@@ -76,7 +80,7 @@ public record TableDefinition(
       Type type = IcebergTypeMapping.derived(column.getKey(), column.getValue(), ids);
       typed.add(new Column(column.getKey(), type, false, null));
     }
-    return of(typed, clauses);
+    return of(typed, clauses, Map.of());
   }
 
   /**
@@ -95,7 +99,8 @@ public record TableDefinition(
     }
   }
 
-  private static TableDefinition of(List<Column> columns, TableClauses clauses) {
+  private static TableDefinition of(
+      List<Column> columns, TableClauses clauses, Map<String, String> defaults) {
     requireDistinct(columns.stream().map(Column::name).toList());
     List<String> key = exactNames(clauses.primaryKey(), columns, "the primary key");
     List<Types.NestedField> fields = new ArrayList<>();
@@ -119,7 +124,8 @@ public record TableDefinition(
         schema,
         partitioning(schema, clauses, columns),
         sortOrder(schema, key, clauses, columns),
-        TableOptions.properties(clauses));
+        TableOptions.properties(clauses),
+        Map.copyOf(defaults));
   }
 
   /**

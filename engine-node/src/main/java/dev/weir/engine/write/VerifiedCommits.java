@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.BaseTransaction;
 import org.apache.iceberg.MetadataUpdate;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableOperations;
@@ -49,7 +50,11 @@ public final class VerifiedCommits implements TableOperations {
   private final TableOperations catalog;
   private final WriteId writeId;
 
-  private VerifiedCommits(TableOperations catalog, QueryContext context) {
+  /** The schema that the statement prepares its rows for; null if it defines the table. */
+  private final @Nullable Schema loaded;
+
+  private VerifiedCommits(TableOperations catalog, @Nullable Schema loaded, QueryContext context) {
+    this.loaded = loaded;
     this.catalog = catalog;
     this.writeId = WriteId.of(context);
   }
@@ -64,7 +69,7 @@ public final class VerifiedCommits implements TableOperations {
     // another table's entries into this table.
     LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
     return new BaseTable(
-        new VerifiedCommits(table.operations(), context), table.name(), NO_REPORTS);
+        new VerifiedCommits(table.operations(), table.schema(), context), table.name(), NO_REPORTS);
   }
 
   /** Wraps a transaction that creates a table and has no updates yet. */
@@ -72,7 +77,7 @@ public final class VerifiedCommits implements TableOperations {
     BaseTransaction create = (BaseTransaction) transaction;
     return Transactions.createTableTransaction(
         create.tableName(),
-        new VerifiedCommits(create.underlyingOps(), context),
+        new VerifiedCommits(create.underlyingOps(), null, context),
         create.currentMetadata(),
         NO_REPORTS);
   }
@@ -82,7 +87,7 @@ public final class VerifiedCommits implements TableOperations {
     BaseTransaction replace = (BaseTransaction) transaction;
     return Transactions.replaceTableTransaction(
         replace.tableName(),
-        new VerifiedCommits(replace.underlyingOps(), context),
+        new VerifiedCommits(replace.underlyingOps(), null, context),
         replace.currentMetadata(),
         NO_REPORTS);
   }
@@ -94,6 +99,9 @@ public final class VerifiedCommits implements TableOperations {
           ErrorCode.COMMIT_CONFLICT,
           "another execution of this statement has already committed",
           "Do not run the statement again.");
+    }
+    if (base != null && loaded != null) {
+      ConstraintGuard.check(loaded, base, next, io());
     }
     try {
       catalog.commit(base, next);

@@ -86,7 +86,7 @@ class AlterTableIT {
     WeirExceptionAssert.by(() -> db.run("ALTER TABLE t ALTER COLUMN nam COMMENT 'x'"))
         .has(ErrorCode.COLUMN_NOT_FOUND)
         .hints("name");
-    WeirExceptionAssert.by(() -> db.run("ALTER TABLE t ALTER COLUMN name TYPE BIGINT"))
+    WeirExceptionAssert.by(() -> db.run("ALTER TABLE t ALTER COLUMN name STORAGE PLAIN"))
         .has(ErrorCode.SYNTAX_ERROR);
   }
 

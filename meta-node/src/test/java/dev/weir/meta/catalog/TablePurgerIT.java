@@ -3,6 +3,9 @@ package dev.weir.meta.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.meta.v1.DropRelationsRequest;
+import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
+import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.meta.raft.RaftNode;
 import dev.weir.meta.raft.TestingGroup;
 import dev.weir.meta.state.StateKeys;
@@ -13,13 +16,17 @@ import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.io.FileIO;
@@ -55,15 +62,12 @@ class TablePurgerIT {
   }
 
   private WeirCatalog catalog(TablePurger purges) {
-    return new WeirCatalog(
-        new CatalogContext(
-            "default",
-            raft,
-            io,
-            new MetadataCache(io),
-            purges,
-            store.locationOf("warehouse"),
-            null));
+    return new WeirCatalog(context(purges));
+  }
+
+  private CatalogContext context(TablePurger purges) {
+    return new CatalogContext(
+        "default", raft, io, new MetadataCache(io), purges, store.locationOf("warehouse"), null);
   }
 
   private List<String> files() {
@@ -102,6 +106,46 @@ class TablePurgerIT {
       assertThat(again.dropTable(NAME, false)).isTrue();
       assertThat(isNothingLeft()).isTrue();
       assertThat(files()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void shouldPurgeADroppedTableOnlyAfterItsRetention() {
+    // Given three dropped tables; one has a longer retention, and one is registered again
+    TablePurger stopped = TablePurger.start(raft, io);
+    stopped.close();
+    WeirCatalog catalog = catalog(stopped);
+    catalog.createNamespace(Namespace.of("default"));
+    DropRelationsRequest.Builder drop = DropRelationsRequest.newBuilder().setTenant("default");
+    String registered = "";
+    for (String name : List.of("week", "month", "registered")) {
+      Table table = catalog.createTable(TableIdentifier.of("default", name), SCHEMA);
+      if (name.equals("month")) {
+        table.updateProperties().set(TableProperties.MAX_SNAPSHOT_AGE_MS, "2592000000").commit();
+      }
+      registered = ((BaseTable) table).operations().current().metadataFileLocation();
+      drop.addRelationsBuilder()
+          .setUuid(table.uuid().toString())
+          .setName(TableName.newBuilder().addNamespace("default").setName(name));
+    }
+    DroppedTableStore dropped = new DroppedTableStore(tenant -> context(stopped));
+    dropped.drop(drop.build());
+    catalog.registerTable(NAME, registered);
+    ListDroppedTablesRequest all =
+        ListDroppedTablesRequest.newBuilder().setTenant("default").build();
+    assertThat(dropped.list(all).getTablesList()).hasSize(3);
+
+    // When eight days have passed
+    try (TablePurger later =
+        TablePurger.start(raft, io, Clock.offset(Clock.systemUTC(), Duration.ofDays(8)))) {
+      TestingGroup.await(() -> dropped.list(all).getTablesCount() == 1 && isNothingLeft());
+
+      // Then
+      assertThat(files())
+          .noneMatch(key -> key.contains("/week-"))
+          .anyMatch(key -> key.contains("/month-"))
+          .anyMatch(key -> key.contains("/registered-"));
+      assertThat(catalog(later).loadTable(NAME).schema().columns()).hasSize(1);
     }
   }
 

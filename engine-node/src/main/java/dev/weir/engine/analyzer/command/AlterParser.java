@@ -1,10 +1,12 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.engine.analyzer.command.TableCommand.Dependents;
+import dev.weir.sql.SqlType;
 import dev.weir.sql.Token;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 
-/** Parses ALTER, DROP and OPTIMIZE. Stateless. */
+/** Parses ALTER, COMMENT ON, DROP and OPTIMIZE. Stateless. */
 final class AlterParser {
 
   private AlterParser() {}
@@ -15,14 +17,17 @@ final class AlterParser {
     if (reader.accept("SCHEMA") || reader.accept("NAMESPACE") || reader.accept("DATABASE")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
       Namespace namespace = reader.namespace();
-      rejectCascade(reader);
-      return new TableCommand.DropNamespace(namespace, ifExists);
+      return new TableCommand.DropNamespace(
+          namespace, ifExists, dependents(reader) == Dependents.CASCADE);
     }
     if (reader.accept("TABLE") || reader.accept("VIEW")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
       TableIdentifier name = reader.tableName("the name of a table or view");
-      rejectCascade(reader);
-      return new TableCommand.DropRelation(name, keyword.isWord("VIEW"), ifExists);
+      boolean view = keyword.isWord("VIEW");
+      boolean purge = !view && reader.accept("PURGE");
+      Dependents dependents = dependents(reader);
+      purge = purge || (!view && reader.accept("PURGE"));
+      return new TableCommand.DropRelation(name, view, ifExists, dependents, purge);
     }
     throw CommandParser.notSupported(
         reader,
@@ -37,14 +42,52 @@ final class AlterParser {
     return new TableCommand.Optimize(reader.tableName("the name of the table"));
   }
 
+  private static Dependents dependents(TokenReader reader) {
+    if (reader.accept("CASCADE")) {
+      return Dependents.CASCADE;
+    }
+    return reader.accept("RESTRICT") ? Dependents.RESTRICT : Dependents.IGNORE;
+  }
+
+  static Command comment(TokenReader reader) {
+    reader.expect("COMMENT");
+    reader.expect("ON");
+    String kind = reader.expectOneOf("TABLE", "VIEW", "COLUMN", "NAMESPACE", "SCHEMA", "DATABASE");
+    return switch (kind) {
+      case "TABLE", "VIEW" ->
+          new TableCommand.CommentRelation(
+              reader.tableName("the name of a table or view"),
+              kind.equals("VIEW"),
+              commentText(reader));
+      case "COLUMN" -> {
+        Token start = reader.peek();
+        TableIdentifier column = reader.tableName("the name of a column");
+        if (!column.hasNamespace()) {
+          throw reader.error(
+              start,
+              "the column name must include its table",
+              "Write COMMENT ON COLUMN table.column IS '…'.");
+        }
+        yield new TableCommand.CommentColumn(
+            TableIdentifier.of(column.namespace().levels()), column.name(), commentText(reader));
+      }
+      default -> new TableCommand.CommentNamespace(reader.namespace(), commentText(reader));
+    };
+  }
+
+  private static String commentText(TokenReader reader) {
+    reader.expect("IS");
+    return reader.accept("NULL") ? "" : reader.string("NULL or the comment");
+  }
+
   private static void rejectCascade(TokenReader reader) {
     Token token = reader.peek();
     if (token.isWord("CASCADE")) {
       throw CommandParser.notSupported(
           reader,
           token,
-          "CASCADE is not supported: objects that hold data must be dropped explicitly",
-          "Drop the contained or dependent objects by name first.");
+          "CASCADE is not supported for a column",
+          "Omit CASCADE, and recreate the views that use the column.");
     }
     reader.accept("RESTRICT");
   }
@@ -52,7 +95,13 @@ final class AlterParser {
   static Command alter(TokenReader reader) {
     reader.expect("ALTER");
     boolean view = reader.expectOneOf("TABLE", "VIEW").equals("VIEW");
+    boolean ifExists = reader.accept("IF", "EXISTS");
     TableIdentifier name = reader.tableName("the name of a table or view");
+    TableCommand change = change(reader, name, view);
+    return ifExists ? new TableCommand.AlterIfExists(name, change) : change;
+  }
+
+  private static TableCommand change(TokenReader reader, TableIdentifier name, boolean view) {
     Token keyword = reader.peek();
     if (reader.accept("RENAME", "TO")) {
       return new TableCommand.RenameRelation(name, newName(reader, name), view);
@@ -64,6 +113,13 @@ final class AlterParser {
       return new TableCommand.RenameColumn(name, column, reader.name("the new name"));
     }
     if (!view && reader.accept("ADD")) {
+      if (CreateParser.acceptKeyConstraint(reader)) {
+        throw CommandParser.notSupported(
+            reader,
+            keyword,
+            "a primary key cannot be added to an existing table",
+            "Copy the table: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
+      }
       reader.accept("COLUMN");
       boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
       return new TableCommand.AddColumn(name, CreateParser.column(reader, null), ifNotExists);
@@ -77,9 +133,7 @@ final class AlterParser {
     }
     if (!view && reader.accept("ALTER")) {
       reader.accept("COLUMN");
-      String column = reader.name("the name of a column");
-      reader.expect("COMMENT");
-      return new TableCommand.CommentColumn(name, column, reader.string("the comment"));
+      return alterColumn(reader, name, reader.name("the name of a column"));
     }
     if (!view && reader.accept("SET")) {
       return new TableCommand.SetOptions(name, CreateParser.options(reader));
@@ -90,8 +144,41 @@ final class AlterParser {
         "ALTER " + (view ? "VIEW" : "TABLE") + " … " + keyword.value() + " is not supported",
         view
             ? "ALTER VIEW supports only RENAME TO."
-            : "ALTER TABLE supports ADD, DROP and RENAME COLUMN, ALTER COLUMN … COMMENT, "
-                + "SET and RENAME TO.");
+            : "ALTER TABLE supports ADD, DROP, RENAME and ALTER COLUMN, SET and RENAME TO.");
+  }
+
+  private static TableCommand alterColumn(
+      TokenReader reader, TableIdentifier table, String column) {
+    if (reader.accept("COMMENT")) {
+      return new TableCommand.CommentColumn(table, column, reader.string("the comment"));
+    }
+    if (reader.accept("SET", "DEFAULT")) {
+      return new TableCommand.SetDefault(table, column, DefaultParser.read(reader));
+    }
+    if (reader.accept("DROP", "DEFAULT")) {
+      return new TableCommand.SetDefault(table, column, null);
+    }
+    if (reader.accept("SET", "NOT", "NULL")) {
+      return new TableCommand.SetRequired(table, column, true);
+    }
+    if (reader.accept("DROP", "NOT", "NULL")) {
+      return new TableCommand.SetRequired(table, column, false);
+    }
+    if (!reader.accept("TYPE")
+        && !reader.accept("SET", "DATA", "TYPE")
+        && !reader.accept("SET", "TYPE")) {
+      throw reader.unexpected(
+          "TYPE, SET DEFAULT, DROP DEFAULT, SET NOT NULL, DROP NOT NULL or COMMENT");
+    }
+    SqlType type = reader.type();
+    if (reader.peek().isWord("USING")) {
+      throw CommandParser.notSupported(
+          reader,
+          reader.peek(),
+          "USING is not supported: a type change does not rewrite values",
+          "Omit USING to widen the type. To convert values, add a column, fill it with UPDATE, then drop the old column.");
+    }
+    return new TableCommand.SetType(table, column, type);
   }
 
   // Parses the target of RENAME TO. An unqualified new name stays in the namespace of the old name.

@@ -53,8 +53,7 @@ public final class CommandParser {
               "Use ? or $1 placeholders and send the parameter values with the statement."),
           Map.entry(
               "DEALLOCATE",
-              "Use ? or $1 placeholders and send the parameter values with the statement."),
-          Map.entry("COMMENT", "Specify comments in CREATE TABLE or ALTER TABLE … ADD COLUMN."));
+              "Use ? or $1 placeholders and send the parameter values with the statement."));
 
   private CommandParser() {}
 
@@ -92,6 +91,9 @@ public final class CommandParser {
       case "WITH" -> ChangeParser.with(reader);
       case "TRUNCATE" -> DataParser.truncate(reader);
       case "OPTIMIZE" -> AlterParser.optimize(reader);
+      case "COMMENT" -> AlterParser.comment(reader);
+      case "RESTORE" -> RecoveryParser.restore(reader);
+      case "UNDROP", "PURGE" -> RecoveryParser.undropOrPurge(reader);
       case "SHOW" -> ShowParser.show(reader);
       case "DESCRIBE", "DESC" -> ShowParser.describe(reader);
       case "GRANT", "REVOKE" -> AccessParser.grantOrRevoke(reader);

@@ -1,9 +1,11 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.TableCommand.ColumnDefinition;
 import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
+import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlType;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
@@ -12,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,7 @@ final class CreateParser {
     Token keyword = reader.peek();
     if (reader.accept("SCHEMA") || reader.accept("NAMESPACE") || reader.accept("DATABASE")) {
       boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
-      return new TableCommand.CreateNamespace(reader.namespace(), ifNotExists);
+      return new TableCommand.CreateNamespace(reader.namespace(), ifNotExists, comment(reader));
     }
     if (reader.accept("TABLE")) {
       return table(reader, orReplace);
@@ -46,38 +49,132 @@ final class CreateParser {
     TableIdentifier name = reader.tableName("the name of the table");
     Clauses clauses = new Clauses();
     List<ColumnDefinition> columns = new ArrayList<>();
+    TableIdentifier like = null;
+    int likePosition = 0;
     if (reader.accept('(')) {
       do {
-        if (reader.accept("PRIMARY", "KEY")) {
+        if (acceptKeyConstraint(reader)) {
           clauses.primaryKey(reader);
+        } else if (like == null && isLike(reader, columns.isEmpty())) {
+          like = like(reader);
+          likePosition = columns.size();
         } else {
           columns.add(column(reader, clauses));
         }
       } while (reader.accept(','));
       reader.expect(')');
+    } else if (reader.peek().isWord("LIKE")) {
+      like = like(reader);
     }
     clauses.read(reader);
+    if (like != null) {
+      return new TableCommand.CreateTableLike(
+          new TableCommand.CreateTable(
+              name, ifNotExists, orReplace, List.copyOf(columns), clauses.get()),
+          like,
+          likePosition);
+    }
     if (reader.accept("AS")) {
       if (!columns.isEmpty()) {
         throw reader.unexpected(
             "the end of the statement (CREATE TABLE AS takes its columns from the query)");
       }
-      SqlSlice query = reader.sliceToEnd("a query");
-      return new TableCommand.CreateTableAs(name, ifNotExists, orReplace, clauses.get(), query);
+      SqlSlice query = reader.sliceUntil("a query", token -> isWithData(reader));
+      boolean withData = !reader.accept("WITH", "NO", "DATA");
+      if (withData) {
+        reader.accept("WITH", "DATA");
+      }
+      return new TableCommand.CreateTableAs(
+          name, ifNotExists, orReplace, clauses.get(), query, withData);
     }
     if (columns.isEmpty()) {
-      throw reader.unexpected("a column list in parentheses, or AS SELECT");
+      throw reader.unexpected("a column list in parentheses, LIKE, or AS SELECT");
     }
     return new TableCommand.CreateTable(
         name, ifNotExists, orReplace, List.copyOf(columns), clauses.get());
   }
 
-  /** Parses {@code name TYPE [NOT NULL | NULL | PRIMARY KEY | COMMENT 'text']…}. */
+  /** Returns whether {@code WITH [NO] DATA} ends the statement. A CTE can be named data too. */
+  private static boolean isWithData(TokenReader reader) {
+    if (!reader.peek().isWord("WITH")) {
+      return false;
+    }
+    int data = reader.peek(1).isWord("NO") ? 2 : 1;
+    return reader.peek(data).isWord("DATA")
+        && (reader.peek(data + 1).kind() == Kind.END || reader.peek(data + 1).isSymbol(';'));
+  }
+
+  /**
+   * Consumes {@code [CONSTRAINT name] PRIMARY KEY} before a column list, and rejects other table
+   * constraints. The keywords are not reserved, so a column can have one as its name.
+   */
+  static boolean acceptKeyConstraint(TokenReader reader) {
+    int start = reader.peek().isWord("CONSTRAINT") && !isType(reader, 1) ? 2 : 0;
+    Token first = reader.peek(start);
+    if (first.isWord("PRIMARY") && reader.peek(start + 1).isWord("KEY")) {
+      if (reader.accept("CONSTRAINT")) {
+        reader.name("the name of the constraint");
+      }
+      return reader.accept("PRIMARY", "KEY");
+    }
+    boolean foreign = first.isWord("FOREIGN") && reader.peek(start + 1).isWord("KEY");
+    if (foreign
+        || ((first.isWord("UNIQUE") || first.isWord("CHECK"))
+            && reader.peek(start + 1).isSymbol('('))) {
+      throw CommandParser.notSupported(
+          reader,
+          first,
+          (foreign ? "FOREIGN KEY" : TokenReader.upper(first.value()))
+              + " constraints are not supported",
+          "Weir enforces PRIMARY KEY and NOT NULL. Remove the constraint.");
+    }
+    return false;
+  }
+
+  private static boolean isLike(TokenReader reader, boolean first) {
+    return reader.peek().isWord("LIKE")
+        && (!isType(reader, 1)
+            || reader.peek(2).isSymbol('.')
+            || (first && reader.peek(2).isSymbol(')')));
+  }
+
+  private static boolean isType(TokenReader reader, int ahead) {
+    try {
+      SqlType type = SqlType.parseAt(reader.statement().sql(), reader.peek(ahead).start()).type();
+      var unused = IcebergTypeMapping.declared("", type, new AtomicInteger());
+      return true;
+    } catch (SqlSyntaxException | WeirException other) {
+      return false;
+    }
+  }
+
+  private static TableIdentifier like(TokenReader reader) {
+    reader.expect("LIKE");
+    TableIdentifier source = reader.tableName("the name of a table or view");
+    while (reader.accept("INCLUDING")) {
+      reader.expectOneOf("ALL", "COMMENTS", "CONSTRAINTS", "DEFAULTS", "INDEXES", "PROPERTIES");
+    }
+    if (reader.peek().isWord("EXCLUDING")) {
+      throw CommandParser.notSupported(
+          reader,
+          reader.peek(),
+          "EXCLUDING is not supported: LIKE copies the whole definition",
+          "To copy only the columns, use CREATE TABLE … AS SELECT * FROM … WITH NO DATA.");
+    }
+    return source;
+  }
+
+  private static @Nullable String comment(TokenReader reader) {
+    return reader.accept("COMMENT") ? reader.string("the comment") : null;
+  }
+
+  /** Parses {@code name TYPE [NOT NULL | NULL | DEFAULT value | PRIMARY KEY | COMMENT 'text']…}. */
   static ColumnDefinition column(TokenReader reader, @Nullable Clauses clauses) {
     String name = reader.name("the name of a column");
     SqlType type = reader.type();
     boolean required = false;
     String comment = null;
+    String defaultSql = null;
     while (true) {
       Token option = reader.peek();
       if (reader.accept("NOT", "NULL")) {
@@ -86,6 +183,10 @@ final class CreateParser {
         required = false;
       } else if (reader.accept("COMMENT")) {
         comment = reader.string("the comment");
+      } else if (defaultSql == null && reader.accept("DEFAULT")) {
+        defaultSql = DefaultParser.read(reader);
+      } else if (reader.accept("CONSTRAINT")) {
+        reader.name("the name of the constraint");
       } else if (clauses != null && reader.accept("PRIMARY", "KEY")) {
         clauses.keyColumn(reader, option, name);
       } else if (isUnsupportedOption(option)) {
@@ -93,16 +194,15 @@ final class CreateParser {
             reader,
             option,
             TokenReader.upper(option.value()) + " is not supported for columns",
-            "A column definition supports a type, NOT NULL and COMMENT.");
+            "A column definition supports a type, NOT NULL, DEFAULT and COMMENT.");
       } else {
-        return new ColumnDefinition(name, type, required, comment);
+        return new ColumnDefinition(name, type, required, comment, defaultSql);
       }
     }
   }
 
-  private static boolean isUnsupportedOption(Token option) {
-    return option.isWord("DEFAULT")
-        || option.isWord("CHECK")
+  static boolean isUnsupportedOption(Token option) {
+    return option.isWord("CHECK")
         || option.isWord("UNIQUE")
         || option.isWord("REFERENCES")
         || option.isWord("COLLATE")
@@ -114,9 +214,10 @@ final class CreateParser {
     TableIdentifier name = reader.tableName("the name of the view");
     List<String> columns =
         reader.peek().isSymbol('(') ? reader.nameList("the name of a column") : List.of();
+    String comment = comment(reader);
     reader.expect("AS");
     return new TableCommand.CreateView(
-        name, ifNotExists, orReplace, columns, reader.sliceToEnd("a query"));
+        name, ifNotExists, orReplace, columns, comment, reader.sliceToEnd("a query"));
   }
 
   /** Parses {@code (name = value, …)} and lowercases the names. */

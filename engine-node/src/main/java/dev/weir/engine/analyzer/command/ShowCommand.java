@@ -45,6 +45,27 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
+  /** A parsed {@code SHOW CREATE NAMESPACE} statement. */
+  record ShowCreateNamespace(Namespace namespace) implements ShowCommand {
+    @Override
+    public String kind() {
+      return "SHOW CREATE NAMESPACE";
+    }
+  }
+
+  /**
+   * A parsed {@code SHOW DROPPED TABLES} statement.
+   *
+   * @param namespace null for all namespaces
+   * @param like LIKE pattern for table names; null for all tables
+   */
+  record ShowDropped(@Nullable Namespace namespace, @Nullable String like) implements ShowCommand {
+    @Override
+    public String kind() {
+      return "SHOW DROPPED TABLES";
+    }
+  }
+
   /** A parsed {@code SHOW SNAPSHOTS FROM} statement. */
   record ShowSnapshots(TableIdentifier table) implements ShowCommand {
     @Override

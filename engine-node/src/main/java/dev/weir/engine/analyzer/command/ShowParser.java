@@ -19,8 +19,14 @@ final class ShowParser {
     if (reader.accept("ALL", "TABLES")) {
       return new ShowCommand.ShowTables(null, true, like(reader));
     }
+    if (reader.accept("DROPPED", "TABLES")) {
+      return new ShowCommand.ShowDropped(namespace(reader), like(reader));
+    }
+    if (reader.accept("CREATE", "NAMESPACE") || reader.accept("CREATE", "SCHEMA")) {
+      return new ShowCommand.ShowCreateNamespace(reader.namespace());
+    }
     return switch (TokenReader.upper(reader.next().value())) {
-      case "TABLES" -> tables(reader);
+      case "TABLES" -> new ShowCommand.ShowTables(namespace(reader), false, like(reader));
       case "SCHEMAS", "NAMESPACES", "DATABASES" -> new ShowCommand.ShowList(Subject.NAMESPACES);
       case "USERS" -> new ShowCommand.ShowList(Subject.USERS);
       case "ROLES" -> new ShowCommand.ShowList(Subject.ROLES);
@@ -50,18 +56,14 @@ final class ShowParser {
               reader,
               keyword,
               "SHOW " + TokenReader.upper(keyword.value()) + " is not supported",
-              "SHOW supports TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
+              "SHOW supports TABLES, DROPPED TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
                   + "FROM, FILES FROM, PARTITIONS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
                   + " and CONNECTIONS.");
     };
   }
 
-  private static Command tables(TokenReader reader) {
-    Namespace namespace = null;
-    if (reader.accept("FROM") || reader.accept("IN")) {
-      namespace = reader.namespace();
-    }
-    return new ShowCommand.ShowTables(namespace, false, like(reader));
+  private static @Nullable Namespace namespace(TokenReader reader) {
+    return reader.accept("FROM") || reader.accept("IN") ? reader.namespace() : null;
   }
 
   private static @Nullable String like(TokenReader reader) {

@@ -15,15 +15,17 @@ import org.jspecify.annotations.Nullable;
 public sealed interface TableCommand extends Command {
 
   /** A parsed {@code CREATE NAMESPACE} statement. */
-  record CreateNamespace(Namespace namespace, boolean ifNotExists) implements TableCommand {
+  record CreateNamespace(Namespace namespace, boolean ifNotExists, @Nullable String comment)
+      implements TableCommand {
     @Override
     public String kind() {
       return "CREATE NAMESPACE";
     }
   }
 
-  /** A parsed {@code DROP NAMESPACE} statement. The namespace must be empty. */
-  record DropNamespace(Namespace namespace, boolean ifExists) implements TableCommand {
+  /** A parsed {@code DROP NAMESPACE} statement. Without CASCADE, the namespace must be empty. */
+  record DropNamespace(Namespace namespace, boolean ifExists, boolean cascade)
+      implements TableCommand {
     @Override
     public String kind() {
       return "DROP NAMESPACE";
@@ -34,8 +36,14 @@ public sealed interface TableCommand extends Command {
    * A column of a new table.
    *
    * @param comment null if absent
+   * @param defaultSql the expression of the DEFAULT clause, not validated yet; null if absent
    */
-  record ColumnDefinition(String name, SqlType type, boolean required, @Nullable String comment) {}
+  record ColumnDefinition(
+      String name,
+      SqlType type,
+      boolean required,
+      @Nullable String comment,
+      @Nullable String defaultSql) {}
 
   /** A column of an ORDER BY clause. Nulls come last when ascending, first when descending. */
   record SortColumn(String name, boolean descending) {}
@@ -93,7 +101,8 @@ public sealed interface TableCommand extends Command {
       boolean ifNotExists,
       boolean orReplace,
       TableClauses clauses,
-      SqlSlice query)
+      SqlSlice query,
+      boolean withData)
       implements TableCommand {
     @Override
     public String kind() {
@@ -101,8 +110,34 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** A parsed {@code DROP TABLE} or {@code DROP VIEW} statement. */
-  record DropRelation(TableIdentifier name, boolean view, boolean ifExists)
+  /**
+   * A parsed {@code CREATE TABLE … LIKE} statement.
+   *
+   * @param declared the columns and clauses that the statement declares itself
+   * @param position the number of declared columns that precede the copied columns
+   */
+  record CreateTableLike(CreateTable declared, TableIdentifier source, int position)
+      implements TableCommand {
+    @Override
+    public String kind() {
+      return "CREATE TABLE";
+    }
+  }
+
+  /** How a drop treats the views that read the dropped relation. */
+  enum Dependents {
+    IGNORE,
+    RESTRICT,
+    CASCADE
+  }
+
+  /**
+   * A parsed {@code DROP TABLE} or {@code DROP VIEW} statement.
+   *
+   * @param purge whether the table's files are deleted now rather than after its retention
+   */
+  record DropRelation(
+      TableIdentifier name, boolean view, boolean ifExists, Dependents dependents, boolean purge)
       implements TableCommand {
     @Override
     public String kind() {
@@ -116,6 +151,7 @@ public sealed interface TableCommand extends Command {
       boolean ifNotExists,
       boolean orReplace,
       List<String> columns,
+      @Nullable String comment,
       SqlSlice query)
       implements TableCommand {
     @Override
@@ -152,8 +188,8 @@ public sealed interface TableCommand extends Command {
   }
 
   /**
-   * A parsed {@code ALTER TABLE … ALTER COLUMN … COMMENT} statement. An empty string removes the
-   * comment.
+   * A parsed {@code ALTER TABLE … ALTER COLUMN … COMMENT} or {@code COMMENT ON COLUMN} statement.
+   * An empty string removes the comment.
    */
   record CommentColumn(TableIdentifier table, String column, String comment)
       implements TableCommand {
@@ -172,6 +208,87 @@ public sealed interface TableCommand extends Command {
     @Override
     public String kind() {
       return "ALTER TABLE";
+    }
+  }
+
+  /**
+   * A parsed {@code ALTER COLUMN … SET DEFAULT}, or {@code DROP DEFAULT} if there is no expression.
+   */
+  record SetDefault(TableIdentifier table, String column, @Nullable String expression)
+      implements TableCommand {
+    @Override
+    public String kind() {
+      return "ALTER TABLE";
+    }
+  }
+
+  /** A parsed {@code ALTER TABLE … ALTER COLUMN … TYPE} statement. */
+  record SetType(TableIdentifier table, String column, SqlType type) implements TableCommand {
+    @Override
+    public String kind() {
+      return "ALTER TABLE";
+    }
+  }
+
+  /** A parsed {@code ALTER COLUMN … SET NOT NULL} or {@code DROP NOT NULL}. */
+  record SetRequired(TableIdentifier table, String column, boolean required)
+      implements TableCommand {
+    @Override
+    public String kind() {
+      return "ALTER TABLE";
+    }
+  }
+
+  /** An ALTER statement with IF EXISTS, which does nothing if the relation does not exist. */
+  record AlterIfExists(TableIdentifier name, TableCommand change) implements TableCommand {
+    @Override
+    public String kind() {
+      return change.kind();
+    }
+  }
+
+  /** A parsed {@code COMMENT ON TABLE} or {@code VIEW}. An empty string removes the comment. */
+  record CommentRelation(TableIdentifier name, boolean view, String comment)
+      implements TableCommand {
+    @Override
+    public String kind() {
+      return view ? "ALTER VIEW" : "ALTER TABLE";
+    }
+  }
+
+  /** A parsed {@code COMMENT ON NAMESPACE}. An empty string removes the comment. */
+  record CommentNamespace(Namespace namespace, String comment) implements TableCommand {
+    @Override
+    public String kind() {
+      return "ALTER NAMESPACE";
+    }
+  }
+
+  /**
+   * A parsed {@code RESTORE TABLE} statement.
+   *
+   * @param target a snapshot ID or, if {@code byTime}, a timestamp
+   */
+  record Restore(TableIdentifier table, boolean byTime, String target) implements TableCommand {
+    @Override
+    public String kind() {
+      return "RESTORE TABLE";
+    }
+  }
+
+  /** A parsed {@code UNDROP TABLE} statement. */
+  record Undrop(TableIdentifier table) implements TableCommand {
+    @Override
+    public String kind() {
+      return "UNDROP TABLE";
+    }
+  }
+
+  /** A parsed {@code PURGE TABLE} statement, which deletes the dropped tables of a name. */
+  record Purge(TableIdentifier table) implements TableCommand {
+    @Override
+    public String kind() {
+      return "PURGE TABLE";
     }
   }
 

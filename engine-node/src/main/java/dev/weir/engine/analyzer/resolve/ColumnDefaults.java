@@ -1,9 +1,15 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.sql.SqlText;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.transforms.Transforms;
+import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
+import org.apache.iceberg.util.ByteBuffers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +40,25 @@ public record ColumnDefaults(Map<Integer, String> expressions) {
   /** Returns the name of the table property that stores a column's default. */
   public static String property(Types.NestedField field) {
     return PREFIX + field.fieldId();
+  }
+
+  /**
+   * Returns the column's default as SQL for display: Weir's expression, or else the Iceberg default
+   * that another engine set. Null if there is neither.
+   */
+  public @Nullable String describe(Types.NestedField field) {
+    String expression = find(field);
+    return expression != null || field.writeDefault() == null
+        ? expression
+        : SqlText.string(text(field.type(), field.writeDefault()));
+  }
+
+  /** Formats an Iceberg value as a string that DuckDB can cast. */
+  public static String text(Type type, Object value) {
+    return value instanceof ByteBuffer bytes
+        ? "\\x"
+            + HexFormat.ofDelimiter("\\x").withUpperCase().formatHex(ByteBuffers.toByteArray(bytes))
+        : Transforms.identity().toHumanString(type, value);
   }
 
   /** Returns the expression that Weir stored for the column, or null. */

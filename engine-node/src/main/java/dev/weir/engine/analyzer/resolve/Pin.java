@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.resolve;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.parse.TableReference;
 import java.time.DateTimeException;
@@ -12,6 +13,9 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.Objects;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.TableMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +38,13 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
     if (reference.atUnit() == null || expression == null) {
       return general;
     }
-    String text = literal(expression);
-    if (reference.atUnit().toUpperCase(Locale.ROOT).equals("VERSION")) {
+    return parse(
+        !reference.atUnit().toUpperCase(Locale.ROOT).equals("VERSION"), literal(expression));
+  }
+
+  /** Parses a snapshot ID or, if {@code byTime}, a timestamp. */
+  public static Pin parse(boolean byTime, String text) {
+    if (!byTime) {
       try {
         return new Pin(Long.parseLong(text), null);
       } catch (NumberFormatException e) {
@@ -51,6 +60,16 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
    */
   public static Pin at(@Nullable Instant time) {
     return time == null ? NOW : new Pin(null, time.toEpochMilli());
+  }
+
+  /**
+   * Returns the selected snapshot of a table. Not for {@link #NOW}.
+   *
+   * @throws WeirException VALUE_ERROR if the table has no such snapshot
+   */
+  public Snapshot snapshotOf(RelationName name, TableMetadata table) {
+    return Objects.requireNonNull(
+        SnapshotResolver.choose(name, Policy.getDefaultInstance(), table, this).snapshot());
   }
 
   private static String literal(JsonNode expression) {

@@ -27,12 +27,21 @@ record RelationShape(List<Column> columns, @Nullable String comment, @Nullable S
    *
    * @param type the SQL type name
    * @param key whether the column is part of the primary key
+   * @param defaultSql the default expression
    */
   record Column(
-      String name, String type, boolean required, boolean key, @Nullable String comment) {}
+      String name,
+      String type,
+      boolean required,
+      boolean key,
+      @Nullable String comment,
+      @Nullable String defaultSql) {}
 
   static RelationShape of(TableMetadata table) {
-    return new RelationShape(columns(table.schema()), table.properties().get("comment"), null);
+    return new RelationShape(
+        columns(table.schema(), ColumnDefaults.of(table.schema(), table.properties())),
+        table.properties().get("comment"),
+        null);
   }
 
   static RelationShape of(ViewMetadata view) {
@@ -42,20 +51,22 @@ record RelationShape(List<Column> columns, @Nullable String comment, @Nullable S
             .map(representation -> ((SQLViewRepresentation) representation).sql())
             .findFirst()
             .orElse("");
-    return new RelationShape(columns(view.schema()), view.properties().get("comment"), query);
+    return new RelationShape(
+        columns(view.schema(), ColumnDefaults.NONE), view.properties().get("comment"), query);
   }
 
-  private static List<Column> columns(Schema schema) {
-    return schema.columns().stream().map(field -> column(schema, field)).toList();
+  private static List<Column> columns(Schema schema, ColumnDefaults defaults) {
+    return schema.columns().stream().map(field -> column(schema, field, defaults)).toList();
   }
 
-  private static Column column(Schema schema, NestedField field) {
+  private static Column column(Schema schema, NestedField field, ColumnDefaults defaults) {
     return new Column(
         field.name(),
         type(field.type()),
         field.isRequired(),
         schema.identifierFieldIds().contains(field.fieldId()),
-        field.doc());
+        field.doc(),
+        defaults.describe(field));
   }
 
   /**
@@ -81,6 +92,7 @@ record RelationShape(List<Column> columns, @Nullable String comment, @Nullable S
       json.writeBooleanField("required", column.required());
       json.writeBooleanField("key", column.key());
       json.writeStringField("comment", column.comment());
+      json.writeStringField("default", column.defaultSql());
       json.writeEndObject();
     }
     json.writeEndArray();

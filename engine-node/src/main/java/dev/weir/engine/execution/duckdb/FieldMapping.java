@@ -1,13 +1,11 @@
 package dev.weir.engine.execution.duckdb;
 
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.sql.SqlText;
-import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.iceberg.transforms.Transforms;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
@@ -80,19 +78,6 @@ public final class FieldMapping {
   }
 
   private static String literal(Type type, @Nullable Object value) {
-    return value == null ? "NULL" : SqlText.string(text(type, value));
-  }
-
-  /** Formats an Iceberg value as a string that DuckDB can cast. */
-  static String text(Type type, Object value) {
-    return value instanceof ByteBuffer bytes
-        ? "\\x" + HexFormat.ofDelimiter("\\x").withUpperCase().formatHex(bytes(bytes))
-        : Transforms.identity().toHumanString(type, value);
-  }
-
-  private static byte[] bytes(ByteBuffer buffer) {
-    byte[] bytes = new byte[buffer.remaining()];
-    buffer.duplicate().get(bytes);
-    return bytes;
+    return value == null ? "NULL" : SqlText.string(ColumnDefaults.text(type, value));
   }
 }

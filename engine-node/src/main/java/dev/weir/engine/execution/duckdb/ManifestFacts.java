@@ -1,5 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.sql.SqlText;
 import java.util.List;
@@ -48,7 +49,7 @@ final class ManifestFacts {
     for (int i = 0; i < fields.size(); i++) {
       if (fields.get(i).sourceId() == column.fieldId() && fields.get(i).transform().isIdentity()) {
         Object value = file.partition().get(i, Object.class);
-        return value == null ? "NULL" : SqlText.string(FieldMapping.text(column.type(), value));
+        return value == null ? "NULL" : SqlText.string(ColumnDefaults.text(column.type(), value));
       }
     }
     return null;

@@ -14,7 +14,8 @@ CREATE TABLE {lists}.relations AS
   SELECT 100000 + row_number() OVER (ORDER BY n.oid, r.name) AS oid, n.oid AS schema_oid, r.*,
     list_transform(list_filter(r.columns, lambda c: c."key"), lambda c: c.name) AS "key"
   FROM (SELECT unnest(json_extract("rows", '$.relations')::STRUCT(namespace VARCHAR, name VARCHAR, "comment" VARCHAR,
-      query VARCHAR, columns STRUCT(name VARCHAR, type VARCHAR, required BOOLEAN, "key" BOOLEAN, "comment" VARCHAR)[])[]) AS r
+      query VARCHAR, columns STRUCT(name VARCHAR, type VARCHAR, required BOOLEAN, "key" BOOLEAN, "comment" VARCHAR,
+        "default" VARCHAR)[])[]) AS r
     FROM {lists}.catalog) JOIN {lists}.namespaces n ON n.name = r.namespace
   ORDER BY 1;
 
@@ -57,7 +58,7 @@ CREATE TABLE {lists}.duckdb_columns AS
       AS numeric_precision_radix,
     CASE WHEN c.type IN ('INTEGER', 'BIGINT', 'FLOAT', 'DOUBLE') THEN 0
       ELSE regexp_extract(c.type, '^DECIMAL\(\d+,\s*(\d+)\)$', 1).nullif('')::INTEGER END AS numeric_scale,
-    false AS is_generated
+    false AS is_generated, c."default" AS column_default
   FROM (SELECT namespace, schema_oid, name AS table_name, oid AS table_oid, unnest(columns) AS c,
       generate_subscripts(columns, 1) AS column_index FROM {lists}.relations) r
     LEFT JOIN {lists}.duckdb_types t ON t.logical_type = regexp_replace(c.type, '\(.*', '') AND c.type NOT LIKE '%]'

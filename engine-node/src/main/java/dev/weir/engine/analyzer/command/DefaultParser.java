@@ -1,0 +1,41 @@
+package dev.weir.engine.analyzer.command;
+
+import dev.weir.sql.Token;
+import java.util.List;
+
+/** Finds the end of the expression of a DEFAULT clause. Single-use. */
+final class DefaultParser {
+  /** Keywords that start the next option of a column definition. */
+  private static final List<String> OPTIONS =
+      List.of("NOT", "NULL", "COMMENT", "PRIMARY", "CONSTRAINT", "DEFAULT");
+
+  /** Keywords that an operand must follow. */
+  private static final List<String> OPERATORS = List.of("IS", "NOT", "AND", "OR", "FROM");
+
+  private boolean expectsOperand = true;
+  private int openCases;
+
+  private DefaultParser() {}
+
+  /** Consumes the expression and returns its text. */
+  static String read(TokenReader reader) {
+    return reader.sliceUntil("a default value", new DefaultParser()::ends).text();
+  }
+
+  /** Called once for each token outside brackets, in order. */
+  private boolean ends(Token token) {
+    boolean option =
+        OPTIONS.stream().anyMatch(token::isWord) || CreateParser.isUnsupportedOption(token);
+    if (token.isSymbol(',')
+        || token.isSymbol(')')
+        || (option && !expectsOperand && openCases == 0)) {
+      return true;
+    }
+    openCases += token.isWord("CASE") ? 1 : token.isWord("END") ? -1 : 0;
+    boolean bracket = token.isSymbol('(') || token.isSymbol('[') || token.isSymbol('{');
+    expectsOperand =
+        (token.kind() == Token.Kind.SYMBOL && !bracket)
+            || OPERATORS.stream().anyMatch(token::isWord);
+    return false;
+  }
+}

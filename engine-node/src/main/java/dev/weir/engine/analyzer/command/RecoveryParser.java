@@ -1,0 +1,54 @@
+package dev.weir.engine.analyzer.command;
+
+import dev.weir.sql.Token;
+import org.apache.iceberg.catalog.TableIdentifier;
+
+/** Parses RESTORE TABLE, UNDROP TABLE and PURGE TABLE. Stateless. */
+final class RecoveryParser {
+  private RecoveryParser() {}
+
+  static Command undropOrPurge(TokenReader reader) {
+    boolean undrop = reader.expectOneOf("UNDROP", "PURGE").equals("UNDROP");
+    reader.expect("TABLE");
+    TableIdentifier table = reader.tableName("the name of the dropped table");
+    return undrop ? new TableCommand.Undrop(table) : new TableCommand.Purge(table);
+  }
+
+  /** Accepts {@code TO VERSION n}, {@code TO VERSION AS OF n} and {@code TO AS OF VERSION n}. */
+  static Command restore(TokenReader reader) {
+    reader.expect("RESTORE");
+    reader.accept("TABLE");
+    TableIdentifier table = reader.tableName("the name of the table");
+    reader.accept("TO");
+    if (reader.accept("AT")) {
+      reader.expect('(');
+      boolean byTime = reader.expectOneOf("VERSION", "SNAPSHOT", "TIMESTAMP").equals("TIMESTAMP");
+      reader.expect('=');
+      reader.expect('>');
+      Command restore = target(reader, table, byTime);
+      reader.expect(')');
+      return restore;
+    }
+    reader.accept("AS", "OF");
+    boolean byTime = reader.peek().kind() == Token.Kind.STRING;
+    if (!byTime && reader.peek().kind() != Token.Kind.NUMBER) {
+      byTime = reader.expectOneOf("VERSION", "SNAPSHOT", "TIMESTAMP").equals("TIMESTAMP");
+      reader.accept("AS", "OF");
+    }
+    return target(reader, table, byTime);
+  }
+
+  private static Command target(TokenReader reader, TableIdentifier table, boolean byTime) {
+    if (byTime) {
+      if (!reader.accept("TIMESTAMP")) {
+        reader.accept("TIMESTAMPTZ");
+      }
+      return new TableCommand.Restore(table, true, reader.string("a timestamp"));
+    }
+    Token id = reader.peek();
+    if (id.kind() != Token.Kind.NUMBER && id.kind() != Token.Kind.STRING) {
+      throw reader.unexpected("a snapshot ID from SHOW SNAPSHOTS");
+    }
+    return new TableCommand.Restore(table, false, reader.next().value());
+  }
+}

@@ -1,0 +1,192 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.DropRelationsRequest;
+import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.command.TableCommand.Dependents;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.IcebergCatalogCalls;
+import dev.weir.engine.write.MetaServiceCalls;
+import dev.weir.engine.write.TableAccess;
+import dev.weir.sql.SqlText;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
+
+/**
+ * Runs DROP TABLE, DROP VIEW and DROP NAMESPACE. All tables and views of one statement are dropped
+ * in one commit. Thread-safe.
+ */
+final class DropStatements {
+  /** Maximum number of relations that a message lists by name. */
+  private static final int NAMED_MAX = 20;
+
+  private final CatalogProvider catalogs;
+  private final TableAccess access;
+  private final MetaServiceCalls meta;
+
+  DropStatements(CatalogProvider catalogs, TableAccess access, MetaServiceCalls meta) {
+    this.catalogs = catalogs;
+    this.access = access;
+    this.meta = meta;
+  }
+
+  CommandResult relation(TableCommand.DropRelation drop, QueryContext context, Progress progress) {
+    String noun = drop.view() ? "view " : "table ";
+    TableIdentifier name = TableAccess.qualified(drop.name(), context);
+    if (drop.ifExists() && access.find(name, context).isEmpty()) {
+      return CommandResults.status(noun + name + " does not exist");
+    }
+    Relation relation =
+        access.require(
+            name, drop.view() ? RelationKind.VIEW : RelationKind.TABLE, Privilege.DROP, context);
+    TableIdentifier exact = TableAccess.identifier(relation);
+    List<Relation> views =
+        drop.dependents() == Dependents.IGNORE
+            ? List.of()
+            : dependents(List.of(relation), access.list(context.caller(), null), context, progress);
+    if (drop.dependents() == Dependents.RESTRICT && !views.isEmpty()) {
+      throw new WeirException(
+          ErrorCode.IN_USE,
+          "cannot drop " + noun + exact + ": it is read by " + names(views),
+          "Drop those views first, or use CASCADE to drop them too.");
+    }
+    views.forEach(view -> TableAccess.requirePrivilege(view, Privilege.DROP, context.caller()));
+    commit(
+        Stream.concat(Stream.of(relation), views.stream()).toList(),
+        drop.purge(),
+        context.caller());
+    return CommandResults.status(noun + exact + " dropped" + with(views));
+  }
+
+  CommandResult namespace(
+      TableCommand.DropNamespace drop, QueryContext context, Progress progress) {
+    Namespace namespace = drop.namespace();
+    TableAccess.requireAdmin(context.caller(), "DROP NAMESPACE");
+    List<Relation> contents =
+        drop.cascade() ? dropContents(namespace, context, progress) : List.of();
+    if (dropEmpty(namespace, context.caller())) {
+      return CommandResults.status("namespace " + namespace + " dropped" + with(contents));
+    }
+    if (!drop.ifExists()) {
+      throw TableAccess.namespaceNotFound(namespace);
+    }
+    return CommandResults.status("namespace " + namespace + " does not exist");
+  }
+
+  /** Drops everything inside a namespace and the views that read it, and returns the relations. */
+  private List<Relation> dropContents(
+      Namespace namespace, QueryContext context, Progress progress) {
+    ListRelationsResponse all = access.list(context.caller(), null);
+    List<Relation> relations =
+        all.getRelationsList().stream()
+            .filter(each -> contains(namespace, TableAccess.identifier(each).namespace()))
+            .collect(Collectors.toCollection(ArrayList::new));
+    relations.forEach(relation -> requireNotExternal(relation, context.caller()));
+    if (!relations.isEmpty()) {
+      relations.addAll(dependents(relations, all, context, progress));
+      commit(relations, false, context.caller());
+    }
+    all.getNamespacesList().stream()
+        .map(TableAccess::namespace)
+        .filter(each -> contains(namespace, each) && !each.equals(namespace))
+        .sorted(Comparator.comparingInt(Namespace::length).reversed())
+        .forEach(each -> dropEmpty(each, context.caller()));
+    return relations;
+  }
+
+  private static boolean contains(Namespace outer, Namespace inner) {
+    return inner.length() >= outer.length()
+        && Arrays.equals(outer.levels(), Arrays.copyOf(inner.levels(), outer.length()));
+  }
+
+  private void requireNotExternal(Relation relation, Caller caller) {
+    if (relation.getKind() != RelationKind.VIEW) {
+      return;
+    }
+    TableIdentifier name = TableAccess.identifier(relation);
+    String connection =
+        IcebergCatalogCalls.call(
+                "load the view " + name, () -> catalogs.views(caller).loadView(name))
+            .properties()
+            .get(ResolvedExternalTable.CONNECTION);
+    if (connection != null) {
+      throw new WeirException(
+          ErrorCode.IN_USE,
+          "the namespace holds the tables of the connection " + connection,
+          "Use DROP CONNECTION " + SqlText.readable(connection) + ".");
+    }
+  }
+
+  private boolean dropEmpty(Namespace namespace, Caller caller) {
+    return IcebergCatalogCalls.call(
+        "drop the namespace " + namespace,
+        () -> catalogs.namespaces(caller).dropNamespace(namespace));
+  }
+
+  private List<Relation> dependents(
+      List<Relation> relations,
+      ListRelationsResponse all,
+      QueryContext context,
+      Progress progress) {
+    return new DependentViews(catalogs.views(context.caller()), all.getRelationsList(), progress)
+        .of(relations);
+  }
+
+  private void commit(List<Relation> relations, boolean purge, Caller caller) {
+    if (caller.inTransaction()) {
+      // The transaction's catalog defers the drops until COMMIT.
+      relations.forEach(relation -> dropInCatalog(relation, purge, caller));
+      return;
+    }
+    // Iceberg's catalog API can neither retain a table nor drop several relations atomically.
+    DropRelationsRequest.Builder request =
+        DropRelationsRequest.newBuilder()
+            .setTenant(caller.tenant())
+            .setUserId(caller.id())
+            .setPurge(purge);
+    relations.forEach(relation -> request.addRelations(relation.toBuilder().clearPolicy()));
+    var unused = meta.call(stub -> stub.dropRelations(request.build()));
+  }
+
+  private void dropInCatalog(Relation relation, boolean purge, Caller caller) {
+    TableIdentifier name = TableAccess.identifier(relation);
+    var unused =
+        IcebergCatalogCalls.call(
+            "drop " + name,
+            () ->
+                relation.getKind() == RelationKind.VIEW
+                    ? catalogs.views(caller).dropView(name)
+                    : catalogs.tables(caller).dropTable(name, purge));
+  }
+
+  private static String with(List<Relation> relations) {
+    return relations.isEmpty() ? "" : ", with " + names(relations);
+  }
+
+  private static String names(List<Relation> relations) {
+    return relations.stream()
+            .limit(NAMED_MAX)
+            .map(
+                each ->
+                    (each.getKind() == RelationKind.VIEW ? "view " : "table ")
+                        + TableAccess.identifier(each))
+            .collect(Collectors.joining(", "))
+        + (relations.size() > NAMED_MAX ? " and " + (relations.size() - NAMED_MAX) + " more" : "");
+  }
+}
