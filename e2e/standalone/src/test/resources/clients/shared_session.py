@@ -59,7 +59,7 @@ def expect(table, *rows):
             (row["id"], row["v"]) for row in catalog.load_table("shared." + table).scan().to_arrow().to_pylist()
         ],
     }
-    if "WEIR_TRINO" in os.environ and table != "v3":  # Trino 476 reads no deletion vectors
+    if "WEIR_TRINO" in os.environ and not table.endswith("v3"):  # Trino 476 reads no deletion vectors
         found["Trino"] = trino(f"SELECT id, v FROM {table}")
     for reader, read in found.items():
         assert sorted(tuple(row) for row in read) == sorted(rows), f"{reader} reads {read}, not {rows}"
@@ -91,6 +91,23 @@ for version in (2, 3):
     duck.execute(f"DELETE FROM weir.shared.{name} WHERE id = 5")
     sql(f"OPTIMIZE TABLE shared.{name}")
     expect(name, (1, "again"), (2, "duck!"), (3, "c!"), (6, "f"))
+
+# Weir's own position deletes and deletion vectors: each change touches few rows of the first data file.
+for version in (2, 3):
+    name = f"thinned_v{version}"
+    sql(f"CREATE TABLE shared.{name} (id BIGINT PRIMARY KEY, v VARCHAR) WITH (format_version = {version})")
+    sql(f"INSERT INTO shared.{name} SELECT range, 'old' FROM range(1000)")
+    rows = {key: "old" for key in range(1000)}
+    for key in range(0, 1000, 100):  # enough changes for delete files and metadata files to be replaced
+        sql(f"DELETE FROM shared.{name} WHERE id = {key}")
+        sql(f"UPDATE shared.{name} SET v = 'new' WHERE id = {key + 1}")
+        del rows[key]
+        rows[key + 1] = "new"
+    sql(f"INSERT OR REPLACE INTO shared.{name} VALUES (1, 'again'), (2, 'replaced'), (100, 'back')")
+    rows.update({1: "again", 2: "replaced", 100: "back"})
+    assert int(catalog.load_table("shared." + name).current_snapshot().summary["total-position-deletes"]) > 0
+    expect(name, *rows.items())
+    sql("DROP TABLE shared." + name)
 
 # PyIceberg deletes by rewriting files, and cannot write format 3.
 table = catalog.load_table("shared.v2")

@@ -351,6 +351,14 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(118)
+  void shouldRetainHistoryWhileMetadataFilesAreDeleted() throws Exception {
+    try (AcceptanceRestClient catalog = AcceptanceRestClient.at(target.catalog(), adminToken)) {
+      TableHistory.check(admin, catalog);
+    }
+  }
+
+  @Test
   @Order(120)
   void shouldDeleteOrphanFiles() throws Exception {
     String table = "/iceberg/v1/namespaces/default/tables/swept";

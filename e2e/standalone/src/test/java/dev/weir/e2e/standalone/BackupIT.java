@@ -33,9 +33,13 @@ class BackupIT {
     assertThat(first.out()).startsWith("Backup 2");
     weir.api().succeed("CREATE TABLE later (id BIGINT PRIMARY KEY)");
     weir.api().succeed("INSERT INTO later VALUES (7)");
+    weir.api()
+        .succeed("CREATE TABLE thinned PRIMARY KEY (id) AS SELECT range AS id FROM range(100)");
+    weir.api().succeed("DELETE FROM thinned WHERE id < 3");
     long bytes = bytesBelow(temp);
     Outcome second = weir.succeed("backup", place);
     weir.api().succeed("DROP TABLE later");
+    weir.api().succeed("DROP TABLE thinned");
     assertThat(bytesBelow(temp) - bytes)
         .as("flights are not copied again: %s", second.out())
         .isLessThan(bytes / 2);
@@ -54,6 +58,8 @@ class BackupIT {
       assertThat(restored.token()).isEqualTo(weir.token());
       assertThat(numbers(restored.api())).isEqualTo(numbers(weir.api())).hasSizeGreaterThan(5);
       assertThat(restored.api().rows("SELECT id FROM later").toString()).isEqualTo("[[7]]");
+      assertThat(restored.api().rows("SELECT count(*), min(id) FROM thinned"))
+          .hasToString("[[97,3]]");
       assertThat(restored.succeed("get", "all").out()).contains("Table", "Dashboard", "Ready");
       restored.api().succeed("INSERT INTO later VALUES (8)");
 

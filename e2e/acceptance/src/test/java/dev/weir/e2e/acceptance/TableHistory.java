@@ -1,0 +1,34 @@
+package dev.weir.e2e.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/**
+ * The acceptance step that checks that a frequently changed table retains its snapshots but not its
+ * metadata files, and that row counts exclude deleted rows.
+ */
+final class TableHistory {
+  private TableHistory() {}
+
+  static void check(AcceptanceRestClient admin, AcceptanceRestClient catalog) throws Exception {
+    admin.sql(
+        "CREATE TABLE tickets PRIMARY KEY (id) WITH (snapshot_retention_days = 30)"
+            + " AS SELECT range AS id FROM range(1000)");
+    for (int id = 0; id < 7; id++) {
+      admin.sql("DELETE FROM tickets WHERE id = " + id);
+    }
+
+    JsonNode table =
+        catalog.call("GET", "/iceberg/v1/namespaces/default/tables/tickets", null).path("metadata");
+    assertThat(table.path("metadata-log")).hasSize(5);
+    assertThat(table.at("/properties/history.expire.max-snapshot-age-ms").asText())
+        .isEqualTo("2592000000");
+    String first = table.at("/snapshots/0/snapshot-id").asText();
+    assertThat(admin.sql("SELECT count(*) FROM tickets AT (VERSION => " + first + ")"))
+        .hasToString("[[1000]]");
+    assertThat(admin.sql("SHOW FILES FROM tickets").at("/0/1").asInt()).isEqualTo(993);
+
+    admin.sql("DROP TABLE tickets");
+  }
+}
