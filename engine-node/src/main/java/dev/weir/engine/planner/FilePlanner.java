@@ -25,6 +25,8 @@ import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.expressions.InclusiveMetricsEvaluator;
 import org.apache.iceberg.expressions.Projections;
 import org.apache.iceberg.io.FileIO;
+import org.apache.iceberg.types.Types.StructType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the data files of a snapshot that may contain matching rows, pruning by partition and by
@@ -32,8 +34,15 @@ import org.apache.iceberg.io.FileIO;
  * table does no I/O. Thread-safe.
  */
 public final class FilePlanner {
+  /**
+   * Identifies a manifest's entries. They inherit their sequence numbers and row IDs from the
+   * manifest list, so the same file can yield different entries in another snapshot.
+   */
+  private record ManifestKey(
+      String path, StructType partitionType, long sequenceNumber, @Nullable Long firstRowId) {}
+
   private final FileIO io;
-  private final SingleFlightLoader<String, DecodedManifest> manifests;
+  private final SingleFlightLoader<ManifestKey, DecodedManifest> manifests;
   private final SnapshotDeletes deletes;
 
   /**
@@ -48,7 +57,8 @@ public final class FilePlanner {
         new SingleFlightLoader<>(
             Caffeine.newBuilder()
                 .maximumWeight(entriesMax)
-                .<String, DecodedManifest>weigher((path, manifest) -> manifest.files().size() + 1)
+                .<ManifestKey, DecodedManifest>weigher(
+                    (key, manifest) -> manifest.files().size() + 1)
                 .build());
   }
 
@@ -118,7 +128,12 @@ public final class FilePlanner {
   private List<DataFile> entries(ResolvedTable table, ManifestFile manifest, LocationGuard guard) {
     // Partition values are decoded with the present types of their columns, which can be widened.
     PartitionSpec spec = table.metadata().spec(manifest.partitionSpecId());
-    String key = spec.isUnpartitioned() ? manifest.path() : manifest.path() + spec.partitionType();
+    ManifestKey key =
+        new ManifestKey(
+            manifest.path(),
+            spec.partitionType(),
+            manifest.sequenceNumber(),
+            manifest.firstRowId());
     DecodedManifest decoded = manifests.load(key, unused -> read(table, manifest));
     // Check the file locations on every use, because the cached manifest may have been loaded for a
     // different table.

@@ -7,9 +7,11 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.expressions.Expression;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,16 @@ public interface SessionOpener {
    *     DISK_FULL, UNAVAILABLE
    */
   String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes);
+
+  /**
+   * Passes each data file of a table's snapshot that may contain matching rows to {@code files},
+   * with its delete files. Uses the manifest cache of queries.
+   *
+   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if a file is outside the
+   *     table's location, CORRUPT_DATA_FILE
+   */
+  void planFiles(
+      ResolvedTable table, Expression filter, BiConsumer<DataFile, List<DeleteFile>> files);
 
   /**
    * Makes columns of data files available locally, through the file cache if the store is remote.

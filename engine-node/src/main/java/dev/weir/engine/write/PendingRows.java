@@ -57,7 +57,7 @@ record PendingRows(
     if (version.isOf(table.currentSnapshot())) {
       return this;
     }
-    TableVersion now = TableVersion.of(table, table.currentSnapshot(), range);
+    TableVersion now = scope.version(table.currentSnapshot(), range);
     List<LiveFile> changed = now.changedSince(version);
     RowLocator locator = new RowLocator(scope, layout);
     if (onNewKey == OnNewKey.REPLACE) {

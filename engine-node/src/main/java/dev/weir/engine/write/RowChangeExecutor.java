@@ -262,7 +262,7 @@ public final class RowChangeExecutor {
     }
     long oldRows = statement.changesKey() ? changes.countOldRows(scope) : changes.rows();
     Expression range = oldRows == 0 ? Expressions.alwaysFalse() : changes.oldRange();
-    TableVersion version = TableVersion.of(scope.table(), base, range);
+    TableVersion version = scope.version(base, range);
     RowLocator locator = new RowLocator(scope, layout);
     RowPositions removed = locator.find(version.all(), changes.oldRows());
     if (layout.keyColumns().isEmpty() && removed.rows() > 0 && removed.rows() < oldRows) {
@@ -288,7 +288,7 @@ public final class RowChangeExecutor {
     if (newKeys != null) {
       writer.requireUnique(scope.run(), files, layout);
       range = Expressions.or(range, KeyRange.ofKeys(files, layout));
-      version = TableVersion.of(scope.table(), base, range);
+      version = scope.version(base, range);
     }
     PendingRows pending =
         new PendingRows(layout, range, version, removed, newKeys, PendingRows.OnNewKey.CONFLICT);

@@ -87,7 +87,7 @@ public final class RowReplacement {
       }
       WriteScope scope = new WriteScope(writer, table, context, work);
       Expression range = KeyRange.ofKeys(files, layout);
-      TableVersion version = TableVersion.of(table, base, range);
+      TableVersion version = scope.version(base, range);
       RowPositions replaced = new RowLocator(scope, layout).find(version.all(), keys);
       long rows = TableWriter.rowsOf(files);
       return new RowCommit(scope, new PendingRows(layout, range, version, replaced, keys, onNewKey))

@@ -22,7 +22,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.iceberg.DataFile;
@@ -79,8 +81,21 @@ public final class StoredFiles {
         all(table, table.snapshot(snapshotId)).stream()
             .filter(task -> bounds.eval(task.file()))
             .toList();
-    files.forEach(StoredFiles::requireParquet);
+    files.forEach(task -> requireParquet(task.file()));
     return files;
+  }
+
+  /** Like {@link TableVersion#of}, but reads only the manifests that this node has not cached. */
+  TableVersion version(Table table, @Nullable Snapshot snapshot, Expression range) {
+    Map<String, LiveFile> files = new LinkedHashMap<>();
+    sessions.planFiles(
+        resolved(table, snapshot),
+        range,
+        (file, deletes) -> {
+          requireParquet(file);
+          files.put(file.location(), new LiveFile(file, deletes));
+        });
+    return new TableVersion(snapshot, files);
   }
 
   /** Returns all data files of a snapshot, with their bounds and delete files. */
@@ -120,13 +135,11 @@ public final class StoredFiles {
         .planWith(ManifestExecutors.of(table));
   }
 
-  private static void requireParquet(FileScanTask file) {
-    if (file.file().format() != FileFormat.PARQUET) {
+  private static void requireParquet(DataFile file) {
+    if (file.format() != FileFormat.PARQUET) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "the table has data files in "
-              + file.file().format()
-              + ", but Weir can rewrite only Parquet",
+          "the table has data files in " + file.format() + ", but Weir can rewrite only Parquet",
           "Rewrite the table's data files as Parquet with the engine that wrote them.");
     }
   }
@@ -195,13 +208,17 @@ public final class StoredFiles {
   }
 
   private static ResolvedTable resolved(Table table) {
+    return resolved(table, table.currentSnapshot());
+  }
+
+  private static ResolvedTable resolved(Table table, @Nullable Snapshot snapshot) {
     return new ResolvedTable(
         RelationName.parse(table.name(), ""),
         Policy.getDefaultInstance(),
         Pin.NOW,
         ((HasTableOperations) table).operations().current(),
         table.schema(),
-        table.currentSnapshot());
+        snapshot);
   }
 
   private Path download(String key, Path copy) throws IOException {

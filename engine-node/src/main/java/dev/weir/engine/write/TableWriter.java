@@ -100,7 +100,7 @@ public final class TableWriter {
           new PendingRows(
               layout,
               range,
-              TableVersion.of(table, table.currentSnapshot(), range),
+              scope.version(table.currentSnapshot(), range),
               RowPositions.NONE,
               retainKeys(files, layout, work),
               PendingRows.OnNewKey.FAIL);

@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.types.Types;
 import org.duckdb.DuckDBConnection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table, staging directory and DuckDB access of one write. Each step leases an engine and the
@@ -42,6 +45,11 @@ public record WriteScope(
   public interface Reading<T> {
     T run(DuckDBConnection connection, StoredRows rows)
         throws SQLException, IOException, InterruptedException;
+  }
+
+  /** Returns the data files of a snapshot that may contain rows in {@code range}. */
+  TableVersion version(@Nullable Snapshot snapshot, Expression range) {
+    return writer.stored().version(table, snapshot, range);
   }
 
   /** Runs a step and translates its failures. */

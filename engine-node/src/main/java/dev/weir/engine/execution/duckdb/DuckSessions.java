@@ -38,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.apache.iceberg.DataFile;
@@ -133,6 +134,13 @@ public final class DuckSessions implements SessionOpener {
   @Override
   public String deletedRows(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
     return scans.deletedRows(table, file, deletes);
+  }
+
+  @Override
+  public void planFiles(
+      ResolvedTable table, Expression filter, BiConsumer<DataFile, List<DeleteFile>> files) {
+    PlannedTable planned = planner.plan(table, filter);
+    planned.files().forEach(file -> files.accept(file, planned.deletesOf(file)));
   }
 
   @Override
