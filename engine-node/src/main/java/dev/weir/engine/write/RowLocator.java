@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.types.Types;
@@ -55,29 +54,12 @@ public final class RowLocator {
   }
 
   private RowPositions findKeys(List<LiveFile> files, String wanted) throws InterruptedException {
-    return locate(
-        files,
-        layout.keyColumns(),
-        rows -> matches(rows, layout.keyColumns(), wanted, FILE_AND_POSITION));
+    return locate(files, layout.keyColumns(), match(layout.keyColumns(), wanted)::rows);
   }
 
   /** Finds, for each wanted row, a different stored row that is equal in every column. */
   private RowPositions findCopies(List<LiveFile> files, String wanted) throws InterruptedException {
-    List<String> columns = allColumns();
-    String counted =
-        "SELECT *, row_number() OVER () AS weir_group FROM (SELECT %s, count(*) AS weir_copies FROM %s GROUP BY ALL)"
-            .formatted(keyNames(columns.size()), wanted);
-    return locate(
-        files,
-        columns,
-        rows ->
-            "SELECT %s FROM %s AS f JOIN (%s) AS k ON %s QUALIFY row_number() OVER (PARTITION BY k.weir_group ORDER BY %s) <= k.weir_copies"
-                .formatted(
-                    FILE_AND_POSITION,
-                    rows.withPositions(),
-                    counted,
-                    same(columns),
-                    FILE_AND_POSITION));
+    return locate(files, allColumns(), match(allColumns(), wanted)::copies);
   }
 
   /**
@@ -96,7 +78,7 @@ public final class RowLocator {
   }
 
   private RowPositions locate(
-      List<LiveFile> files, List<String> columns, Function<StoredRows, String> query)
+      List<LiveFile> files, List<String> columns, WriteScope.Reading<String> relation)
       throws InterruptedException {
     if (files.isEmpty()) {
       return RowPositions.NONE;
@@ -108,16 +90,11 @@ public final class RowLocator {
             RowPositions.stage(
                 scope,
                 connection,
-                "SELECT "
-                    + LOCATION_AND_POSITION
-                    + " FROM "
-                    + rows.withLocations(query.apply(rows))));
+                "SELECT " + LOCATION_AND_POSITION + " FROM " + relation.run(connection, rows)));
   }
 
-  /** Returns a query for the stored rows that equal a wanted row in the given columns. */
-  String matches(StoredRows rows, List<String> columns, String wanted, String selectList) {
-    return "SELECT %s FROM %s AS f SEMI JOIN %s AS k ON %s"
-        .formatted(selectList, rows.withPositions(), wanted, same(columns));
+  private RowMatch match(List<String> columns, String wanted) {
+    return new RowMatch(scope, layout, columns, wanted);
   }
 
   /**
@@ -139,9 +116,8 @@ public final class RowLocator {
                 connection,
                 "SELECT %s FROM %s ANTI JOIN %s AS weir_deleted USING (%s) LIMIT 1"
                     .formatted(
-                        keyNames(key.size()),
-                        rows.withLocations(
-                            matches(rows, key, wanted, asKeys(key) + ", " + FILE_AND_POSITION)),
+                        SqlText.names(key),
+                        match(key, wanted).rows(connection, rows),
                         deleted.relation(),
                         LOCATION_AND_POSITION),
                 key));
@@ -185,10 +161,15 @@ public final class RowLocator {
                     "SELECT %s FROM %s SEMI JOIN %s AS weir_wanted USING (%s)"
                         .formatted(
                             keyNames(columns.size()),
-                            rows.withLocations(
-                                "SELECT %s, %s FROM %s"
+                            rows.live(
+                                "SELECT %s, %s FROM %s WHERE (%s IN (SELECT %s FROM %s)) IS TRUE"
                                     .formatted(
-                                        asKeys(columns), FILE_AND_POSITION, rows.withPositions())),
+                                        asKeys(columns),
+                                        FILE_AND_POSITION,
+                                        rows.withDeletedRows(),
+                                        FileRows.POSITION,
+                                        FileRows.POSITION,
+                                        positions.relation())),
                             positions.relation(),
                             LOCATION_AND_POSITION)));
     return StoredFiles.writtenRelation(List.of(staged));
@@ -226,26 +207,11 @@ public final class RowLocator {
     return scope.sql(connection -> scope.run().query(connection, query, ResultSet::next));
   }
 
-  /** Returns the join condition between stored rows {@code f} and wanted rows {@code k}. */
-  String same(List<String> columns) {
-    // Key columns are never NULL, and DuckDB skips row groups only for a plain equality.
-    return IntStream.range(0, columns.size())
-        .mapToObj(
-            i ->
-                "f."
-                    + SqlText.name(columns.get(i))
-                    + (layout.keyColumns().contains(columns.get(i))
-                        ? " = k."
-                        : " IS NOT DISTINCT FROM k.")
-                    + keyName(i))
-        .collect(Collectors.joining(" AND "));
-  }
-
   private List<String> allColumns() {
     return layout.schema().columns().stream().map(Types.NestedField::name).toList();
   }
 
-  List<Types.NestedField> fields(List<String> columns) {
+  private List<Types.NestedField> fields(List<String> columns) {
     return columns.stream().map(layout::column).toList();
   }
 }

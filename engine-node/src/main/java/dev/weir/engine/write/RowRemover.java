@@ -114,14 +114,15 @@ public final class RowRemover {
 
   private FileChanges rewrite(LiveFile file, String positions) throws InterruptedException {
     TableLayout layout = TableLayout.of(scope.table()).withRowLineage(scope.table());
+    String deleted = scope.deletedPositions(file);
     List<DataFile> added =
         scope.read(
             List.of(file),
             layout.schema().columns(),
             (connection, rows) -> {
               String remaining =
-                  "SELECT * FROM %s AS f ANTI JOIN (%s) AS weir_removed USING (%s)"
-                      .formatted(rows.withPositions(), positions, FileRows.POSITION);
+                  "SELECT * FROM %s WHERE %s NOT IN (%s UNION ALL %s)"
+                      .formatted(rows.withDeletedRows(), FileRows.POSITION, positions, deleted);
               List<WrittenFile> written =
                   DataFileWriter.write(
                       scope.run(),

@@ -129,29 +129,27 @@ final class StagedChanges {
       String rows = "SELECT * FROM " + where(ACTION + " <> " + RowChanges.DELETE);
       return scope.sql(connection -> write(scope, connection, rows, layout));
     }
-    RowLocator locator = new RowLocator(scope, layout);
-    List<Types.NestedField> columns = new ArrayList<>(locator.fields(layout.identityColumns()));
+    RowMatch match = new RowMatch(scope, layout, layout.identityColumns(), oldRows());
+    List<Types.NestedField> columns =
+        new ArrayList<>(layout.identityColumns().stream().map(layout::column).toList());
     columns.add(MetadataColumns.ROW_ID);
     return scope.read(
         changed,
         columns,
-        (connection, rows) -> write(scope, connection, withRowIds(locator, rows), output));
+        (connection, rows) ->
+            write(scope, connection, withRowIds(match, match.rows(connection, rows)), output));
   }
 
   /**
    * Returns a query for the new rows with Iceberg's row lineage: an updated row keeps its ID, and
    * all other values are NULL, so that they are inherited from the commit. Identical rows of a
-   * table without a key are paired in the order in which {@link RowLocator} selects them.
+   * table without a key are paired in the order in which {@link RowMatch#copies} selects them.
    */
-  private String withRowIds(RowLocator locator, StoredRows rows) {
+  private String withRowIds(RowMatch match, String stored) {
     List<String> columns = layout.identityColumns();
     String old =
-        "SELECT *, row_number() OVER (PARTITION BY %s ORDER BY %s, %s) AS weir_copy FROM (%s)"
-            .formatted(
-                SqlText.names(columns),
-                FileRows.FILE,
-                FileRows.POSITION,
-                locator.matches(rows, columns, oldRows(), "f.*"));
+        "SELECT *, row_number() OVER (PARTITION BY %s ORDER BY %s, %s) AS weir_copy FROM %s"
+            .formatted(SqlText.names(columns), FileRows.FILE, FileRows.POSITION, stored);
     String changes =
         "SELECT *, row_number() OVER (PARTITION BY %s = %d, %s) AS weir_copy FROM %s"
             .formatted(
@@ -168,7 +166,7 @@ final class StagedChanges {
             MetadataColumns.LAST_UPDATED_SEQUENCE_NUMBER.name(),
             changes,
             old,
-            locator.same(columns),
+            match.condition(),
             ACTION,
             RowChanges.DELETE);
   }

@@ -3,6 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.execution.duckdb.DeletedRows;
 import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.engine.execution.duckdb.FileRows.Source;
 import dev.weir.sql.SqlText;
@@ -32,9 +33,11 @@ public final class StoredRows implements AutoCloseable {
   }
 
   /**
-   * Like {@link #relation}, with the columns {@link FileRows#FILE} and {@link FileRows#POSITION}.
+   * Returns SQL for a relation with all rows, including deleted ones, and the columns {@link
+   * FileRows#FILE} and {@link FileRows#POSITION}. Selecting a few rows and then passing them to
+   * {@link #live} is cheaper than checking every row against the deletes.
    */
-  String withPositions() {
+  String withDeletedRows() {
     for (Types.NestedField column : columns) {
       if (Stream.of(FileRows.FILE, FileRows.POSITION).anyMatch(column.name()::equalsIgnoreCase)) {
         throw new WeirException(
@@ -43,15 +46,20 @@ public final class StoredRows implements AutoCloseable {
             "Rename the column with ALTER TABLE … RENAME COLUMN.");
       }
     }
-    return new FileRows(table, columns, true, some -> false).of(files);
+    return new FileRows(table, columns, true, some -> false)
+        .of(
+            files.stream()
+                .map(file -> new Source(file.file(), file.paths(), file.names(), null))
+                .toList());
   }
 
   /**
-   * Returns a relation that has the columns of {@code query} and {@link RowPositions#LOCATION}.
+   * Returns a relation with the rows of {@code query} that are not deleted, and the additional
+   * column {@link RowPositions#LOCATION}.
    *
-   * @param query selects {@link FileRows#FILE}, the local path, from {@link #withPositions}
+   * @param query selects at least the file and position from {@link #withDeletedRows}
    */
-  String withLocations(String query) {
+  String live(String query) {
     String locations =
         files.stream()
             .map(
@@ -61,8 +69,26 @@ public final class StoredRows implements AutoCloseable {
                             SqlText.string(file.paths().getFirst()),
                             SqlText.string(file.file().location())))
             .collect(Collectors.joining(", "));
-    return "(SELECT * FROM (%s) AS weir_found JOIN (VALUES %s) AS weir_files(%s, %s) USING (%s))"
-        .formatted(query, locations, FileRows.FILE, RowPositions.LOCATION, FileRows.FILE);
+    String located =
+        "SELECT * FROM (%s) AS weir_found JOIN (VALUES %s) AS weir_files(%s, %s) USING (%s)"
+            .formatted(query, locations, FileRows.FILE, RowPositions.LOCATION, FileRows.FILE);
+    String deleted =
+        files.stream()
+            .filter(file -> file.deleted() != null)
+            .map(
+                file ->
+                    "SELECT %s AS %s, %s AS %s FROM read_parquet(%s)"
+                        .formatted(
+                            SqlText.string(file.paths().getFirst()),
+                            FileRows.FILE,
+                            DeletedRows.ROW,
+                            FileRows.POSITION,
+                            SqlText.string(file.deleted())))
+            .collect(Collectors.joining(" UNION ALL "));
+    return deleted.isEmpty()
+        ? "(" + located + ")"
+        : "(%s ANTI JOIN (%s) AS weir_deleted USING (%s, %s))"
+            .formatted(located, deleted, FileRows.FILE, FileRows.POSITION);
   }
 
   @Override
