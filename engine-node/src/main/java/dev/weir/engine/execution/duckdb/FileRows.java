@@ -46,6 +46,9 @@ public record FileRows(
   /** Name of the column that holds a row's zero-based position in its file. */
   public static final String POSITION = "weir_position";
 
+  /** More rows than a data file can have, so that a file index and a position fit in one number. */
+  private static final long FILE_ROWS_MAX = 1L << 40;
+
   /** DuckDB's virtual columns for a file's index in a scan and a row's index in its file. */
   private static final List<String> INDEX_COLUMNS = List.of("file_index", "file_row_number");
 
@@ -305,21 +308,25 @@ public record FileRows(
   }
 
   /**
-   * Returns the anti join that removes deleted rows. Both file lists have the same order, so a data
-   * file and its deleted rows share a file index unless a data file is read from several paths.
+   * Returns the WHERE clause that removes deleted rows. Both file lists have the same order, so a
+   * data file and its deleted rows share a file index unless a data file is read from several
+   * paths.
+   *
+   * <p>NOT IN always builds its hash table from the deleted rows. An anti join would build it from
+   * the data whenever the schema is mapped, because DuckDB then estimates one row.
    */
   private String withoutDeleted(List<Source> files) {
     String file =
         files.stream().allMatch(source -> source.paths().size() == 1)
-            ? "weir_rows.file_index"
-            : perFile(files, source -> files.indexOf(source) + "::UBIGINT");
-    return " ANTI JOIN read_parquet("
-        + SqlText.strings(files.stream().map(Source::deleted).toList())
-        + ") AS weir_deleted ON "
-        + file
-        + " = weir_deleted.file_index AND "
-        + position(files)
-        + " = weir_deleted."
-        + DeletedRows.ROW;
+            ? "weir_rows.file_index::BIGINT"
+            : perFile(files, source -> files.indexOf(source) + "::BIGINT");
+    return " WHERE %s * %d + %s NOT IN (SELECT weir_deleted.file_index::BIGINT * %d + %s FROM read_parquet(%s) AS weir_deleted)"
+        .formatted(
+            file,
+            FILE_ROWS_MAX,
+            position(files),
+            FILE_ROWS_MAX,
+            DeletedRows.ROW,
+            SqlText.strings(files.stream().map(Source::deleted).toList()));
   }
 }
