@@ -1,5 +1,8 @@
 package dev.weir.meta;
 
+import dev.weir.meta.service.SqlTransactionStore;
+import dev.weir.meta.service.ScopeStore;
+import dev.weir.meta.service.ScopeCleaner;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -54,6 +57,7 @@ public final class MetaNode implements AutoCloseable {
   private final RaftNode raft;
   private final MetadataCache metadata;
   private final TablePurger purges;
+  private final ScopeCleaner cleaner;
   private final TenantStore tenants;
   private final MetaServiceEndpoint service;
   private final IcebergRestRouter rest;
@@ -69,16 +73,18 @@ public final class MetaNode implements AutoCloseable {
     this.purges = TablePurger.start(raft, io, clock);
     this.tenants = new TenantStore(raft, clock);
     AccessDirectory directory = new AccessDirectory(raft, raft.store(), clock);
+    this.cleaner = ScopeCleaner.start(raft, store, clock);
+    ScopeStore scopes = new ScopeStore(raft, directory, this::context, cleaner, clock);
     this.service =
         new MetaServiceEndpoint(
             directory,
-            new RelationLookup(raft, directory),
+            new RelationLookup(raft, directory, scopes),
             new PrincipalStore(raft, directory),
             new TokenStore(raft, clock),
             new RoleStore(raft),
             new ComputeNodeStore(raft, clock),
             new SettingsStore(raft),
-            new DroppedTableStore(this::context),
+            new DroppedTableStore(this::context), scopes, new SqlTransactionStore(raft, scopes, cleaner, clock),
             raft);
     this.rest = new IcebergRestRouter(raft, directory, this::context);
     this.servers = MetaGrpcServers.open(config, service);
@@ -258,6 +264,7 @@ public final class MetaNode implements AutoCloseable {
   @Override
   public void close() {
     bootstrap.close();
+    cleaner.close();
     purges.close();
     boolean unused = raft.transferLeadership();
     servers.close();

@@ -260,7 +260,7 @@ public final class AccessDirectory {
         ObjectName.parse(grant.getObject()),
         privileges,
         grant.getRowFilter(),
-        grant.getColumnMasksMap());
+        grant.getColumnMasksMap(), grant.getBound());
   }
 
   private static <K, V> void putBounded(Map<K, V> cache, K key, V value) {

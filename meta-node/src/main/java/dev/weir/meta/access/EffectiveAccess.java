@@ -1,5 +1,6 @@
 package dev.weir.meta.access;
 
+import java.util.Map;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import java.util.List;
@@ -18,6 +19,17 @@ public record EffectiveAccess(List<Subject> subjects) {
       policy = PolicyCombiner.intersect(policy, limit.policy(object));
     }
     return policy;
+  }
+
+  /**
+   * Returns the permissions as they will be after relations are renamed or dropped.
+   *
+   * @param moves the new qualified names by old name; an empty name for a dropped relation
+   */
+  public EffectiveAccess after(Map<List<String>, List<String>> moves) {
+    return moves.isEmpty()
+        ? this
+        : new EffectiveAccess(subjects.stream().map(subject -> subject.after(moves)).toList());
   }
 
   /** Returns whether all subjects have the privilege. */

@@ -12,13 +12,14 @@ import java.util.Set;
  * @param privileges the granted privileges
  * @param rowFilter SQL predicate over the relation's columns; empty for all rows
  * @param columnMasks the SQL expressions that replace column values, by column name
+ * @param bound whether the grant follows its object through a rename and is deleted with it
  */
 public record ResolvedGrant(
     String role,
     ObjectName object,
     Set<Privilege> privileges,
     String rowFilter,
-    Map<String, String> columnMasks) {
+    Map<String, String> columnMasks, boolean bound) {
 
   public ResolvedGrant {
     privileges = Set.copyOf(privileges);

@@ -1,5 +1,7 @@
 package dev.weir.meta.access;
 
+import java.util.ArrayList;
+import java.util.Map;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -48,6 +50,24 @@ public record Subject(Principal principal, List<ResolvedGrant> grants) {
     return principal.getAdmin()
         || grants.stream()
             .anyMatch(g -> g.privileges().contains(privilege) && g.object().covers(object));
+  }
+
+  /**
+   * Returns the subject as it will be after relations are renamed or dropped.
+   *
+   * @param moves the new qualified names by old name; an empty name for a dropped relation
+   */
+  Subject after(Map<List<String>, List<String>> moves) {
+    List<ResolvedGrant> moved = new ArrayList<>();
+    for (ResolvedGrant grant : grants) {
+      List<String> target = grant.bound() ? moves.get(grant.object().levels()) : null;
+      if (target == null) {
+        moved.add(grant);
+      } else if (!target.isEmpty()) {
+        moved.add(new ResolvedGrant(grant.role(), new ObjectName(target), grant.privileges(), grant.rowFilter(), grant.columnMasks(), true));
+      }
+    }
+    return new Subject(principal, moved);
   }
 
   /** Returns whether a policy makes its relation visible to the principal. */

@@ -43,6 +43,17 @@ final class BoundGrants {
    */
   static Map<List<String>, List<DropRecord.RoleGrant>> dropAll(
       ConditionalWrite write, CatalogContext context, Set<List<String>> objects) {
+    return moveAll(write, context, objects, Map.of());
+  }
+
+  /**
+   * Like {@link #dropAll}, and moves the grants of renamed relations at the same time, so that two
+   * relations can exchange their names.
+   *
+   * @param renamed the new names by old name
+   */
+  static Map<List<String>, List<DropRecord.RoleGrant>> moveAll(
+      ConditionalWrite write, CatalogContext context, Set<List<String>> objects, Map<List<String>, List<String>> renamed) {
     Map<List<String>, List<DropRecord.RoleGrant>> deleted = new HashMap<>();
     for (StateView.Entry entry : roles(context)) {
       RoleRecord before = CatalogRecords.roleOf(entry);
@@ -58,6 +69,8 @@ final class BoundGrants {
                       .setGeneration(before.getGeneration())
                       .setGrant(grant)
                       .build());
+        } else if (grant.getBound() && renamed.containsKey(object)) {
+          after.addGrants(grant.toBuilder().setObject(new ObjectName(renamed.get(object)).text()));
         } else {
           after.addGrants(grant);
         }

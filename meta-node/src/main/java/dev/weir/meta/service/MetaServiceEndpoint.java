@@ -1,5 +1,19 @@
 package dev.weir.meta.service;
 
+import dev.weir.contracts.meta.v1.DiscardTemporaryTablesResponse;
+import dev.weir.contracts.meta.v1.RollbackTransactionResponse;
+import dev.weir.contracts.meta.v1.CommitTransactionResponse;
+import dev.weir.contracts.meta.v1.CommitTransactionRequest;
+import dev.weir.contracts.meta.v1.PreparedTransaction;
+import dev.weir.contracts.meta.v1.AddTransactionNoteResponse;
+import dev.weir.contracts.meta.v1.AddTransactionNoteRequest;
+import dev.weir.contracts.meta.v1.StageChangeResponse;
+import dev.weir.contracts.meta.v1.StageChangeRequest;
+import dev.weir.contracts.meta.v1.LoadPointerResponse;
+import dev.weir.contracts.meta.v1.LoadPointerRequest;
+import dev.weir.contracts.meta.v1.RenewScopeResponse;
+import dev.weir.contracts.meta.v1.BeginTransactionResponse;
+import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
@@ -70,6 +84,8 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   private final ComputeNodeStore nodes;
   private final SettingsStore settings;
   private final DroppedTableStore dropped;
+  private final ScopeStore scopes;
+  private final SqlTransactionStore transactions;
   private final MetaGroup group;
 
   public MetaServiceEndpoint(
@@ -81,7 +97,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
       ComputeNodeStore nodes,
       SettingsStore settings,
       DroppedTableStore dropped,
-      MetaGroup group) {
+      ScopeStore scopes, SqlTransactionStore transactions, MetaGroup group) {
     this.directory = directory;
     this.resolver = resolver;
     this.principals = principals;
@@ -91,6 +107,8 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
     this.nodes = nodes;
     this.settings = settings;
     this.dropped = dropped;
+    this.scopes = scopes;
+    this.transactions = transactions;
     this.group = group;
   }
 
@@ -134,7 +152,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   @Override
   public void dropRelations(
       DropRelationsRequest request, StreamObserver<DropRelationsResponse> out) {
-    respond(out, () -> dropped.drop(request));
+    respond(out, () -> ScopeStore.isScoped(request) ? scopes.drop(request) : dropped.drop(request));
   }
 
   @Override
@@ -152,6 +170,51 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   public void purgeDroppedTable(
       DroppedTableRequest request, StreamObserver<PurgeDroppedTableResponse> out) {
     respond(out, () -> dropped.purge(request));
+  }
+
+  @Override
+  public void beginTransaction(Scope request, StreamObserver<BeginTransactionResponse> out) {
+    respond(out, () -> BeginTransactionResponse.newBuilder().setTransaction(transactions.begin(request)).build());
+  }
+
+  @Override
+  public void renewScope(Scope request, StreamObserver<RenewScopeResponse> out) {
+    respond(out, () -> scopes.renew(request));
+  }
+
+  @Override
+  public void loadPointer(LoadPointerRequest request, StreamObserver<LoadPointerResponse> out) {
+    respond(out, () -> scopes.load(request));
+  }
+
+  @Override
+  public void stageChange(StageChangeRequest request, StreamObserver<StageChangeResponse> out) {
+    respond(out, () -> scopes.stage(request));
+  }
+
+  @Override
+  public void addTransactionNote(AddTransactionNoteRequest request, StreamObserver<AddTransactionNoteResponse> out) {
+    respond(out, () -> AddTransactionNoteResponse.newBuilder().setLineageOmitted(transactions.addNote(request)).build());
+  }
+
+  @Override
+  public void prepareTransaction(Scope request, StreamObserver<PreparedTransaction> out) {
+    respond(out, () -> transactions.prepare(request));
+  }
+
+  @Override
+  public void commitTransaction(CommitTransactionRequest request, StreamObserver<CommitTransactionResponse> out) {
+    respond(out, () -> CommitTransactionResponse.newBuilder().setCommitted(transactions.commit(request)).build());
+  }
+
+  @Override
+  public void rollbackTransaction(Scope request, StreamObserver<RollbackTransactionResponse> out) {
+    respond(out, () -> transactions.rollback(request));
+  }
+
+  @Override
+  public void discardTemporaryTables(Scope request, StreamObserver<DiscardTemporaryTablesResponse> out) {
+    respond(out, () -> scopes.discardTemporaryTables(request));
   }
 
   @Override

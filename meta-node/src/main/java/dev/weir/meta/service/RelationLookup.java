@@ -1,5 +1,6 @@
 package dev.weir.meta.service;
 
+import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
@@ -41,8 +42,10 @@ public final class RelationLookup {
 
   private final MetaLog log;
   private final AccessDirectory directory;
+  private final ScopeStore scopes;
 
-  public RelationLookup(MetaLog log, AccessDirectory directory) {
+  public RelationLookup(MetaLog log, AccessDirectory directory, ScopeStore scopes) {
+    this.scopes = scopes;
     this.log = log;
     this.directory = directory;
   }
@@ -57,6 +60,15 @@ public final class RelationLookup {
               + " tables and views, but this one references "
               + request.getNamesCount());
     }
+    if (request.hasScope()) {
+      return scopes.call(
+          request.getScope(),
+          state ->
+              lookup(state, request.getScope(), request.getLimitedByList())
+                  .resolve(request)
+                  .setVersion(version(state.view(), request.getTenant()))
+                  .build());
+    }
     return log.read(
         view -> {
           String tenant = request.getTenant();
@@ -68,6 +80,11 @@ public final class RelationLookup {
           }
           return response.setVersion(version(view, tenant)).build();
         });
+  }
+
+  private ScopedLookup lookup(ScopeState state, Scope scope, List<String> limitedBy) {
+    return new ScopedLookup(
+        state, directory.access(state.view(), scope.getTenant(), scope.getPrincipal(), limitedBy));
   }
 
   private static Relation resolve(
@@ -84,13 +101,13 @@ public final class RelationLookup {
    * Returns the policy to report for a table or view that does not exist or is hidden from the
    * principal. The policy reveals only whether the principal may create an object of that name.
    */
-  private static Policy createOnly(Policy policy) {
+  static Policy createOnly(Policy policy) {
     return policy.getPrivilegesList().contains(Privilege.CREATE)
         ? PolicyCombiner.ofPrivileges(Set.of(Privilege.CREATE))
         : PolicyCombiner.ofPrivileges(Set.of());
   }
 
-  private static Relation relation(TableName name, RelationRecord record, Policy policy) {
+  static Relation relation(TableName name, RelationRecord record, Policy policy) {
     Relation.Builder relation =
         Relation.newBuilder()
             .setName(name)
@@ -106,12 +123,19 @@ public final class RelationLookup {
 
   /** Lists the relations that the principal may read and the namespaces that are visible to it. */
   public ListRelationsResponse list(ListRelationsRequest request) {
-    List<String> namespace = request.getNamespaceList();
+    if (request.hasScope()) {
+      return scopes.call(
+          request.getScope(),
+          state -> lookup(state, request.getScope(), request.getLimitedByList()).list(request));
+    }
     return log.read(
-        view -> {
-          String tenant = request.getTenant();
-          EffectiveAccess subject =
-              directory.access(view, tenant, request.getPrincipal(), request.getLimitedByList());
+        view -> list(view, directory.access(view, request.getTenant(), request.getPrincipal(), request.getLimitedByList()), request));
+  }
+
+  /** Lists the committed relations. */
+  static ListRelationsResponse list(StateView view, EffectiveAccess subject, ListRelationsRequest request) {
+    String tenant = request.getTenant();
+    List<String> namespace = request.getNamespaceList();
           ListRelationsResponse.Builder response = ListRelationsResponse.newBuilder();
           byte[] prefix =
               namespace.isEmpty()
@@ -132,7 +156,6 @@ public final class RelationLookup {
             }
           }
           return response.setVersion(version(view, tenant)).build();
-        });
   }
 
   private static void addVisible(

@@ -199,6 +199,47 @@ public final class StateKeys {
     return new byte[] {0, 'x'};
   }
 
+  /** Returns the key of an open SQL transaction; with an empty ID, the prefix of a user's keys. */
+  public static byte[] sqlTransaction(String tenant, String userId, String id) {
+    return owned(sqlTransactions(), tenant, userId, id);
+  }
+
+  /** Returns the key prefix of all open SQL transactions. */
+  public static byte[] sqlTransactions() {
+    return new byte[] {0, 'T'};
+  }
+
+  /** Returns the key of the notes of the SQL transaction that has the given key. */
+  public static byte[] notesOf(byte[] sqlTransaction) {
+    byte[] key = sqlTransaction.clone();
+    key[1] = 'N';
+    return key;
+  }
+
+  /** Returns the key of a session's temporary tables; with an empty ID, the prefix of a user's keys. */
+  public static byte[] session(String tenant, String userId, String id) {
+    return owned(sessions(), tenant, userId, id);
+  }
+
+  /** Returns the key prefix of all sessions that have temporary tables. */
+  public static byte[] sessions() {
+    return new byte[] {0, 'S'};
+  }
+
+  /** Returns the key of a folder that is waiting to be deleted. */
+  public static byte[] discardedFolder(String location) {
+    return join(discardedFolders(), location.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the key prefix of all folders that are waiting to be deleted. */
+  public static byte[] discardedFolders() {
+    return new byte[] {0, 'F'};
+  }
+
+  private static byte[] owned(byte[] prefix, String tenant, String userId, String id) {
+    return join(prefix, (tenant + "\0" + userId + "\0" + id).getBytes(StandardCharsets.UTF_8));
+  }
+
   /** Returns the key that lists a cluster's draining nodes. */
   public static byte[] drain(String cluster) {
     return join(new byte[] {0, 'd'}, cluster.getBytes(StandardCharsets.UTF_8));

@@ -1,0 +1,96 @@
+package dev.weir.contracts.meta;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ListRelationsRequest;
+import dev.weir.contracts.meta.v1.ResolveRequest;
+import dev.weir.contracts.meta.v1.Scope;
+import dev.weir.contracts.query.Caller;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The conventions that gateways and the meta service share for a scope: a caller's session and
+ * transaction. Stateless.
+ */
+public final class Scopes {
+  /** The namespace in which a session sees its own temporary tables. */
+  public static final String TEMPORARY = "pg_temp";
+
+  /**
+   * Starts the name of the folder, next to a table's metadata files, that holds the versions that
+   * one transaction has staged. The folder is deleted when the transaction ends.
+   */
+  public static final String STAGING_FOLDER = "staged-";
+
+  private Scopes() {}
+
+  /** Returns whether the levels name the namespace of temporary tables. */
+  public static boolean isTemporary(List<String> namespace) {
+    return namespace.size() == 1 && namespace.getFirst().equalsIgnoreCase(TEMPORARY);
+  }
+
+  /** Returns whether the caller has a session or a transaction. */
+  public static boolean has(Caller caller) {
+    return caller.session() != null || caller.inTransaction();
+  }
+
+  /**
+   * Returns the caller's scope.
+   *
+   * @throws WeirException TRANSACTION_NOT_FOUND for an empty ID, which would mean no transaction
+   */
+  public static Scope of(Caller caller) {
+    if ("".equals(caller.transaction())) {
+      throw transactionNotFound();
+    }
+    return Scope.newBuilder()
+        .setTenant(caller.tenant())
+        .setPrincipal(caller.principal())
+        .setSession(Objects.requireNonNullElse(caller.session(), ""))
+        .setTransaction(Objects.requireNonNullElse(caller.transaction(), ""))
+        .build();
+  }
+
+  /** Starts a request to resolve names as the caller, in the caller's scope. */
+  public static ResolveRequest.Builder resolve(Caller caller) {
+    ResolveRequest.Builder request =
+        ResolveRequest.newBuilder()
+            .setTenant(caller.tenant())
+            .setPrincipal(caller.principal())
+            .addAllLimitedBy(caller.limitedBy());
+    return has(caller) ? request.setScope(of(caller)) : request;
+  }
+
+  /** Starts a request to list relations as the caller, in the caller's scope. */
+  public static ListRelationsRequest.Builder list(Caller caller) {
+    ListRelationsRequest.Builder request =
+        ListRelationsRequest.newBuilder()
+            .setTenant(caller.tenant())
+            .setPrincipal(caller.principal())
+            .addAllLimitedBy(caller.limitedBy());
+    return has(caller) ? request.setScope(of(caller)) : request;
+  }
+
+  /**
+   * Throws UNAVAILABLE if a meta node of an earlier release ignored the caller's transaction.
+   *
+   * @param scoped the response's field of that name
+   */
+  public static void requireApplied(Caller caller, boolean scoped) {
+    if (caller.inTransaction() && !scoped) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          "a meta node of an earlier release does not support transactions",
+          "Try again when the upgrade of the meta nodes has finished.");
+    }
+  }
+
+  /** Returns the error for a transaction that is not open. */
+  public static WeirException transactionNotFound() {
+    return new WeirException(
+        ErrorCode.TRANSACTION_NOT_FOUND,
+        "the transaction is not open: it has ended, or it was rolled back after the idle timeout",
+        "Send ROLLBACK, then run the transaction again from BEGIN.");
+  }
+}
