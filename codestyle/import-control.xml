@@ -177,7 +177,10 @@
       </subpackage>
     </subpackage>
     <subpackage name="command">
-      <allow pkg="dev.weir.engine.(analyzer|command|federation|load|write|session)" regex="true"/>
+      <allow pkg="dev.weir.engine.(analyzer|command|federation|load|transaction|write|session)" regex="true"/>
+    </subpackage>
+    <subpackage name="transaction">
+      <allow pkg="dev.weir.engine.(analyzer|transaction|write|session)" regex="true"/>
     </subpackage>
     <subpackage name="write">
       <allow pkg="dev.weir.engine.(analyzer|execution|write|session)" regex="true"/>

@@ -1,8 +1,5 @@
 package dev.weir.meta;
 
-import dev.weir.meta.service.SqlTransactionStore;
-import dev.weir.meta.service.ScopeStore;
-import dev.weir.meta.service.ScopeCleaner;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -23,7 +20,10 @@ import dev.weir.meta.service.MetaServiceEndpoint;
 import dev.weir.meta.service.PrincipalStore;
 import dev.weir.meta.service.RelationLookup;
 import dev.weir.meta.service.RoleStore;
+import dev.weir.meta.service.ScopeCleaner;
+import dev.weir.meta.service.ScopeStore;
 import dev.weir.meta.service.SettingsStore;
+import dev.weir.meta.service.SqlTransactionStore;
 import dev.weir.meta.service.StateBackup;
 import dev.weir.meta.service.TenantStore;
 import dev.weir.meta.service.TokenStore;
@@ -84,7 +84,9 @@ public final class MetaNode implements AutoCloseable {
             new RoleStore(raft),
             new ComputeNodeStore(raft, clock),
             new SettingsStore(raft),
-            new DroppedTableStore(this::context), scopes, new SqlTransactionStore(raft, scopes, cleaner, clock),
+            new DroppedTableStore(this::context),
+            scopes,
+            new SqlTransactionStore(raft, scopes, cleaner, clock),
             raft);
     this.rest = new IcebergRestRouter(raft, directory, this::context);
     this.servers = MetaGrpcServers.open(config, service);

@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
 import dev.weir.contracts.meta.v1.DeleteRoleRequest;
@@ -165,6 +166,12 @@ final class AccessStatements {
                 .map(TableAccess::identifier)
                 .orElseGet(() -> TableAccess.qualified(name, context));
     List<String> object = new ArrayList<>(List.of(full.namespace().levels()));
+    if (Scopes.isTemporary(object)) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          full + " is a temporary table, which only its session can use",
+          "Qualify the name if you mean a permanent table.");
+    }
     object.add(full.name());
     return SqlText.grantObject(object);
   }

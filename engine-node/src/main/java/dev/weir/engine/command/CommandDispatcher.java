@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandParser;
@@ -19,6 +20,9 @@ import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.transaction.ScopeAudit;
+import dev.weir.engine.transaction.ScopeRules;
+import dev.weir.engine.transaction.TransactionStatements;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.ParameterRows;
@@ -39,6 +43,7 @@ public final class CommandDispatcher implements CommandRunner {
   private static final Set<ErrorCode> CAUSED_BY_OTHER_COMMIT =
       Set.of(ErrorCode.COMMIT_CONFLICT, ErrorCode.PRIMARY_KEY_DUPLICATE, ErrorCode.ALREADY_EXISTS);
 
+  private final TableAccess access;
   private final DataStatementExecutor data;
   private final ResubmittedWrites resubmitted;
   private final CatalogStatements catalog;
@@ -47,6 +52,7 @@ public final class CommandDispatcher implements CommandRunner {
   private final ConnectionStatements connectionStatements;
   private final ColumnRefresher columnRefresher;
   private final StatementParameters parameters;
+  private final TransactionStatements transactions;
 
   /**
    * Creates a dispatcher.
@@ -66,7 +72,7 @@ public final class CommandDispatcher implements CommandRunner {
       UsageSource usage,
       ConnectionStore connections,
       ExternalDatabases databases) {
-    TableAccess access = new TableAccess(meta);
+    this.access = new TableAccess(meta);
     QueryColumns queries = new QueryColumns(sessions);
     ViewStatements views = new ViewStatements(catalogs, access, queries);
     this.data = data;
@@ -92,6 +98,7 @@ public final class CommandDispatcher implements CommandRunner {
     this.connectionStatements = new ConnectionStatements(catalogs, connections, databases);
     this.columnRefresher = new ColumnRefresher(catalogs, connections, databases);
     this.parameters = new StatementParameters(catalogs, access, sessions);
+    this.transactions = new TransactionStatements(meta, catalogs, data.rebase());
   }
 
   @Override
@@ -122,7 +129,24 @@ public final class CommandDispatcher implements CommandRunner {
   }
 
   @Override
+  public Activity enter(Caller caller) {
+    return transactions.enter(caller);
+  }
+
+  @Override
   public CommandResult run(Command command, QueryContext context, Progress progress)
+      throws InterruptedException {
+    ScopeRules.require(command, context);
+    ScopeAudit.amend(command, context, access, progress.usage());
+    if (!context.caller().inTransaction() || command instanceof SessionCommand) {
+      return execute(command, context, progress);
+    }
+    CommandResult result = execute(command, context, progress);
+    transactions.deferLineage(context, progress);
+    return result;
+  }
+
+  private CommandResult execute(Command command, QueryContext context, Progress progress)
       throws InterruptedException {
     try {
       return switch (command) {
@@ -171,11 +195,7 @@ public final class CommandDispatcher implements CommandRunner {
       case AccessCommand change -> accessStatements.run(change, context);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);
       case SetCommand set -> CommandResults.status("max_threads = " + set.maxThreads());
-      case SessionCommand session ->
-          throw new WeirException(
-              ErrorCode.STATEMENT_NOT_SUPPORTED,
-              session.kind() + " needs a session, and this request has none",
-              "Use the CLI, the console or Flight SQL, or send a session ID with the request.");
+      case SessionCommand session -> transactions.run(session, context, progress);
       default -> throw new IllegalArgumentException("unknown command kind: " + command.kind());
     };
   }

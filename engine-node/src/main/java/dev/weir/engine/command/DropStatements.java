@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -49,12 +50,15 @@ final class DropStatements {
   CommandResult relation(TableCommand.DropRelation drop, QueryContext context, Progress progress) {
     String noun = drop.view() ? "view " : "table ";
     TableIdentifier name = TableAccess.qualified(drop.name(), context);
-    if (drop.ifExists() && access.find(name, context).isEmpty()) {
+    if (drop.ifExists() && access.find(drop.name(), context).isEmpty()) {
       return CommandResults.status(noun + name + " does not exist");
     }
     Relation relation =
         access.require(
-            name, drop.view() ? RelationKind.VIEW : RelationKind.TABLE, Privilege.DROP, context);
+            drop.name(),
+            drop.view() ? RelationKind.VIEW : RelationKind.TABLE,
+            Privilege.DROP,
+            context);
     TableIdentifier exact = TableAccess.identifier(relation);
     List<Relation> views =
         drop.dependents() == Dependents.IGNORE
@@ -149,30 +153,17 @@ final class DropStatements {
   }
 
   private void commit(List<Relation> relations, boolean purge, Caller caller) {
-    if (caller.inTransaction()) {
-      // The transaction's catalog defers the drops until COMMIT.
-      relations.forEach(relation -> dropInCatalog(relation, purge, caller));
-      return;
-    }
     // Iceberg's catalog API can neither retain a table nor drop several relations atomically.
     DropRelationsRequest.Builder request =
         DropRelationsRequest.newBuilder()
             .setTenant(caller.tenant())
             .setUserId(caller.id())
             .setPurge(purge);
+    if (Scopes.has(caller)) {
+      request.setScope(Scopes.of(caller));
+    }
     relations.forEach(relation -> request.addRelations(relation.toBuilder().clearPolicy()));
     var unused = meta.call(stub -> stub.dropRelations(request.build()));
-  }
-
-  private void dropInCatalog(Relation relation, boolean purge, Caller caller) {
-    TableIdentifier name = TableAccess.identifier(relation);
-    var unused =
-        IcebergCatalogCalls.call(
-            "drop " + name,
-            () ->
-                relation.getKind() == RelationKind.VIEW
-                    ? catalogs.views(caller).dropView(name)
-                    : catalogs.tables(caller).dropTable(name, purge));
   }
 
   private static String with(List<Relation> relations) {

@@ -1,5 +1,6 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandResult;
@@ -72,6 +73,8 @@ final class ShowStatements {
             .filter(
                 relation ->
                     namespace == null
+                        || (show.namespace() == null
+                            && Scopes.isTemporary(relation.getName().getNamespaceList()))
                         || TableAccess.identifier(relation)
                             .namespace()
                             .toString()

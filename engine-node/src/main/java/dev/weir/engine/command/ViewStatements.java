@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
@@ -72,7 +73,7 @@ final class ViewStatements {
               requireNoCycle(session, name);
               requireStaticColumns(session);
               ordered.putAll(session.orderedColumns());
-              sources.add(session.sources());
+              sources.add(requirePermanent(session.sources()));
             });
     TableDefinition.requireCount(columns.size());
     TableDefinition.requireDistinct(columns.stream().map(Map.Entry::getKey).toList());
@@ -104,6 +105,18 @@ final class ViewStatements {
           "view " + name + " would refer to itself",
           "Select from the view's underlying tables instead.");
     }
+  }
+
+  private static QuerySources requirePermanent(QuerySources sources) {
+    for (String relation : sources.relations()) {
+      if (relation.startsWith(Scopes.TEMPORARY + ".")) {
+        throw new WeirException(
+            ErrorCode.STATEMENT_NOT_SUPPORTED,
+            "a view cannot read the temporary table " + relation,
+            "Copy the rows to a permanent table, or qualify the name if you mean a permanent table.");
+      }
+    }
+    return sources;
   }
 
   private static void requireStaticColumns(SqlSession session) {

@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
@@ -11,9 +12,11 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.analyzer.command.SetCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.command.UseClusterCommand;
+import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Resolution;
@@ -109,10 +112,22 @@ final class QueryExecution implements AutoCloseable {
   void execute(TrackedQuery query, @Nullable BatchSink sink) {
     query.canceller().check();
     query.moveTo(QueryState.PLANNING);
+    Caller caller = query.context().caller();
     switch (statements.load(query.context().request().sql())) {
-      case StatementCache.CommandStatement commandStatement ->
+      // ROLLBACK must also succeed for a transaction that has expired.
+      case StatementCache.CommandStatement(SessionCommand command) ->
+          executeCommand(query, command, sink);
+      case StatementCache.CommandStatement commandStatement -> {
+        query.kind(commandStatement.command().kind());
+        try (CommandRunner.Activity activity = commands.enter(caller)) {
           executeCommand(query, commandStatement.command(), sink);
-      case StatementCache.QueryStatement select -> executeQuery(query, select.parsed(), sink);
+        }
+      }
+      case StatementCache.QueryStatement select -> {
+        try (CommandRunner.Activity activity = commands.enter(caller)) {
+          executeQuery(query, select.parsed(), sink);
+        }
+      }
     }
   }
 
@@ -355,6 +370,11 @@ final class QueryExecution implements AutoCloseable {
             @Override
             public void warn(String warning) {
               query.warn(warning);
+            }
+
+            @Override
+            public StatementUsage usage() {
+              return query.use();
             }
 
             @Override

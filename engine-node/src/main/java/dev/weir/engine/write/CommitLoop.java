@@ -3,6 +3,8 @@ package dev.weir.engine.write;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.weir.storage.iceberg.LocationGuard;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Lock;
@@ -80,12 +82,21 @@ public final class CommitLoop {
   }
 
   private <T> T exclusively(Table table, TableCreator.Step<T> step) throws InterruptedException {
-    Lock lock = locks.get(table.uuid());
-    lock.lockInterruptibly();
+    return exclusively(List.of(table.uuid()), step);
+  }
+
+  /** Takes the turn of several tables, in a fixed order so that callers cannot deadlock. */
+  <T> T exclusively(List<UUID> tables, TableCreator.Step<T> step) throws InterruptedException {
+    List<Lock> held = new ArrayList<>();
     try {
+      for (UUID table : tables.stream().sorted().toList()) {
+        Lock lock = locks.get(table);
+        lock.lockInterruptibly();
+        held.add(lock);
+      }
       return step.run();
     } finally {
-      lock.unlock();
+      held.forEach(Lock::unlock);
     }
   }
 

@@ -2,14 +2,16 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
-import dev.weir.contracts.meta.v1.ResolveRequest;
+import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.resolve.TemporaryNames;
 import dev.weir.engine.session.QueryContext;
 import java.util.Arrays;
 import java.util.List;
@@ -47,22 +49,26 @@ public final class TableAccess {
         : name;
   }
 
-  /** Returns the table or view with this name, if it is visible to the caller. */
+  /**
+   * Returns the table or view with this name, if it is visible to the caller. A temporary table of
+   * the caller's session takes precedence for an unqualified name.
+   */
   public Optional<Relation> find(TableIdentifier name, QueryContext context) {
     TableIdentifier full = qualified(name, context);
-    Relation exact =
-        meta.call(
-                stub ->
-                    stub.resolve(
-                        ResolveRequest.newBuilder()
-                            .setTenant(context.caller().tenant())
-                            .setPrincipal(context.caller().principal())
-                            .addAllLimitedBy(context.caller().limitedBy())
-                            .addNames(toProto(full))
-                            .build()))
-            .getRelations(0);
+    if (!name.hasNamespace() && Scopes.has(context.caller())) {
+      Relation temporary =
+          resolve(TableIdentifier.of(Scopes.TEMPORARY, name.name()), context.caller());
+      if (TemporaryNames.exists(temporary)) {
+        return Optional.of(temporary);
+      }
+    }
+    Relation exact = resolve(full, context.caller());
     if (exact.getKind() != RelationKind.RELATION_KIND_UNSPECIFIED) {
       return Optional.of(exact);
+    }
+    if (Scopes.has(context.caller()) && Scopes.isTemporary(List.of(full.namespace().levels()))) {
+      // The meta service has already ignored case.
+      return Optional.empty();
     }
     String folded = full.toString().toLowerCase(Locale.ROOT);
     return list(context.caller(), null).getRelationsList().stream()
@@ -70,20 +76,29 @@ public final class TableAccess {
         .findFirst();
   }
 
+  private Relation resolve(TableIdentifier name, Caller caller) {
+    return resolve(toProto(name), caller);
+  }
+
+  private Relation resolve(TableName name, Caller caller) {
+    ResolveResponse response =
+        meta.call(stub -> stub.resolve(Scopes.resolve(caller).addNames(name).build()));
+    Scopes.requireApplied(caller, response.getScoped());
+    return response.getRelations(0);
+  }
+
   /**
    * Lists the relations visible to the caller in {@code namespace}, or in all namespaces if it is
    * null.
    */
   public ListRelationsResponse list(Caller caller, @Nullable Namespace namespace) {
-    ListRelationsRequest.Builder request =
-        ListRelationsRequest.newBuilder()
-            .setTenant(caller.tenant())
-            .setPrincipal(caller.principal())
-            .addAllLimitedBy(caller.limitedBy());
+    ListRelationsRequest.Builder request = Scopes.list(caller);
     if (namespace != null) {
       request.addAllNamespace(Arrays.asList(namespace.levels()));
     }
-    return meta.call(stub -> stub.listRelations(request.build()));
+    ListRelationsResponse response = meta.call(stub -> stub.listRelations(request.build()));
+    Scopes.requireApplied(caller, response.getScoped());
+    return response;
   }
 
   /**
@@ -137,16 +152,8 @@ public final class TableAccess {
     }
     // Request the privileges on an empty table name. No table has that name, so the response
     // reflects only the grants on the namespace.
-    ResolveRequest request =
-        ResolveRequest.newBuilder()
-            .setTenant(caller.tenant())
-            .setPrincipal(caller.principal())
-            .addAllLimitedBy(caller.limitedBy())
-            .addNames(TableName.newBuilder().addAllNamespace(List.of(namespace.levels())))
-            .build();
     boolean granted =
-        meta.call(stub -> stub.resolve(request))
-            .getRelations(0)
+        resolve(TableName.newBuilder().addAllNamespace(List.of(namespace.levels())).build(), caller)
             .getPolicy()
             .getPrivilegesList()
             .contains(Privilege.CREATE);

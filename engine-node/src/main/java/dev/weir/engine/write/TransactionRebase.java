@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.StaticTableOperations;
 import org.apache.iceberg.Table;
@@ -64,6 +65,12 @@ public final class TransactionRebase {
     } catch (RuntimeException failure) {
       throw CommitFailures.of(failure, "commit to " + target.name());
     }
+  }
+
+  /** Runs a step while no other writer of this process commits to the tables. */
+  public <T> T exclusively(List<UUID> tables, TableCreator.Step<T> step)
+      throws InterruptedException {
+    return writer.commits().exclusively(tables, step);
   }
 
   private static Table asTable(TableMetadata metadata, Table target) {

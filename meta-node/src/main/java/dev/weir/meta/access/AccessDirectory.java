@@ -260,7 +260,8 @@ public final class AccessDirectory {
         ObjectName.parse(grant.getObject()),
         privileges,
         grant.getRowFilter(),
-        grant.getColumnMasksMap(), grant.getBound());
+        grant.getColumnMasksMap(),
+        grant.getBound());
   }
 
   private static <K, V> void putBounded(Map<K, V> cache, K key, V value) {

@@ -1,9 +1,9 @@
 package dev.weir.meta.access;
 
-import java.util.Map;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The permissions that several principals have in common. Immutable.

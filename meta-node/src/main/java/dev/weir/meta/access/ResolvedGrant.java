@@ -19,7 +19,8 @@ public record ResolvedGrant(
     ObjectName object,
     Set<Privilege> privileges,
     String rowFilter,
-    Map<String, String> columnMasks, boolean bound) {
+    Map<String, String> columnMasks,
+    boolean bound) {
 
   public ResolvedGrant {
     privileges = Set.copyOf(privileges);

@@ -1,11 +1,11 @@
 package dev.weir.meta.access;
 
-import java.util.ArrayList;
-import java.util.Map;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -64,7 +64,14 @@ public record Subject(Principal principal, List<ResolvedGrant> grants) {
       if (target == null) {
         moved.add(grant);
       } else if (!target.isEmpty()) {
-        moved.add(new ResolvedGrant(grant.role(), new ObjectName(target), grant.privileges(), grant.rowFilter(), grant.columnMasks(), true));
+        moved.add(
+            new ResolvedGrant(
+                grant.role(),
+                new ObjectName(target),
+                grant.privileges(),
+                grant.rowFilter(),
+                grant.columnMasks(),
+                true));
       }
     }
     return new Subject(principal, moved);

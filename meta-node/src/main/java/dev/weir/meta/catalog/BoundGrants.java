@@ -53,7 +53,10 @@ final class BoundGrants {
    * @param renamed the new names by old name
    */
   static Map<List<String>, List<DropRecord.RoleGrant>> moveAll(
-      ConditionalWrite write, CatalogContext context, Set<List<String>> objects, Map<List<String>, List<String>> renamed) {
+      ConditionalWrite write,
+      CatalogContext context,
+      Set<List<String>> objects,
+      Map<List<String>, List<String>> renamed) {
     Map<List<String>, List<DropRecord.RoleGrant>> deleted = new HashMap<>();
     for (StateView.Entry entry : roles(context)) {
       RoleRecord before = CatalogRecords.roleOf(entry);

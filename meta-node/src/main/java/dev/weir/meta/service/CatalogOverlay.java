@@ -203,7 +203,7 @@ final class CatalogOverlay {
     pin(Relation.newBuilder().addAllName(name).setStaged(record).build());
   }
 
-  void replace(List<String> name, String expectedLocation, RelationRecord record) {
+  void replace(List<String> name, String expectedLocation, RelationRecord record, boolean alters) {
     Relation relation = require(name);
     if (!relation.getStaged().getMetadataLocation().equals(expectedLocation)) {
       throw new WeirException(
@@ -211,7 +211,9 @@ final class CatalogOverlay {
           ScopedNames.text(name) + " was changed by another statement of the session",
           "Try again.");
     }
-    transaction.setRelations(pin(relation), relation.toBuilder().setStaged(record));
+    transaction.setRelations(
+        pin(relation),
+        relation.toBuilder().setStaged(record).setAltered(relation.getAltered() || alters));
   }
 
   void rename(List<String> from, List<String> to) {
@@ -267,7 +269,9 @@ final class CatalogOverlay {
 
   private static WeirException exists(List<String> name) {
     return new WeirException(
-        ErrorCode.ALREADY_EXISTS, ScopedNames.text(name) + " already exists", "Choose another name.");
+        ErrorCode.ALREADY_EXISTS,
+        ScopedNames.text(name) + " already exists",
+        "Choose another name.");
   }
 
   private static WeirException missing(List<String> name) {

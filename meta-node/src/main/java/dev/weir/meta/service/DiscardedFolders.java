@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
 final class DiscardedFolders {
   /** Matches the folder, with its random suffix, that meta assigned to a new relation. */
   private static final Pattern RELATION =
-      Pattern.compile(
-          "(.+-\\p{XDigit}{8})/metadata/(" + Scopes.STAGING_FOLDER + "[^/]+/)?[^/]+");
+      Pattern.compile("(.+-\\p{XDigit}{8})/metadata/(" + Scopes.STAGING_FOLDER + "[^/]+/)?[^/]+");
 
   private static final Pattern STAGING =
       Pattern.compile("(.+/" + Scopes.STAGING_FOLDER + "[\\p{XDigit}-]{36})/[^/]+");

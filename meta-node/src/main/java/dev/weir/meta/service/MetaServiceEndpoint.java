@@ -1,31 +1,23 @@
 package dev.weir.meta.service;
 
-import dev.weir.contracts.meta.v1.DiscardTemporaryTablesResponse;
-import dev.weir.contracts.meta.v1.RollbackTransactionResponse;
-import dev.weir.contracts.meta.v1.CommitTransactionResponse;
-import dev.weir.contracts.meta.v1.CommitTransactionRequest;
-import dev.weir.contracts.meta.v1.PreparedTransaction;
-import dev.weir.contracts.meta.v1.AddTransactionNoteResponse;
-import dev.weir.contracts.meta.v1.AddTransactionNoteRequest;
-import dev.weir.contracts.meta.v1.StageChangeResponse;
-import dev.weir.contracts.meta.v1.StageChangeRequest;
-import dev.weir.contracts.meta.v1.LoadPointerResponse;
-import dev.weir.contracts.meta.v1.LoadPointerRequest;
-import dev.weir.contracts.meta.v1.RenewScopeResponse;
-import dev.weir.contracts.meta.v1.BeginTransactionResponse;
-import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
+import dev.weir.contracts.meta.v1.AddTransactionNoteRequest;
+import dev.weir.contracts.meta.v1.AddTransactionNoteResponse;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
+import dev.weir.contracts.meta.v1.BeginTransactionResponse;
 import dev.weir.contracts.meta.v1.ChangeMembersRequest;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
+import dev.weir.contracts.meta.v1.CommitTransactionRequest;
+import dev.weir.contracts.meta.v1.CommitTransactionResponse;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.CreateTokenResponse;
 import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
 import dev.weir.contracts.meta.v1.DeletePrincipalResponse;
 import dev.weir.contracts.meta.v1.DeleteRoleRequest;
 import dev.weir.contracts.meta.v1.DeleteRoleResponse;
+import dev.weir.contracts.meta.v1.DiscardTemporaryTablesResponse;
 import dev.weir.contracts.meta.v1.DrainNodesRequest;
 import dev.weir.contracts.meta.v1.DrainNodesResponse;
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
@@ -45,19 +37,27 @@ import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.ListRolesResponse;
 import dev.weir.contracts.meta.v1.ListTokensRequest;
 import dev.weir.contracts.meta.v1.ListTokensResponse;
+import dev.weir.contracts.meta.v1.LoadPointerRequest;
+import dev.weir.contracts.meta.v1.LoadPointerResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStatus;
+import dev.weir.contracts.meta.v1.PreparedTransaction;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PurgeDroppedTableResponse;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.PutWarehouseSettingsResponse;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.meta.v1.RenewNodeResponse;
+import dev.weir.contracts.meta.v1.RenewScopeResponse;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.RevokeTokenRequest;
 import dev.weir.contracts.meta.v1.RevokeTokenResponse;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.RollbackTransactionResponse;
+import dev.weir.contracts.meta.v1.Scope;
+import dev.weir.contracts.meta.v1.StageChangeRequest;
+import dev.weir.contracts.meta.v1.StageChangeResponse;
 import dev.weir.contracts.meta.v1.UndropTableResponse;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.meta.access.AccessDirectory;
@@ -97,7 +97,9 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
       ComputeNodeStore nodes,
       SettingsStore settings,
       DroppedTableStore dropped,
-      ScopeStore scopes, SqlTransactionStore transactions, MetaGroup group) {
+      ScopeStore scopes,
+      SqlTransactionStore transactions,
+      MetaGroup group) {
     this.directory = directory;
     this.resolver = resolver;
     this.principals = principals;
@@ -174,7 +176,12 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
 
   @Override
   public void beginTransaction(Scope request, StreamObserver<BeginTransactionResponse> out) {
-    respond(out, () -> BeginTransactionResponse.newBuilder().setTransaction(transactions.begin(request)).build());
+    respond(
+        out,
+        () ->
+            BeginTransactionResponse.newBuilder()
+                .setTransaction(transactions.begin(request))
+                .build());
   }
 
   @Override
@@ -193,8 +200,14 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   }
 
   @Override
-  public void addTransactionNote(AddTransactionNoteRequest request, StreamObserver<AddTransactionNoteResponse> out) {
-    respond(out, () -> AddTransactionNoteResponse.newBuilder().setLineageOmitted(transactions.addNote(request)).build());
+  public void addTransactionNote(
+      AddTransactionNoteRequest request, StreamObserver<AddTransactionNoteResponse> out) {
+    respond(
+        out,
+        () ->
+            AddTransactionNoteResponse.newBuilder()
+                .setLineageOmitted(transactions.addNote(request))
+                .build());
   }
 
   @Override
@@ -203,8 +216,14 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   }
 
   @Override
-  public void commitTransaction(CommitTransactionRequest request, StreamObserver<CommitTransactionResponse> out) {
-    respond(out, () -> CommitTransactionResponse.newBuilder().setCommitted(transactions.commit(request)).build());
+  public void commitTransaction(
+      CommitTransactionRequest request, StreamObserver<CommitTransactionResponse> out) {
+    respond(
+        out,
+        () ->
+            CommitTransactionResponse.newBuilder()
+                .setCommitted(transactions.commit(request))
+                .build());
   }
 
   @Override
@@ -213,7 +232,8 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   }
 
   @Override
-  public void discardTemporaryTables(Scope request, StreamObserver<DiscardTemporaryTablesResponse> out) {
+  public void discardTemporaryTables(
+      Scope request, StreamObserver<DiscardTemporaryTablesResponse> out) {
     respond(out, () -> scopes.discardTemporaryTables(request));
   }
 

@@ -1,6 +1,5 @@
 package dev.weir.meta.service;
 
-import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
@@ -12,6 +11,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
+import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.EffectiveAccess;
@@ -129,33 +129,39 @@ public final class RelationLookup {
           state -> lookup(state, request.getScope(), request.getLimitedByList()).list(request));
     }
     return log.read(
-        view -> list(view, directory.access(view, request.getTenant(), request.getPrincipal(), request.getLimitedByList()), request));
+        view ->
+            list(
+                view,
+                directory.access(
+                    view, request.getTenant(), request.getPrincipal(), request.getLimitedByList()),
+                request));
   }
 
   /** Lists the committed relations. */
-  static ListRelationsResponse list(StateView view, EffectiveAccess subject, ListRelationsRequest request) {
+  static ListRelationsResponse list(
+      StateView view, EffectiveAccess subject, ListRelationsRequest request) {
     String tenant = request.getTenant();
     List<String> namespace = request.getNamespaceList();
-          ListRelationsResponse.Builder response = ListRelationsResponse.newBuilder();
-          byte[] prefix =
-              namespace.isEmpty()
-                  ? StateKeys.relations(tenant)
-                  : StateKeys.relationsIn(tenant, namespace);
-          for (StateView.Entry entry : view.scan(prefix, FROM_FIRST, RELATIONS_MAX)) {
-            addVisible(response, subject, entry);
-          }
-          for (StateView.Entry entry :
-              view.scan(StateKeys.namespacesBelow(tenant, List.of()), FROM_FIRST, RELATIONS_MAX)) {
-            List<String> levels = StateKeys.namespaceOf(entry.key());
-            if (subject.canSeeNamespace(levels)) {
-              response.addNamespaces(
-                  Namespace.newBuilder()
-                      .addAllLevels(levels)
-                      .setComment(
-                          CatalogRecords.namespaceOf(entry).getPropertiesOrDefault("comment", "")));
-            }
-          }
-          return response.setVersion(version(view, tenant)).build();
+    ListRelationsResponse.Builder response = ListRelationsResponse.newBuilder();
+    byte[] prefix =
+        namespace.isEmpty()
+            ? StateKeys.relations(tenant)
+            : StateKeys.relationsIn(tenant, namespace);
+    for (StateView.Entry entry : view.scan(prefix, FROM_FIRST, RELATIONS_MAX)) {
+      addVisible(response, subject, entry);
+    }
+    for (StateView.Entry entry :
+        view.scan(StateKeys.namespacesBelow(tenant, List.of()), FROM_FIRST, RELATIONS_MAX)) {
+      List<String> levels = StateKeys.namespaceOf(entry.key());
+      if (subject.canSeeNamespace(levels)) {
+        response.addNamespaces(
+            Namespace.newBuilder()
+                .addAllLevels(levels)
+                .setComment(
+                    CatalogRecords.namespaceOf(entry).getPropertiesOrDefault("comment", "")));
+      }
+    }
+    return response.setVersion(version(view, tenant)).build();
   }
 
   private static void addVisible(

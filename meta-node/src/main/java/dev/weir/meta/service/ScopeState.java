@@ -139,7 +139,8 @@ final class ScopeState {
       List<String> from = List.copyOf(relation.getBaseNameList());
       List<String> to = List.copyOf(relation.getNameList());
       RelationRecord record = to.isEmpty() && live != null ? live.record() : records.get(i);
-      if (!record.equals(relation.getStaged()) && !relation.getBase().equals(relation.getStaged())) {
+      if (!record.equals(relation.getStaged())
+          && !relation.getBase().equals(relation.getStaged())) {
         discarded.addStaging(relation.getStaged());
       }
       if (ScopedNames.isTemporary(to)) {
@@ -193,7 +194,8 @@ final class ScopeState {
     return view.scan(prefix, new byte[0], SESSIONS_SCANNED_MAX).stream()
         .map(entry -> RecordParser.parse(entry, SessionRecord.parser()))
         .filter(session -> session.getExpiresMillis() > now)
-        .filter(session -> session.getTablesList().stream().anyMatch(SessionRecord.Table::hasPointer))
+        .filter(
+            session -> session.getTablesList().stream().anyMatch(SessionRecord.Table::hasPointer))
         .count();
   }
 

@@ -1,17 +1,17 @@
 package dev.weir.meta.service;
 
-import dev.weir.contracts.meta.v1.DiscardTemporaryTablesResponse;
-import dev.weir.contracts.meta.v1.DropRelationsResponse;
-import dev.weir.contracts.meta.v1.StageChangeResponse;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.DiscardTemporaryTablesResponse;
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
+import dev.weir.contracts.meta.v1.DropRelationsResponse;
 import dev.weir.contracts.meta.v1.LoadPointerRequest;
 import dev.weir.contracts.meta.v1.LoadPointerResponse;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RenewScopeResponse;
 import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.meta.v1.StageChangeRequest;
+import dev.weir.contracts.meta.v1.StageChangeResponse;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.catalog.CatalogCommit;
 import dev.weir.meta.catalog.CatalogContext;
@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Reads and changes relations within a scope. A change is staged in the scope's transaction or,
- * for a temporary table without a transaction, applied at once. It checks no privileges, only that
- * the scope belongs to the principal. Thread-safe.
+ * Reads and changes relations within a scope. A change is staged in the scope's transaction or, for
+ * a temporary table without a transaction, applied at once. It checks no privileges, only that the
+ * scope belongs to the principal. Thread-safe.
  */
 public final class ScopeStore {
   private final MetaLog log;
@@ -69,7 +69,11 @@ public final class ScopeStore {
                   view -> {
                     ScopeState state =
                         new ScopeState(
-                            view, tenants.apply(scope.getTenant()), userId(view, scope), scope, clock.millis());
+                            view,
+                            tenants.apply(scope.getTenant()),
+                            userId(view, scope),
+                            scope,
+                            clock.millis());
                     return Map.entry(state, operation.apply(state));
                   });
           if (done.getKey().save()) {
@@ -143,7 +147,13 @@ public final class ScopeStore {
   private void put(ScopeState state, List<String> name, StageChangeRequest request) {
     requireInWarehouse(request.getScope(), request.getPut().getMetadataLocation());
     if (!request.getExpectedLocation().isEmpty()) {
-      state.overlay().replace(name, request.getExpectedLocation(), ScopedNames.record(request.getPut()));
+      state
+          .overlay()
+          .replace(
+              name,
+              request.getExpectedLocation(),
+              ScopedNames.record(request.getPut()),
+              request.getAlters());
       return;
     }
     if (ScopedNames.isTemporary(name)) {
@@ -152,8 +162,12 @@ public final class ScopeStore {
     state.overlay().create(name, ScopedNames.record(request.getPut()));
   }
 
+  CatalogContext context(Scope scope) {
+    return tenants.apply(scope.getTenant());
+  }
+
   void requireInWarehouse(Scope scope, String location) {
-    String root = tenants.apply(scope.getTenant()).root();
+    String root = context(scope).root();
     if (!TableFolder.contains(root, location)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST, "table metadata must be under " + root + ", not at " + location);
@@ -173,7 +187,9 @@ public final class ScopeStore {
         request.getScope(),
         state -> {
           for (Relation relation : request.getRelationsList()) {
-            state.overlay().drop(ScopedNames.of(relation.getName()), relation.getUuid(), request.getPurge());
+            state
+                .overlay()
+                .drop(ScopedNames.of(relation.getName()), relation.getUuid(), request.getPurge());
           }
           state.changed();
         });

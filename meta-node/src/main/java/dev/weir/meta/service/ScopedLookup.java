@@ -27,7 +27,8 @@ import java.util.Set;
  */
 final class ScopedLookup {
   private static final Comparator<Relation> BY_NAME =
-      Comparator.comparing((Relation relation) -> ScopedNames.text(relation.getName().getNamespaceList()))
+      Comparator.comparing(
+              (Relation relation) -> ScopedNames.text(relation.getName().getNamespaceList()))
           .thenComparing(relation -> relation.getName().getName());
 
   private final ScopeState state;
@@ -116,7 +117,8 @@ final class ScopedLookup {
     if (own.stream().anyMatch(each -> Scopes.isTemporary(each.getName().getNamespaceList()))) {
       namespaces.add(List.of(Scopes.TEMPORARY));
     }
-    namespaces.forEach(levels -> response.addNamespaces(Namespace.newBuilder().addAllLevels(levels)));
+    namespaces.forEach(
+        levels -> response.addNamespaces(Namespace.newBuilder().addAllLevels(levels)));
     return response.clearRelations().addAllRelations(relations).build();
   }
 

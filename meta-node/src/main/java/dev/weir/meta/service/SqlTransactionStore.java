@@ -10,6 +10,7 @@ import dev.weir.contracts.meta.v1.RollbackTransactionResponse;
 import dev.weir.contracts.meta.v1.RollbackTransactionResponse.Outcome;
 import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.meta.v1.TransactionNote;
+import dev.weir.meta.catalog.PublishedVersions;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.StateKeys;
@@ -128,7 +129,10 @@ public final class SqlTransactionStore {
         state -> {
           PreparedTransaction.Builder prepared =
               notes(state.view().find(StateKeys.notesOf(state.key()))).toBuilder();
-          state.overlay().changed().forEach(each -> prepared.addChanges(change(state.overlay(), each)));
+          state
+              .overlay()
+              .changed()
+              .forEach(each -> prepared.addChanges(change(state.overlay(), each)));
           return prepared.setRevision(state.revision()).build();
         });
   }
@@ -140,12 +144,14 @@ public final class SqlTransactionStore {
         PreparedTransaction.Change.newBuilder().setName(ScopedNames.message(name));
     CatalogOverlay.Live live = relation.hasBase() ? overlay.findLive(name) : null;
     if (live != null) {
-      change.setBase(ScopedNames.pointer(relation.getBase())).setLive(ScopedNames.pointer(live.record()));
+      change
+          .setBase(ScopedNames.pointer(relation.getBase()))
+          .setLive(ScopedNames.pointer(live.record()));
     }
     if (relation.getNameCount() > 0) {
       change.setStaged(ScopedNames.pointer(relation.getStaged()));
     }
-    return change.build();
+    return change.setAltered(relation.getAltered()).build();
   }
 
   /** Returns false, and leaves the transaction open, if it must be prepared again. */
@@ -155,29 +161,55 @@ public final class SqlTransactionStore {
         scopes.requireInWarehouse(request.getScope(), change.getPointer().getMetadataLocation());
       }
     }
-    return scopes.call(
-        request.getScope(),
-        state -> {
-          if (state.revision() != request.getRevision() || !isCurrent(state.overlay(), request)) {
-            return false;
-          }
-          state.publish(
-              request.getChangesList().stream()
-                  .map(change -> ScopedNames.record(change.getPointer()))
-                  .toList());
-          return true;
-        });
+    if (!scopes.call(request.getScope(), state -> isCurrent(state, request))) {
+      return false;
+    }
+    PublishedVersions versions =
+        PublishedVersions.write(
+            scopes.context(request.getScope()),
+            request.getChangesList().stream()
+                .map(
+                    change ->
+                        new PublishedVersions.Source(
+                            change.getExpectedLocation(), ScopedNames.record(change.getPointer())))
+                .toList());
+    boolean committed;
+    try {
+      committed =
+          scopes.call(
+              request.getScope(),
+              state -> {
+                boolean current = isCurrent(state, request);
+                if (current) {
+                  state.publish(versions.records());
+                }
+                return current;
+              });
+    } catch (WeirException failure) {
+      if (failure.code() != ErrorCode.COMMIT_STATE_UNKNOWN) {
+        versions.abandon();
+      }
+      throw failure;
+    }
+    if (committed) {
+      versions.finish();
+    } else {
+      versions.abandon();
+    }
+    return committed;
   }
 
-  private static boolean isCurrent(CatalogOverlay overlay, CommitTransactionRequest request) {
+  private static boolean isCurrent(ScopeState state, CommitTransactionRequest request) {
+    CatalogOverlay overlay = state.overlay();
     List<String> live =
         overlay.changed().stream()
             .map(relation -> change(overlay, relation).getLive().getMetadataLocation())
             .toList();
-    return live.equals(
-        request.getChangesList().stream()
-            .map(CommitTransactionRequest.Change::getExpectedLocation)
-            .toList());
+    return state.revision() == request.getRevision()
+        && live.equals(
+            request.getChangesList().stream()
+                .map(CommitTransactionRequest.Change::getExpectedLocation)
+                .toList());
   }
 
   RollbackTransactionResponse rollback(Scope scope) {

@@ -216,7 +216,9 @@ public final class StateKeys {
     return key;
   }
 
-  /** Returns the key of a session's temporary tables; with an empty ID, the prefix of a user's keys. */
+  /**
+   * Returns the key of a session's temporary tables; with an empty ID, the prefix of a user's keys.
+   */
   public static byte[] session(String tenant, String userId, String id) {
     return owned(sessions(), tenant, userId, id);
   }

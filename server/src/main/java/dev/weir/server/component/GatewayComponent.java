@@ -21,6 +21,7 @@ import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
@@ -123,6 +124,8 @@ public final class GatewayComponent implements AutoCloseable {
       Adapters adapters,
       SessionOpener sessions) {
     MetaServiceCalls calls = new MetaServiceCalls(adapters.meta());
+    CatalogProvider catalogs =
+        new ScopedCatalogs(adapters.catalogs(), calls, new ObjectStoreFileIO(adapters.store()));
     WriteConfig defaults =
         WriteConfig.defaults(
                 scratch, config.sqlEngine().threads(), config.sqlEngine().memoryBytesMax())
@@ -134,7 +137,7 @@ public final class GatewayComponent implements AutoCloseable {
               DataStatementExecutor.open(
                   adapters.onlyWriter() ? defaults.withOrphanAgeMillis(0) : defaults,
                   adapters.store(),
-                  adapters.catalogs(),
+                  catalogs,
                   new TableAccess(calls),
                   sessions,
                   uploadFolder));
@@ -148,7 +151,7 @@ public final class GatewayComponent implements AutoCloseable {
     this.writes = data;
     return new CommandDispatcher(
         data,
-        adapters.catalogs(),
+        catalogs,
         calls,
         sessions,
         this::clusters,

@@ -27,6 +27,7 @@ import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.remote.NodeAccess;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
@@ -146,7 +147,9 @@ final class TestingCluster implements AutoCloseable {
 
   private CommandRunner commands(String name, SessionOpener sessions) {
     MetaServiceCalls calls = new MetaServiceCalls(meta());
-    CatalogProvider catalogs = caller -> meta.catalog(caller.tenant());
+    CatalogProvider catalogs =
+        new ScopedCatalogs(
+            caller -> meta.catalog(caller.tenant()), calls, new ObjectStoreFileIO(store));
     try {
       DataStatementExecutor data =
           register(

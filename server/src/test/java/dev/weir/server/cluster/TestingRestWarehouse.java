@@ -10,6 +10,7 @@ import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
@@ -23,6 +24,8 @@ import dev.weir.engine.load.upload.LocalUploads;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.transaction.ScopedCatalogs;
+import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.meta.MetaNode;
@@ -41,11 +44,13 @@ import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -72,6 +77,7 @@ final class TestingRestWarehouse implements AutoCloseable {
 
   private final Deque<AutoCloseable> started = new ArrayDeque<>();
   private final AtomicReference<CommitHook> nextCommit = new AtomicReference<>();
+  private final List<FinishedQuery> finished = new CopyOnWriteArrayList<>();
   private final Path root;
   private final ObjectStore store;
   private final MetaNode meta;
@@ -89,11 +95,19 @@ final class TestingRestWarehouse implements AutoCloseable {
    */
   TestingRestWarehouse(Path root, StorageConfig storage, Map<String, String> clientProperties)
       throws IOException {
+    this(root, storage, clientProperties, Clock.systemUTC());
+  }
+
+  /** Creates a warehouse whose catalog checks expiry times against {@code clock}. */
+  TestingRestWarehouse(
+      Path root, StorageConfig storage, Map<String, String> clientProperties, Clock clock)
+      throws IOException {
     this.root = root;
     store = register(ObjectStores.open(storage));
     MetaConfig.Bootstrap bootstrap =
         MetaConfig.Bootstrap.standard("weir_token-of-the-administrator");
-    meta = register(MetaNode.start(MetaConfig.single(root.resolve("meta"), bootstrap), store));
+    meta =
+        register(MetaNode.start(MetaConfig.single(root.resolve("meta"), bootstrap), store, clock));
     HttpServer http =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     http.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -153,6 +167,15 @@ final class TestingRestWarehouse implements AutoCloseable {
     return store;
   }
 
+  /** Returns the statements that have finished on any gateway, in order. */
+  List<FinishedQuery> finished() {
+    return finished;
+  }
+
+  MetaNode metaNode() {
+    return meta;
+  }
+
   RESTCatalog catalog() {
     return catalog;
   }
@@ -202,19 +225,21 @@ final class TestingRestWarehouse implements AutoCloseable {
                       new ObjectStoreFileIO(store),
                       meta(),
                       sessions -> statements(disk, sessions),
-                      finished -> {},
+                      finished::add,
                       new CollectorRegistry())));
     }
 
     private CommandDispatcher statements(Path disk, SessionOpener sessions) {
       MetaServiceCalls calls = new MetaServiceCalls(meta());
+      CatalogProvider catalogs =
+          new ScopedCatalogs(caller -> catalog, calls, new ObjectStoreFileIO(store));
       try {
         data =
             register(
                 DataStatementExecutor.open(
                     WriteConfig.defaults(disk, 1, MEMORY_BYTES),
                     store,
-                    caller -> catalog,
+                    catalogs,
                     new TableAccess(calls),
                     sessions,
                     uploads));
@@ -223,7 +248,7 @@ final class TestingRestWarehouse implements AutoCloseable {
       }
       return new CommandDispatcher(
           data,
-          caller -> catalog,
+          catalogs,
           calls,
           sessions,
           List::of,

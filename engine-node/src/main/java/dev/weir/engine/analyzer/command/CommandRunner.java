@@ -1,6 +1,8 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
+import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;
 import java.util.List;
@@ -58,6 +60,21 @@ public interface CommandRunner {
     return false;
   }
 
+  /**
+   * Marks the caller's transaction and temporary tables as in use until the activity is closed.
+   *
+   * @throws dev.weir.contracts.error.WeirException TRANSACTION_NOT_FOUND
+   */
+  default Activity enter(Caller caller) {
+    return () -> {};
+  }
+
+  /** The time during which a statement counts as activity of its transaction and session. */
+  interface Activity extends AutoCloseable {
+    @Override
+    void close();
+  }
+
   /** Receives progress reports from a running command. */
   interface Progress {
     /**
@@ -82,6 +99,11 @@ public interface CommandRunner {
      * a command is left out of the audit log.
      */
     default void unchanged() {}
+
+    /** Returns the record of the statement's lineage and audit log entry. */
+    default StatementUsage usage() {
+      return new StatementUsage();
+    }
 
     /**
      * Adds a warning to the statement's status. The warning is shown only if the statement

@@ -26,13 +26,16 @@ final class CreateParser {
   static Command create(TokenReader reader) {
     reader.expect("CREATE");
     boolean orReplace = reader.accept("OR", "REPLACE");
+    if (SessionParser.acceptTemporaryTable(reader)) {
+      return table(reader, orReplace, true);
+    }
     Token keyword = reader.peek();
     if (reader.accept("SCHEMA") || reader.accept("NAMESPACE") || reader.accept("DATABASE")) {
       boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
       return new TableCommand.CreateNamespace(reader.namespace(), ifNotExists, comment(reader));
     }
     if (reader.accept("TABLE")) {
-      return table(reader, orReplace);
+      return table(reader, orReplace, false);
     }
     if (reader.accept("VIEW")) {
       return view(reader, orReplace);
@@ -44,9 +47,10 @@ final class CreateParser {
         "CREATE supports NAMESPACE, TABLE, VIEW, ROLE, USER and CONNECTION.");
   }
 
-  private static Command table(TokenReader reader, boolean orReplace) {
+  private static Command table(TokenReader reader, boolean orReplace, boolean temporary) {
     boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
-    TableIdentifier name = reader.tableName("the name of the table");
+    TableIdentifier name =
+        temporary ? SessionParser.temporaryName(reader) : reader.tableName("the name of the table");
     Clauses clauses = new Clauses();
     List<ColumnDefinition> columns = new ArrayList<>();
     TableIdentifier like = null;

@@ -1,8 +1,14 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.sql.Token;
+import java.util.List;
+import org.apache.iceberg.catalog.TableIdentifier;
 
-/** Parses BEGIN, COMMIT, ROLLBACK, their synonyms, and DISCARD TEMP. Stateless. */
+/**
+ * Parses BEGIN, COMMIT, ROLLBACK, their synonyms, DISCARD TEMP, and the TEMP parts of CREATE TABLE.
+ * Stateless.
+ */
 final class SessionParser {
   private SessionParser() {}
 
@@ -46,6 +52,39 @@ final class SessionParser {
           "DISCARD TEMP drops the session's temporary tables.");
     }
     return SessionCommand.DISCARD_TEMP;
+  }
+
+  /** Consumes {@code [LOCAL] TEMP[ORARY] TABLE} if it is next. */
+  static boolean acceptTemporaryTable(TokenReader reader) {
+    Token first = reader.peek();
+    if (!reader.accept("TEMP")
+        && !reader.accept("TEMPORARY")
+        && !reader.accept("LOCAL", "TEMP")
+        && !reader.accept("LOCAL", "TEMPORARY")) {
+      return false;
+    }
+    if (!reader.accept("TABLE")) {
+      throw CommandParser.notSupported(
+          reader,
+          first,
+          "only tables can be temporary",
+          "Use CREATE TEMP TABLE … AS, or a WITH clause.");
+    }
+    return true;
+  }
+
+  /** Parses the name of a new temporary table and qualifies it. */
+  static TableIdentifier temporaryName(TokenReader reader) {
+    Token first = reader.peek();
+    TableIdentifier name = reader.tableName("the name of the table");
+    if (name.hasNamespace() && !Scopes.isTemporary(List.of(name.namespace().levels()))) {
+      throw CommandParser.notSupported(
+          reader,
+          first,
+          "a temporary table cannot be created in the namespace " + name.namespace(),
+          "Omit the namespace. Temporary tables are in " + Scopes.TEMPORARY + ".");
+    }
+    return TableIdentifier.of(Scopes.TEMPORARY, name.name());
   }
 
   private static void skipNoiseWord(TokenReader reader) {

@@ -1,9 +1,16 @@
 package dev.weir.engine.analyzer.lineage;
 
+import com.google.protobuf.ByteString;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.meta.v1.TransactionNote;
 import dev.weir.contracts.query.Derivation;
+import dev.weir.contracts.query.TableUse;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the tables that one statement reads and writes while it runs. Thread-safe. */
@@ -13,6 +20,14 @@ public final class StatementUsage {
   private List<Derivation> views = List.of();
 
   private @Nullable String auditObject;
+  private List<TransactionNote> committed = List.of();
+
+  /**
+   * The lineage of one write.
+   *
+   * @param views the lineage of the views that it read
+   */
+  record Lineage(List<Derivation> writes, List<Derivation> views) {}
 
   /**
    * Sets the name of the object, such as a table, that the statement's audit log entry refers to;
@@ -50,6 +65,52 @@ public final class StatementUsage {
   synchronized @Nullable Resolution takeRead() {
     Resolution taken = read;
     read = null;
+    return taken;
+  }
+
+  /**
+   * Removes the write's lineage and returns it as a note, because a write in a transaction has no
+   * effect before COMMIT.
+   */
+  public synchronized TransactionNote takeNote(String sql) {
+    TransactionNote.Builder note = TransactionNote.newBuilder().setAudited(auditObject != null);
+    if (!writes.isEmpty()) {
+      try {
+        note.setLineage(
+                ByteString.copyFrom(
+                    JsonMappers.LENIENT.writeValueAsBytes(new Lineage(writes, views))))
+            .setSql(sql.substring(0, Math.min(sql.length(), TableUse.SQL_MAX)))
+            .setBarrier(writes.stream().anyMatch(Derivation::replaced));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    writes = List.of();
+    views = List.of();
+    return note.build();
+  }
+
+  /** Records the notes of the transaction that the statement has committed. */
+  public synchronized void recordCommitted(List<TransactionNote> notes) {
+    committed = notes;
+  }
+
+  /** Returns the text and lineage of each committed write, in order, and clears them. */
+  synchronized List<Map.Entry<String, Lineage>> takeCommitted() {
+    List<Map.Entry<String, Lineage>> taken = new ArrayList<>();
+    try {
+      for (TransactionNote note : committed) {
+        if (!note.getLineage().isEmpty()) {
+          taken.add(
+              Map.entry(
+                  note.getSql(),
+                  JsonMappers.LENIENT.readValue(note.getLineage().toByteArray(), Lineage.class)));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    committed = List.of();
     return taken;
   }
 

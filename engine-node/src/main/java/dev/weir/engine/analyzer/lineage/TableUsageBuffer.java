@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.lineage;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.Origin;
@@ -9,6 +10,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.contracts.query.TableUseLog;
+import dev.weir.engine.analyzer.lineage.StatementUsage.Lineage;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -43,19 +45,36 @@ public final class TableUsageBuffer {
   /** Records the table usage of a successful statement. */
   public void add(Caller caller, QueryStatus status, StatementUsage use) {
     Resolution read = use.takeRead();
-    List<Derivation> writes = use.writes();
-    if (status.state() != QueryState.SUCCEEDED
-        || status.origin().kind() == Origin.Kind.SYSTEM
-        || (read == null ? writes.isEmpty() : read.relations().isEmpty())) {
+    if (status.state() != QueryState.SUCCEEDED || status.origin().kind() == Origin.Kind.SYSTEM) {
       return;
     }
-    List<Derivation> views = read == null ? use.views() : newViews(read);
-    Set<String> reads = new TreeSet<>();
     if (read != null) {
-      reads.addAll(QuerySources.names(read));
+      // A transaction may read a view that is never committed.
+      List<Derivation> views = caller.inTransaction() ? List.of() : newViews(read);
+      add(caller, status, status.sql(), QuerySources.names(read), new Lineage(use.writes(), views));
+    } else {
+      add(caller, status, status.sql(), List.of(), new Lineage(use.writes(), use.views()));
     }
-    Stream.concat(writes.stream(), views.stream()).forEach(each -> reads.addAll(each.sources()));
-    String sql = status.sql().substring(0, Math.min(status.sql().length(), TableUse.SQL_MAX));
+    use.takeCommitted()
+        .forEach(write -> add(caller, status, write.getKey(), List.of(), write.getValue()));
+  }
+
+  private void add(
+      Caller caller, QueryStatus status, String text, List<String> read, Lineage lineage) {
+    List<Derivation> writes =
+        lineage.writes().stream()
+            .filter(write -> !isTemporary(write.target()))
+            .map(TableUsageBuffer::withoutTemporarySources)
+            .toList();
+    List<Derivation> views = lineage.views();
+    Set<String> reads = new TreeSet<>(read);
+    Stream.concat(lineage.writes().stream(), views.stream())
+        .forEach(each -> reads.addAll(each.sources()));
+    reads.removeIf(TableUsageBuffer::isTemporary);
+    if (reads.isEmpty() && writes.isEmpty()) {
+      return;
+    }
+    String sql = text.substring(0, Math.min(text.length(), TableUse.SQL_MAX));
     long now = System.currentTimeMillis();
     synchronized (this) {
       uses.addLast(
@@ -73,6 +92,18 @@ public final class TableUsageBuffer {
         uses.removeFirst();
       }
     }
+  }
+
+  private static boolean isTemporary(String table) {
+    return table.regionMatches(true, 0, Scopes.TEMPORARY + ".", 0, Scopes.TEMPORARY.length() + 1);
+  }
+
+  /** Omits temporary tables, which only one session can see. The column lineage is then unknown. */
+  private static Derivation withoutTemporarySources(Derivation write) {
+    List<String> sources = write.sources().stream().filter(name -> !isTemporary(name)).toList();
+    return sources.size() == write.sources().size()
+        ? write
+        : new Derivation(write.target(), write.replaced(), write.renamedFrom(), sources, null);
   }
 
   /**

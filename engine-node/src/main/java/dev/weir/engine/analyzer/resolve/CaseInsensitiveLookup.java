@@ -44,6 +44,8 @@ final class CaseInsensitiveLookup {
     boolean respelled = false;
     for (Map.Entry<RelationName, Relation> entry : resolved.entrySet()) {
       if (entry.getValue().getKind() == RelationKind.RELATION_KIND_UNSPECIFIED
+          // Sources ignore the case of temporary tables themselves.
+          && !entry.getKey().isTemporary()
           && !spelled.containsKey(entry.getKey())) {
         List<RelationName> closest = closest(entry.getKey());
         if (closest.size() == 1) {

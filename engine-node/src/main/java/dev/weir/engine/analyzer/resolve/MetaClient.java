@@ -3,7 +3,7 @@ package dev.weir.engine.analyzer.resolve;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
-import dev.weir.contracts.meta.v1.ListRelationsRequest;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.ResolveRequest;
@@ -27,25 +27,18 @@ public final class MetaClient implements RelationSource {
 
   @Override
   public ResolveResponse resolve(Caller caller, Collection<RelationName> names) {
-    ResolveRequest.Builder request =
-        ResolveRequest.newBuilder()
-            .setTenant(caller.tenant())
-            .setPrincipal(caller.principal())
-            .addAllLimitedBy(caller.limitedBy());
+    ResolveRequest.Builder request = Scopes.resolve(caller);
     names.forEach(name -> request.addNames(name.toProto()));
-    return call(() -> stub.resolve(request.build()));
+    ResolveResponse response = call(() -> stub.resolve(request.build()));
+    Scopes.requireApplied(caller, response.getScoped());
+    return response;
   }
 
   @Override
   public ListRelationsResponse listRelations(Caller caller) {
-    return call(
-        () ->
-            stub.listRelations(
-                ListRelationsRequest.newBuilder()
-                    .setTenant(caller.tenant())
-                    .setPrincipal(caller.principal())
-                    .addAllLimitedBy(caller.limitedBy())
-                    .build()));
+    ListRelationsResponse response = call(() -> stub.listRelations(Scopes.list(caller).build()));
+    Scopes.requireApplied(caller, response.getScoped());
+    return response;
   }
 
   private static <T> T call(Supplier<T> request) {

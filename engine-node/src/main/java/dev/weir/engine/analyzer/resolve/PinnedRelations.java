@@ -33,7 +33,7 @@ public final class PinnedRelations implements RelationSource {
   public PinnedRelations(List<Relation> relations, @Nullable String schemaRows) {
     this.schemaRows = schemaRows;
     for (Relation relation : relations) {
-      this.relations.put(RelationName.of(relation.getName()), relation);
+      this.relations.put(key(RelationName.of(relation.getName())), relation);
     }
   }
 
@@ -51,9 +51,16 @@ public final class PinnedRelations implements RelationSource {
     return List.copyOf(pinned.values());
   }
 
+  private static RelationName key(RelationName name) {
+    return name.isTemporary() ? name.folded() : name;
+  }
+
   private static Relation message(ResolvedRelation relation) {
     Relation.Builder message =
-        Relation.newBuilder().setName(relation.name().toProto()).setPolicy(relation.policy());
+        Relation.newBuilder()
+            .setName(relation.name().toProto())
+            .setPolicy(relation.policy())
+            .setScoped(relation.name().isTemporary());
     switch (relation) {
       case ResolvedTable table ->
           message
@@ -75,7 +82,7 @@ public final class PinnedRelations implements RelationSource {
   public ResolveResponse resolve(Caller caller, Collection<RelationName> names) {
     ResolveResponse.Builder response = ResolveResponse.newBuilder();
     for (RelationName name : names) {
-      Relation pinnedRelation = relations.get(name);
+      Relation pinnedRelation = relations.get(key(name));
       response.addRelations(
           pinnedRelation == null
               ? Relation.newBuilder().setName(name.toProto()).build()

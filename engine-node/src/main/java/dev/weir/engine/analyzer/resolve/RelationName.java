@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.resolve;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.TableName;
 import java.util.Arrays;
 import java.util.List;
@@ -60,6 +61,11 @@ public record RelationName(String namespace, String name) {
         .addAllNamespace(Arrays.asList(namespace.split("\\.", -1)))
         .setName(name)
         .build();
+  }
+
+  /** Returns whether the name is in the namespace of temporary tables. */
+  public boolean isTemporary() {
+    return namespace.equalsIgnoreCase(Scopes.TEMPORARY);
   }
 
   /** Returns the lowercase name, which is equal for names that DuckDB treats as the same. */

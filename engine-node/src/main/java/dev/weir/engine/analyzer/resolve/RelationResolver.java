@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
@@ -17,7 +18,9 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -101,6 +104,10 @@ public final class RelationResolver {
       if (!SchemaViews.contains(name.folded())) {
         names.add(name);
       }
+      RelationName temporary = TemporaryNames.candidate(reference, caller);
+      if (temporary != null) {
+        names.add(temporary);
+      }
     }
     CaseInsensitiveLookup spellings = new CaseInsensitiveLookup(source, caller);
     for (int attempt = 0; attempt <= limits.viewDepthMax(); attempt++) {
@@ -112,7 +119,12 @@ public final class RelationResolver {
         closures.put(closureKey, Set.copyOf(expansion.used));
         Resolution resolution =
             new Resolution(
-                expansion.relations, defaultPin, expansion.names, List.copyOf(expansion.sources));
+                expansion.relations,
+                defaultPin,
+                expansion.names,
+                List.copyOf(expansion.sources),
+                Collections.unmodifiableSet(expansion.temporary),
+                expansion.scoped);
         ViewCycles.check(resolution, limits.viewDepthMax());
         return resolution;
       }
@@ -138,6 +150,9 @@ public final class RelationResolver {
     private final Set<RelationName> missing = new LinkedHashSet<>();
     private final Set<OutputAccess.Source> sources = new LinkedHashSet<>();
     private final Set<RelationName> used = new LinkedHashSet<>();
+    private final Set<TableReference> temporary =
+        Collections.newSetFromMap(new IdentityHashMap<>());
+    private boolean scoped;
 
     ViewExpansion(
         Caller caller,
@@ -167,7 +182,7 @@ public final class RelationResolver {
 
     private void resolve(TableReference reference, Scope scope, Deque<Scope> pending) {
       Pin pin = Pin.of(reference, scope.pin());
-      RelationName written = RelationName.of(reference.path(), scope.namespace());
+      RelationName written = nameOf(reference, scope);
       if (SchemaViews.contains(written.folded())) {
         if (reference.atUnit() != null) {
           throw new WeirException(
@@ -187,7 +202,11 @@ public final class RelationResolver {
         return;
       }
       authorize(relation, written, reference, scope);
-      sources.add(OutputAccess.Source.of(relation));
+      if (relation.getScoped()) {
+        scoped = true;
+      } else {
+        sources.add(OutputAccess.Source.of(relation));
+      }
       RelationName name = RelationName.of(relation.getName());
       names.put(written, name);
       used.add(written);
@@ -211,6 +230,24 @@ public final class RelationResolver {
         ViewDefinition definition = view.definition();
         pending.add(new Scope(definition.statement(), definition.defaultNamespace(), pin, false));
       }
+    }
+
+    /** Returns the name that a reference means. A view never reads a temporary table. */
+    private RelationName nameOf(TableReference reference, Scope scope) {
+      RelationName candidate =
+          scope.topLevel() ? TemporaryNames.candidate(reference, caller) : null;
+      if (candidate != null && TemporaryNames.exists(fetched.get(candidate))) {
+        temporary.add(reference);
+        return candidate;
+      }
+      RelationName written = RelationName.of(reference.path(), scope.namespace());
+      if (written.isTemporary() && !scope.topLevel() && Scopes.has(caller)) {
+        throw new WeirException(
+            ErrorCode.TABLE_NOT_FOUND,
+            "a view reads " + written + ", but views cannot read temporary tables",
+            "Recreate the view over a permanent table.");
+      }
+      return written;
     }
 
     private void authorize(

@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.resolve;
 
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.PinnedTable;
@@ -11,6 +12,7 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +24,21 @@ import org.jspecify.annotations.Nullable;
  * @param defaultPin selects the snapshot of tables that have no AT clause
  * @param spellings maps each name as written to its spelling in the catalog
  * @param sources the relations' catalog identities, for {@link #access}
+ * @param temporary the unqualified references that mean a temporary table; compared by identity,
+ *     because an equal reference in a view does not
+ * @param scoped whether a relation has its name only in the caller's session or transaction
  */
 public record Resolution(
     Map<RelationKey, ResolvedRelation> relations,
     Pin defaultPin,
     Map<RelationName, RelationName> spellings,
-    List<OutputAccess.Source> sources) {
+    List<OutputAccess.Source> sources,
+    Set<TableReference> temporary,
+    boolean scoped) {
 
   /** Creates a resolution whose references are all spelled as in the catalog. */
   public Resolution(Map<RelationKey, ResolvedRelation> relations, Pin general) {
-    this(relations, general, Map.of(), List.of());
+    this(relations, general, Map.of(), List.of(), Set.of(), false);
   }
 
   /**
@@ -40,7 +47,7 @@ public record Resolution(
    */
   public OutputAccess access(Caller caller) {
     return new OutputAccess(
-        sources, schemaRows() == null ? null : OutputAccess.personal(caller).producer());
+        sources, schemaRows() == null && !scoped ? null : OutputAccess.personal(caller).producer());
   }
 
   /**
@@ -57,7 +64,10 @@ public record Resolution(
    * pin} apply if the reference has no namespace or no AT clause.
    */
   public RelationKey key(TableReference reference, String defaultNamespace, Pin pin) {
-    RelationName written = RelationName.of(reference.path(), defaultNamespace);
+    RelationName written =
+        temporary.contains(reference)
+            ? new RelationName(Scopes.TEMPORARY, reference.path().getFirst())
+            : RelationName.of(reference.path(), defaultNamespace);
     return new RelationKey(spellings.getOrDefault(written, written), Pin.of(reference, pin));
   }
 

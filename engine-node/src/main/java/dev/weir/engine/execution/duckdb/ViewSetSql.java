@@ -265,7 +265,7 @@ final class ViewSetSql {
       boolean own = relation instanceof ResolvedSchemaView;
       boolean clash =
           reference.path().size() == 2 && ReservedNames.isDatabase(reference.path().getFirst());
-      boolean moved = !schemaOf(key).equals(key.name().namespace());
+      boolean moved = !schemaOf(key).equals(key.name().namespace()) || key.name().isTemporary();
       if (reference.path().size() > 2 || reference.atUnit() != null || clash || own || moved) {
         RelationName name = relation.name();
         edits.addAll(

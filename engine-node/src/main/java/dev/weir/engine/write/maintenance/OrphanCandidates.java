@@ -49,6 +49,11 @@ final class OrphanCandidates {
     return byName.values().stream().flatMap(List::stream).toList();
   }
 
+  /** Removes all candidates, because the references cannot be determined. */
+  void retainAll() {
+    byName.clear();
+  }
+
   /**
    * Removes from the candidates every file that the table's current metadata references. All
    * snapshots are visited, which covers branches and tags.

@@ -1,5 +1,6 @@
 package dev.weir.engine.write.maintenance;
 
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
@@ -100,9 +101,17 @@ final class OrphanSearch {
         candidates.retainPrevious(
             TableMetadataParser.read(io, store.locationOf(version.key())), relocating);
       } catch (NotFoundException deletedSinceListing) {
-        continue;
+        if (isStaged(version)) {
+          // The transaction may have staged a successor that the listing lacks.
+          candidates.retainAll();
+        }
       }
     }
+  }
+
+  /** Returns whether a metadata file belongs to a transaction instead of the table's history. */
+  static boolean isStaged(ObjectInfo file) {
+    return file.key().contains("/metadata/" + Scopes.STAGING_FOLDER);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.weir.engine.write.maintenance;
 
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.engine.write.StagedWork;
 import dev.weir.engine.write.StagingArea;
 import dev.weir.storage.ObjectStore;
@@ -99,7 +100,7 @@ public final class OrphanSweep {
     Set<String> orphans = new HashSet<>();
     for (String each : journaled) {
       String key = each.contains("://") ? keyOf(each) : each;
-      if (key != null && store.head(key).isPresent()) {
+      if (key != null && store.head(key).isPresent() && !mayBeStaged(key)) {
         orphans.add(key);
       }
     }
@@ -118,6 +119,21 @@ public final class OrphanSweep {
       store.delete(orphans);
     }
     return orphans.size();
+  }
+
+  /**
+   * Returns whether an open transaction has written to the data file's table. The killed statement
+   * may then have staged the file, so it is left to VACUUM.
+   */
+  private boolean mayBeStaged(String key) throws IOException {
+    for (int at = key.indexOf("/data/"); at >= 0; at = key.indexOf("/data/", at + 1)) {
+      if (!store
+          .list(key.substring(0, at) + "/metadata/" + Scopes.STAGING_FOLDER, "", 1)
+          .isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -31,6 +31,7 @@ final class SupersededMetadata {
     }
     int replacedInTime =
         files.stream()
+            .filter(file -> !OrphanSearch.isStaged(file))
             .filter(file -> file.modifiedEpochMillis() <= cutoff.toEpochMilli())
             .mapToInt(file -> MetadataFileName.versionOf(file.key()))
             .max()
@@ -45,6 +46,7 @@ final class SupersededMetadata {
               int version = MetadataFileName.versionOf(file.key());
               return version >= 0 && version < Math.min(replacedInTime, retainedFrom);
             })
+        .filter(file -> !OrphanSearch.isStaged(file))
         .filter(file -> belongsTo(current, file, store))
         .toList();
   }

@@ -1,0 +1,62 @@
+package dev.weir.engine.transaction;
+
+import dev.weir.engine.write.LoadRecord;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.iceberg.DataOperations;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.util.SnapshotUtil;
+
+/** Classifies the difference between two versions of a table. Stateless. */
+final class TableChanges {
+  private TableChanges() {}
+
+  /** Returns whether a commit does nothing but add and remove rows, and record load IDs. */
+  static boolean changesOnlyRows(TableMetadata base, TableMetadata next) {
+    return continues(base, next) && settings(base).equals(settings(next));
+  }
+
+  /**
+   * Returns whether the later version has the same definition and continues the same history, so
+   * that the table was neither altered, replaced nor restored.
+   */
+  static boolean continues(TableMetadata base, TableMetadata later) {
+    Snapshot before = base.currentSnapshot();
+    Snapshot after = later.currentSnapshot();
+    return base.formatVersion() == later.formatVersion()
+        && base.currentSchemaId() == later.currentSchemaId()
+        && base.defaultSpecId() == later.defaultSpecId()
+        && base.defaultSortOrderId() == later.defaultSortOrderId()
+        && (before == null
+            || (after != null
+                && SnapshotUtil.isAncestorOf(
+                    after.snapshotId(), before.snapshotId(), later::snapshot)));
+  }
+
+  /** Returns whether only maintenance, such as compaction, has changed the table. */
+  static boolean hasSameRows(TableMetadata base, TableMetadata later) {
+    if (!continues(base, later)) {
+      return false;
+    }
+    if (later.currentSnapshot() != null) {
+      for (Snapshot snapshot :
+          SnapshotUtil.ancestorsOf(later.currentSnapshot().snapshotId(), later::snapshot)) {
+        if (base.currentSnapshot() != null
+            && base.currentSnapshot().snapshotId() == snapshot.snapshotId()) {
+          break;
+        }
+        if (!DataOperations.REPLACE.equals(snapshot.operation())) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private static Map<String, String> settings(TableMetadata table) {
+    Map<String, String> properties = new HashMap<>(table.properties());
+    properties.keySet().removeIf(name -> name.startsWith(LoadRecord.PREFIX));
+    return properties;
+  }
+}

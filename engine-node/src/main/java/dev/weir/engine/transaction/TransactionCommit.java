@@ -1,0 +1,159 @@
+package dev.weir.engine.transaction;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.meta.v1.CommitTransactionRequest;
+import dev.weir.contracts.meta.v1.Pointer;
+import dev.weir.contracts.meta.v1.PreparedTransaction;
+import dev.weir.contracts.meta.v1.Scope;
+import dev.weir.contracts.meta.v1.TransactionNote;
+import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.MetaServiceCalls;
+import dev.weir.engine.write.TransactionRebase;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.TableMetadata;
+
+/**
+ * One execution of COMMIT. It replays the transaction's row changes onto the tables that other
+ * writers have changed, and then swaps all pointers at once. Not thread-safe.
+ */
+final class TransactionCommit {
+  private static final long PAUSE_MILLIS_MAX = 100;
+
+  private final MetaServiceCalls meta;
+  private final StagedFiles files;
+  private final TransactionRebase rebase;
+  private final QueryContext context;
+  private final Scope scope;
+  private List<TransactionNote> notes = List.of();
+  private boolean undecided;
+
+  TransactionCommit(
+      MetaServiceCalls meta, StagedFiles files, TransactionRebase rebase, QueryContext context) {
+    this.meta = meta;
+    this.files = files;
+    this.rebase = rebase;
+    this.context = context;
+    this.scope = Scopes.of(context.caller());
+  }
+
+  /** Returns the notes of the transaction's statements, as far as {@link #run} has read them. */
+  List<TransactionNote> notes() {
+    return notes;
+  }
+
+  /** Returns whether {@link #run} failed in a commit request, which may have been applied. */
+  boolean isUndecided() {
+    return undecided;
+  }
+
+  /** Commits, and repeats lost attempts until the deadline. */
+  void run() throws InterruptedException {
+    List<UUID> tables =
+        prepare().getChangesList().stream()
+            .filter(change -> change.hasLive() && !change.getLive().getView())
+            .map(change -> UUID.fromString(change.getLive().getUuid()))
+            .toList();
+    // The other writers of this process wait, so that a slow replay cannot starve.
+    rebase.exclusively(
+        tables,
+        () -> {
+          for (int lost = 1; !attempt(); lost++) {
+            if (Instant.now().isAfter(context.deadline())) {
+              throw new WeirException(
+                  ErrorCode.COMMIT_CONFLICT,
+                  "COMMIT lost to concurrent commits until its deadline",
+                  TransactionStatements.RETRY_HINT);
+            }
+            Thread.sleep(
+                ThreadLocalRandom.current().nextLong(1 + Math.min(PAUSE_MILLIS_MAX, 10L * lost)));
+          }
+          return true;
+        });
+  }
+
+  private PreparedTransaction prepare() {
+    PreparedTransaction prepared = meta.call(stub -> stub.prepareTransaction(scope));
+    notes = prepared.getNotesList();
+    return prepared;
+  }
+
+  private boolean attempt() throws InterruptedException {
+    PreparedTransaction prepared = prepare();
+    CommitTransactionRequest.Builder request =
+        CommitTransactionRequest.newBuilder().setScope(scope).setRevision(prepared.getRevision());
+    for (PreparedTransaction.Change change : prepared.getChangesList()) {
+      Pointer pointer =
+          change.getBase().equals(change.getLive()) ? change.getStaged() : merge(change);
+      CommitTransactionRequest.Change.Builder published =
+          request.addChangesBuilder().setExpectedLocation(change.getLive().getMetadataLocation());
+      if (change.hasStaged()) {
+        published.setPointer(pointer);
+      }
+    }
+    undecided = true;
+    boolean committed = meta.call(stub -> stub.commitTransaction(request.build())).getCommitted();
+    undecided = false;
+    return committed;
+  }
+
+  /**
+   * Returns the version to publish for a relation that has also changed outside the transaction.
+   */
+  private Pointer merge(PreparedTransaction.Change change) throws InterruptedException {
+    String name = RelationName.of(change.getName()).toString();
+    if (change.getLive().getView()) {
+      throw conflict("another statement replaced the view " + name + " during the transaction");
+    }
+    TableMetadata base = readBase(change, name);
+    TableMetadata live = files.read(change.getLive().getMetadataLocation());
+    if (!TableChanges.continues(base, live)) {
+      throw conflict(
+          "another statement altered, replaced or restored " + name + " during the transaction");
+    }
+    if (!change.hasStaged()) {
+      if (!TableChanges.hasSameRows(base, live)) {
+        throw conflict("the transaction drops " + name + ", but another statement wrote to it");
+      }
+      return change.getLive();
+    }
+    if (change.getStaged().equals(change.getBase())) {
+      return change.getLive();
+    }
+    if (change.getAltered()) {
+      throw conflict(
+          "the transaction alters, replaces or restores "
+              + name
+              + ", but another statement changed it");
+    }
+    ScratchOperations target = new ScratchOperations(live, files.io());
+    rebase.rebase(
+        new BaseTable(target, name, report -> {}),
+        base,
+        files.read(change.getStaged().getMetadataLocation()),
+        context);
+    return target.current() == live
+        ? change.getLive()
+        : files.write(target.current(), live.metadataFileLocation(), context.caller());
+  }
+
+  private TableMetadata readBase(PreparedTransaction.Change change, String name) {
+    try {
+      return files.read(change.getBase().getMetadataLocation());
+    } catch (WeirException failure) {
+      throw failure.code() == ErrorCode.CORRUPT_DATA_FILE
+          ? conflict("the snapshot of " + name + " that the transaction used has expired")
+          : failure;
+    }
+  }
+
+  private static WeirException conflict(String message) {
+    return new WeirException(ErrorCode.COMMIT_CONFLICT, message, TransactionStatements.RETRY_HINT);
+  }
+}

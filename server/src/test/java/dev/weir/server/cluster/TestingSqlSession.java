@@ -1,0 +1,76 @@
+package dev.weir.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+
+/** A SQL client with a session, which sends each statement to the next of its gateways. */
+final class TestingSqlSession {
+  private final List<? extends QueryGateway> gateways;
+  private Caller caller;
+  private int sent;
+
+  TestingSqlSession(Caller user, List<? extends QueryGateway> gateways) {
+    this.gateways = gateways;
+    this.caller = user.session() == null ? user.withSession(UUID.randomUUID().toString()) : user;
+  }
+
+  Caller caller() {
+    return caller;
+  }
+
+  QueryHandle submit(String sql) {
+    QueryRequest request = QueryRequest.of(caller, sql, Origin.of(Origin.Kind.CONSOLE));
+    if (sql.equals("COMMIT") || sql.equals("ROLLBACK")) {
+      caller = caller.withTransaction(null);
+    }
+    QueryHandle result = gateways.get(sent++ % gateways.size()).run(request);
+    if (sql.equals("BEGIN")) {
+      caller = caller.withTransaction(json(result).replaceAll("[\\[\\]\"]", ""));
+    }
+    return result;
+  }
+
+  TestingSqlSession run(String... statements) {
+    for (String sql : statements) {
+      submit(sql);
+    }
+    return this;
+  }
+
+  /** Returns a statement's rows as JSON without quotes. */
+  String rows(String sql) {
+    return json(submit(sql)).replace("\"", "");
+  }
+
+  /** Asserts that a statement fails with the code, and returns the message. */
+  String fails(String sql, ErrorCode code) {
+    WeirException failure = catchThrowableOfType(WeirException.class, () -> submit(sql));
+    assertThat(failure).as(sql).isNotNull();
+    assertThat(failure.code()).as("%s: %s", sql, failure.getMessage()).isEqualTo(code);
+    return failure.getMessage();
+  }
+
+  private static String json(QueryHandle result) {
+    ByteArrayOutputStream rows = new ByteArrayOutputStream();
+    try {
+      result.writeJsonRows(0, 1_000, rows);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+    return rows.toString(StandardCharsets.UTF_8);
+  }
+}

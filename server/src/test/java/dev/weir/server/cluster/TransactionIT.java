@@ -1,0 +1,313 @@
+package dev.weir.server.cluster;
+
+import static dev.weir.contracts.error.ErrorCode.BAD_REQUEST;
+import static dev.weir.contracts.error.ErrorCode.COMMIT_CONFLICT;
+import static dev.weir.contracts.error.ErrorCode.PRIMARY_KEY_DUPLICATE;
+import static dev.weir.contracts.error.ErrorCode.STATEMENT_NOT_SUPPORTED;
+import static dev.weir.contracts.error.ErrorCode.TRANSACTION_NOT_FOUND;
+import static dev.weir.server.cluster.TestingCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.apache.iceberg.Table;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the isolation, conflicts and lifetime of transactions that span two gateways. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+class TransactionIT {
+  private TestingSessionWarehouse warehouse;
+  private TestingSqlSession other;
+
+  @BeforeAll
+  void start(@TempDir Path root) throws IOException {
+    warehouse = new TestingSessionWarehouse(root);
+    other = warehouse.admin();
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    warehouse.close();
+  }
+
+  private void create(String table) {
+    other.run(
+        "CREATE TABLE " + table + " PRIMARY KEY (k) AS FROM (VALUES (1, 10), (2, 20)) v(k, n)");
+  }
+
+  private TestingSqlSession begin(String... statements) {
+    return warehouse.admin().run("BEGIN").run(statements);
+  }
+
+  @Test
+  void shouldShowItsWritesOnlyToItselfUntilOneCommitPublishesAll() throws InterruptedException {
+    create("debit");
+    create("credit");
+    other.run("CREATE VIEW total AS SELECT sum(n)::INT FROM credit");
+    assertThat(other.rows("FROM total")).isEqualTo("[[30]]");
+    TestingSqlSession session =
+        begin(
+            "UPDATE debit SET n = n - 4 WHERE k = 1",
+            "INSERT INTO credit VALUES (3, 4)",
+            "DELETE FROM debit WHERE k = 2");
+
+    assertThat(session.rows("FROM debit")).isEqualTo("[[1,6]]");
+    assertThat(session.rows("FROM total")).isEqualTo("[[34]]");
+    assertThat(other.rows("FROM debit ORDER BY k")).isEqualTo("[[1,10],[2,20]]");
+    assertThat(other.rows("FROM total")).isEqualTo("[[30]]");
+    Instant before = Instant.now();
+
+    session.run("COMMIT");
+
+    assertThat(other.rows("FROM debit, total")).isEqualTo("[[1,6,34]]");
+    assertThat(other.rows("SELECT count(*) FROM debit AT (TIMESTAMP => '" + before + "')"))
+        .isEqualTo("[[2]]");
+    Table debit = warehouse.rest().table("debit");
+    assertThat(debit.history()).hasSize(2);
+    assertThat(debit.history().getLast().timestampMillis())
+        .isEqualTo(warehouse.rest().table("credit").history().getLast().timestampMillis());
+    await(
+        () ->
+            warehouse.files("default/").stream()
+                .noneMatch(key -> key.matches(".*/(debit|credit)-.*/staged-.*")));
+  }
+
+  @Test
+  void shouldStayUsableAfterAFailedStatementAndUndoEverythingOnRollback() {
+    create("undone");
+    TestingSqlSession session = begin("INSERT INTO undone VALUES (3, 30)");
+
+    session.fails("INSERT INTO undone VALUES (4, 40), (3, 31)", PRIMARY_KEY_DUPLICATE);
+    for (String refused :
+        List.of(
+            "BEGIN",
+            "VACUUM WAREHOUSE",
+            "OPTIMIZE TABLE undone",
+            "CREATE ROLE r",
+            "DISCARD TEMP",
+            "DROP NAMESPACE default")) {
+      session.fails(refused, STATEMENT_NOT_SUPPORTED);
+    }
+    assertThat(session.rows("SELECT k FROM undone ORDER BY k")).isEqualTo("[[1],[2],[3]]");
+    session.run("TRUNCATE undone", "ROLLBACK");
+
+    assertThat(session.rows("SELECT k FROM undone ORDER BY k")).isEqualTo("[[1],[2]]");
+    assertThat(session.submit("ROLLBACK").status().warnings())
+        .singleElement()
+        .asString()
+        .contains("No transaction");
+    assertThatThrownBy(() -> warehouse.withoutSession("BEGIN"))
+        .hasMessageContaining("needs a session");
+  }
+
+  @Test
+  void shouldRepeatItsReadsAndMergeWithWritersOfOtherRows() {
+    create("merged");
+    TestingSqlSession session = begin("FROM merged");
+    // Enough commits for the catalog to delete the metadata file that the transaction has pinned.
+    for (int i = 0; i < 8; i++) {
+      other.run("ALTER TABLE merged SET (comment = 'v" + i + "')");
+    }
+    other.run(
+        "UPDATE merged SET n = 21 WHERE k = 2",
+        "INSERT INTO merged VALUES (4, 40)",
+        "OPTIMIZE TABLE merged");
+
+    assertThat(session.rows("FROM merged ORDER BY k")).isEqualTo("[[1,10],[2,20]]");
+    session.run(
+        "UPDATE merged SET n = 11 WHERE k = 1", "INSERT INTO merged VALUES (3, 30)", "COMMIT");
+
+    assertThat(other.rows("FROM merged ORDER BY k")).isEqualTo("[[1,11],[2,21],[3,30],[4,40]]");
+    assertThat(warehouse.rest().table("merged").properties()).containsEntry("comment", "v7");
+  }
+
+  @Test
+  void shouldCommitNothingIfOneTableHasAConflictingRow() {
+    create("calm");
+    create("contested");
+    TestingSqlSession update =
+        begin("DELETE FROM calm", "UPDATE contested SET n = n + 1 WHERE k = 1");
+    TestingSqlSession insert = begin("INSERT INTO contested VALUES (3, 1)");
+    Caller ended = update.caller();
+    other.run("UPDATE contested SET n = n + 5 WHERE k = 1", "INSERT INTO contested VALUES (3, 2)");
+
+    update.fails("COMMIT", COMMIT_CONFLICT);
+    insert.fails("COMMIT", PRIMARY_KEY_DUPLICATE);
+
+    assertThat(other.rows("FROM contested ORDER BY k")).isEqualTo("[[1,15],[2,20],[3,2]]");
+    assertThat(other.rows("SELECT count(*) FROM calm")).isEqualTo("[[2]]");
+    warehouse.open(ended).fails("SELECT 1", TRANSACTION_NOT_FOUND);
+  }
+
+  @Test
+  void shouldReportTheOutcomeOfARepeatedCommit() {
+    create("twice");
+    TestingSqlSession session = begin("UPDATE twice SET n = n + 1");
+    Caller unaware = session.caller();
+    session.run("COMMIT");
+
+    warehouse.open(unaware).run("COMMIT");
+
+    assertThat(warehouse.open(unaware).fails("ROLLBACK", TRANSACTION_NOT_FOUND))
+        .contains("already been committed");
+    assertThat(other.rows("SELECT n FROM twice ORDER BY k")).isEqualTo("[[11],[21]]");
+  }
+
+  @Test
+  void shouldExpireOnlyWhenIdleAndNeverAutocommit() throws InterruptedException {
+    create("idle");
+    TestingSqlSession session =
+        begin("DELETE FROM idle WHERE k = 1", "CREATE TABLE idle_copy AS FROM idle");
+    for (int i = 0; i < 3; i++) {
+      warehouse.advance(Duration.ofMinutes(9));
+      session.run("SELECT 1");
+    }
+    Caller expired = session.caller();
+
+    warehouse.advance(Duration.ofMinutes(13));
+
+    session.fails("DELETE FROM idle", TRANSACTION_NOT_FOUND);
+    session.fails("COMMIT", TRANSACTION_NOT_FOUND);
+    warehouse.open(expired).run("ROLLBACK");
+    warehouse.open(expired.withTransaction("")).fails("DELETE FROM idle", TRANSACTION_NOT_FOUND);
+    assertThat(other.rows("SELECT count(*) FROM idle")).isEqualTo("[[2]]");
+    await(() -> warehouse.files("default/idle_copy-").isEmpty());
+  }
+
+  @Test
+  @Tag("long")
+  void shouldNotExpireWhileAStatementRuns() {
+    warehouse
+        .rest()
+        .meta()
+        .putWarehouseSettings(
+            WarehouseSettings.newBuilder().setTransactionIdleTimeoutMillis(1_000).build());
+    try {
+      TestingSqlSession session = begin("SELECT max(hash(range)) FROM range(1000000000)");
+
+      assertThat(session.rows("COMMIT")).isEqualTo("[[transaction committed]]");
+      session.run("BEGIN");
+      warehouse.advance(Duration.ofSeconds(2));
+      session.fails("COMMIT", TRANSACTION_NOT_FOUND);
+    } finally {
+      warehouse.rest().meta().putWarehouseSettings(WarehouseSettings.getDefaultInstance());
+    }
+  }
+
+  @Test
+  void shouldBelongToOneUserAndLimitTheirNumber() {
+    other.run("CREATE USER mallory ADMIN");
+    Caller mallory = warehouse.user("mallory");
+    TestingSqlSession session = begin();
+    TestingSqlSession stranger =
+        warehouse.open(
+            mallory
+                .withSession(session.caller().session())
+                .withTransaction(session.caller().transaction()));
+
+    stranger.fails("SELECT 1", TRANSACTION_NOT_FOUND);
+    stranger.run("ROLLBACK");
+    session.run("COMMIT");
+
+    for (int i = 0; i < 200; i++) {
+      warehouse.open(mallory).run("BEGIN");
+    }
+    assertThat(warehouse.open(mallory).fails("BEGIN", BAD_REQUEST))
+        .contains("200 open transactions");
+  }
+
+  @Test
+  void shouldKeepItsFilesThroughVacuumAndLoseThemAfterRollback() throws InterruptedException {
+    create("swept");
+    TestingSqlSession kept =
+        begin("INSERT INTO swept VALUES (3, 30)", "CREATE TABLE swept_new AS FROM swept");
+    begin("INSERT INTO swept VALUES (4, 40)", "ROLLBACK");
+    for (int i = 0; i < 8; i++) {
+      other.run("ALTER TABLE swept SET (comment = 'v" + i + "')");
+    }
+    await(() -> count("default/swept-", ".*/staged-.*") == 1);
+    assertThat(count("default/swept-", ".*parquet")).isEqualTo(3);
+
+    warehouse.vacuum();
+
+    assertThat(count("default/swept-", ".*parquet")).isEqualTo(2);
+    kept.run("COMMIT");
+    assertThat(other.rows("SELECT sum(a.n + b.n)::INT FROM swept a JOIN swept_new b USING (k)"))
+        .isEqualTo("[[120]]");
+  }
+
+  private long count(String folder, String pattern) {
+    return warehouse.files(folder).stream().filter(key -> key.matches(pattern)).count();
+  }
+
+  @Test
+  @Tag("long")
+  void shouldCommitEightWritersOfDifferentRowsAndKeepFewMetadataFiles() throws Exception {
+    other.run(
+        "CREATE TABLE busy_a PRIMARY KEY (k) AS SELECT range AS k, 0 AS n FROM range(8)",
+        "CREATE TABLE busy_b PRIMARY KEY (k) AS FROM busy_a");
+    List<Callable<TestingSqlSession>> writers =
+        IntStream.range(0, 8)
+            .<Callable<TestingSqlSession>>mapToObj(
+                k ->
+                    () -> {
+                      TestingSqlSession session = warehouse.admin();
+                      for (int i = 0; i < 5; i++) {
+                        session.run(
+                            "BEGIN",
+                            "UPDATE busy_a SET n = n + 1 WHERE k = " + k,
+                            "SELECT 1",
+                            "UPDATE busy_b SET n = n - 1 WHERE k = " + k,
+                            "COMMIT");
+                      }
+                      return session;
+                    })
+            .toList();
+
+    try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
+      for (Future<TestingSqlSession> writer : threads.invokeAll(writers)) {
+        writer.get();
+      }
+    }
+
+    assertThat(
+            other.rows(
+                "SELECT a.n, b.n, count(*) FROM busy_a a JOIN busy_b b USING (k) GROUP BY ALL"))
+        .isEqualTo("[[5,-5,8]]");
+    await(() -> count("default/busy_a-", ".*metadata.json") <= 7);
+  }
+
+  @Test
+  @Tag("long")
+  void shouldStageFewMetadataFilesForManyStatements() {
+    create("chatty");
+    TestingSqlSession session = begin();
+
+    for (int k = 3; k <= 300; k++) {
+      session.run("INSERT INTO chatty VALUES (" + k + ", 0)");
+    }
+
+    assertThat(count("default/chatty-", ".*/staged-.*")).isLessThanOrEqualTo(6);
+    other.run("DELETE FROM chatty WHERE k = 1");
+    session.run("COMMIT");
+    assertThat(other.rows("SELECT count(*) FROM chatty")).isEqualTo("[[299]]");
+  }
+}

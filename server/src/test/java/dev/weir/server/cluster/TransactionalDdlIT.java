@@ -1,0 +1,235 @@
+package dev.weir.server.cluster;
+
+import static dev.weir.contracts.error.ErrorCode.COMMIT_CONFLICT;
+import static dev.weir.contracts.error.ErrorCode.PERMISSION_DENIED;
+import static dev.weir.contracts.error.ErrorCode.STATEMENT_NOT_SUPPORTED;
+import static dev.weir.contracts.error.ErrorCode.TABLE_NOT_FOUND;
+import static dev.weir.server.cluster.TestingCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Derivation;
+import dev.weir.contracts.query.QueryStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests DDL in transactions, with the grants, lineage and audit entries that follow it. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(120)
+class TransactionalDdlIT {
+  private TestingSessionWarehouse warehouse;
+  private TestingSqlSession other;
+
+  @BeforeAll
+  void start(@TempDir Path root) throws IOException {
+    warehouse = new TestingSessionWarehouse(root);
+    other = warehouse.admin();
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    warehouse.close();
+  }
+
+  private void create(String table) {
+    other.run(
+        "CREATE TABLE " + table + " PRIMARY KEY (k) AS FROM (VALUES (1, 10), (2, 20)) v(k, n)");
+  }
+
+  private TestingSqlSession begin(String... statements) {
+    return warehouse.admin().run("BEGIN").run(statements);
+  }
+
+  @Test
+  void shouldSwapATableAndAViewAtomically() {
+    create("model");
+    other.run("CREATE VIEW report AS SELECT 'old' AS v");
+    TestingSqlSession session =
+        begin(
+            "CREATE TABLE model_tmp AS SELECT k * 100 AS big FROM model",
+            "ALTER TABLE model RENAME TO model_backup",
+            "ALTER TABLE model_tmp RENAME TO model",
+            "DROP TABLE model_backup",
+            "CREATE VIEW report_tmp AS SELECT max(big) FROM model",
+            "DROP VIEW report",
+            "ALTER VIEW report_tmp RENAME TO report",
+            "CREATE NAMESPACE fresh",
+            "CREATE TABLE fresh.t (a INT)",
+            "ALTER TABLE fresh.t ADD COLUMN b INT",
+            "INSERT INTO fresh.t VALUES (1, 2)");
+
+    assertThat(session.rows("SHOW TABLES LIKE 'model%'")).isEqualTo("[[default,model,TABLE]]");
+    assertThat(session.rows("DESCRIBE model")).startsWith("[[big,");
+    assertThat(
+            session.rows(
+                "SELECT column_name FROM information_schema.columns WHERE table_schema = 'fresh' ORDER BY 1"))
+        .isEqualTo("[[a],[b]]");
+    assertThat(session.rows("FROM report")).isEqualTo("[[200]]");
+    assertThat(other.rows("FROM report, model WHERE k = 1")).isEqualTo("[[old,1,10]]");
+    assertThat(other.rows("SHOW NAMESPACES")).doesNotContain("fresh");
+    session.run("COMMIT");
+
+    assertThat(other.rows("FROM report, fresh.t")).isEqualTo("[[200,1,2]]");
+    assertThat(other.rows("SHOW TABLES LIKE 'model%'")).isEqualTo("[[default,model,TABLE]]");
+    other.run("INSERT INTO model VALUES (300)");
+    assertThat(other.rows("FROM report")).isEqualTo("[[300]]");
+  }
+
+  @Test
+  void shouldUndoDdlAndDeleteTheFilesOfNewTables() throws InterruptedException {
+    create("stays");
+    create("replaced");
+    other.run("CREATE VIEW seen AS SELECT 1");
+
+    begin(
+        "CREATE TABLE never AS FROM stays",
+        "DROP TABLE stays",
+        "CREATE OR REPLACE TABLE replaced AS SELECT 'x' AS s",
+        "CREATE OR REPLACE VIEW seen AS SELECT 2",
+        "ROLLBACK");
+
+    other.fails("FROM never", TABLE_NOT_FOUND);
+    await(() -> warehouse.files("default/never-").isEmpty());
+    assertThat(other.rows("FROM stays JOIN replaced USING (k), seen WHERE k = 2"))
+        .isEqualTo("[[2,20,20,1]]");
+
+    begin(
+        "CREATE OR REPLACE TABLE replaced AS SELECT 'x' AS s",
+        "CREATE OR REPLACE VIEW seen AS SELECT 2",
+        "COMMIT");
+    assertThat(other.rows("FROM replaced, seen")).isEqualTo("[[x,2]]");
+  }
+
+  @Test
+  void shouldConflictWithConcurrentDdlButNotWithCompaction() {
+    List<List<String>> races =
+        List.of(
+            List.of("INSERT INTO race VALUES (3, 30)", "ALTER TABLE race ADD COLUMN c INT"),
+            List.of("ALTER TABLE race ADD COLUMN d INT", "DELETE FROM race WHERE k = 2"),
+            List.of("DROP TABLE race", "INSERT INTO race (k) VALUES (5)"),
+            List.of("CREATE TABLE rival (a INT)", "CREATE TABLE rival (b INT)"),
+            List.of("INSERT INTO rival VALUES (1)", "DROP TABLE rival"));
+    create("race");
+    for (List<String> race : races) {
+      TestingSqlSession session = begin(race.getFirst());
+      other.run(race.getLast());
+
+      session.fails("COMMIT", COMMIT_CONFLICT);
+    }
+    assertThat(other.rows("FROM race ORDER BY k")).isEqualTo("[[1,10,null],[5,null,null]]");
+
+    TestingSqlSession rename = begin("ALTER TABLE race RENAME TO won");
+    other.run("INSERT INTO race (k) VALUES (6)");
+    rename.run("COMMIT");
+    assertThat(other.rows("SELECT k FROM won ORDER BY k")).isEqualTo("[[1],[5],[6]]");
+
+    TestingSqlSession drop = begin("DROP TABLE won");
+    assertThat(other.rows("OPTIMIZE TABLE won")).doesNotStartWith("[[0,");
+    drop.run("COMMIT");
+    other.fails("FROM won", TABLE_NOT_FOUND);
+    begin().fails("UNDROP TABLE won", STATEMENT_NOT_SUPPORTED);
+    assertThat(other.run("UNDROP TABLE won").rows("SELECT count(*) FROM won")).isEqualTo("[[3]]");
+  }
+
+  @Test
+  void shouldMoveGrantsWithRenamesAndApplyRevocationsAtOnce() {
+    create("open");
+    create("closed");
+    other.run(
+        "CREATE USER ann",
+        "CREATE ROLE movers",
+        "GRANT ROLE movers TO USER ann",
+        "GRANT SELECT ON open TO ROLE movers",
+        "GRANT CREATE, ALTER ON NAMESPACE default TO ROLE movers",
+        "UPDATE closed SET n = -1");
+    Caller ann = warehouse.user("ann");
+    TestingSqlSession session = warehouse.open(ann);
+
+    session.run(
+        "BEGIN",
+        "ALTER TABLE open RENAME TO x",
+        "ALTER TABLE closed RENAME TO open",
+        "ALTER TABLE x RENAME TO closed");
+
+    session.fails("FROM open", PERMISSION_DENIED);
+    QueryStatus read = session.submit("FROM closed").status();
+    assertThat(new OutputGuard(warehouse.rest().meta()).forViewer(ann).allows(read.access()))
+        .isTrue();
+    session.run("COMMIT");
+    session.fails("FROM open", PERMISSION_DENIED);
+    assertThat(session.run("BEGIN").rows("SELECT max(n) FROM closed")).isEqualTo("[[20]]");
+    other.run("REVOKE SELECT ON closed FROM ROLE movers");
+    session.fails("FROM closed", PERMISSION_DENIED);
+  }
+
+  @Test
+  void shouldNotShedARowFilterOrMaskByRenaming() {
+    create("guarded");
+    other.run("CREATE USER bea", "CREATE NAMESPACE sandbox");
+    warehouse
+        .rest()
+        .meta()
+        .putRole(
+            Role.newBuilder()
+                .setTenant("default")
+                .setName("limited")
+                .addMembers("bea")
+                .addGrants(
+                    Grant.newBuilder()
+                        .setObject("default.guarded")
+                        .addAllPrivileges(List.of(Privilege.SELECT, Privilege.ALTER))
+                        .setRowFilter("k = 1")
+                        .putColumnMasks("n", "0"))
+                .addGrants(
+                    Grant.newBuilder()
+                        .setObject("sandbox")
+                        .addAllPrivileges(List.of(Privilege.SELECT, Privilege.CREATE)))
+                .build());
+    TestingSqlSession session = warehouse.open(warehouse.user("bea")).run("BEGIN");
+
+    assertThat(session.rows("FROM guarded")).isEqualTo("[[1,0]]");
+    session.run("ALTER TABLE guarded RENAME TO sandbox.mine");
+
+    assertThat(session.rows("FROM sandbox.mine")).isEqualTo("[[1,0]]");
+  }
+
+  @Test
+  void shouldRecordLineageOnlyOnCommitAndAuditTheOutcome() {
+    create("origin");
+    TestingSqlSession undone = begin("CREATE TABLE ghost AS FROM origin");
+    String id = undone.caller().transaction();
+    TestingSqlSession kept = begin("CREATE TABLE derived AS FROM origin");
+    assertThat(written()).extracting(Derivation::target).doesNotContain("default.derived");
+
+    undone.run("ROLLBACK");
+    kept.run("COMMIT");
+
+    assertThat(written()).extracting(Derivation::target).doesNotContain("default.ghost");
+    assertThat(written())
+        .filteredOn(write -> write.target().equals("default.derived"))
+        .singleElement()
+        .satisfies(write -> assertThat(write.sources()).containsExactly("default.origin"))
+        .satisfies(write -> assertThat(write.columns()).containsOnlyKeys("k", "n"));
+    assertThat(warehouse.rest().finished())
+        .filteredOn(query -> query.auditObject() != null && query.auditObject().contains(id))
+        .extracting(query -> query.status().statementKind() + ": " + query.auditObject())
+        .containsExactly(
+            "CREATE TABLE AS: Table default.ghost (pending in transaction " + id + ")",
+            "ROLLBACK: Transaction " + id);
+  }
+
+  private List<Derivation> written() {
+    return warehouse.uses().stream().flatMap(use -> use.made().stream()).toList();
+  }
+}
