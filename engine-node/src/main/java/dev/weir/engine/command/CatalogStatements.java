@@ -115,8 +115,11 @@ final class CatalogStatements {
     if (existing && create.ifNotExists()) {
       return CommandResults.status("namespace " + namespace + " already exists");
     }
-    Map<String, String> properties =
-        create.comment() == null ? Map.of() : Map.of(CommentStatements.PROPERTY, create.comment());
+    // Iceberg's REST client looks up a null key, which Map.of rejects.
+    Map<String, String> properties = new HashMap<>();
+    if (create.comment() != null) {
+      properties.put(CommentStatements.PROPERTY, create.comment());
+    }
     IcebergCatalogCalls.run(
         "create the namespace " + namespace,
         () -> catalogs.namespaces(context.caller()).createNamespace(namespace, properties));

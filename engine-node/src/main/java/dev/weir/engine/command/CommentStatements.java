@@ -12,9 +12,8 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.TableAccess;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
@@ -48,12 +47,13 @@ final class CommentStatements {
   CommandResult namespace(TableCommand.CommentNamespace comment, QueryContext context) {
     TableAccess.requireAdmin(context.caller(), "COMMENT ON NAMESPACE");
     Namespace name = TableAccess.namespace(access.requireNamespace(comment.namespace(), context));
+    // Iceberg's REST client looks up a null key, which Map.of and Set.of reject.
     SupportsNamespaces namespaces = catalogs.namespaces(context.caller());
     return commit(
         "namespace " + name,
         comment.comment(),
-        text -> namespaces.setProperties(name, Map.of(PROPERTY, text)),
-        () -> namespaces.removeProperties(name, Set.of(PROPERTY)));
+        text -> namespaces.setProperties(name, Collections.singletonMap(PROPERTY, text)),
+        () -> namespaces.removeProperties(name, Collections.singleton(PROPERTY)));
   }
 
   CommandResult relation(TableCommand.CommentRelation comment, QueryContext context) {

@@ -122,12 +122,6 @@ final class DroppedTables {
 
   /** Returns the dropped tables of a name, newest first. Exact matches hide other spellings. */
   private List<DroppedTable> require(TableIdentifier written, QueryContext context) {
-    if (context.caller().inTransaction()) {
-      throw new WeirException(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "UNDROP TABLE and PURGE TABLE cannot run in a transaction",
-          "Run COMMIT or ROLLBACK first.");
-    }
     TableIdentifier name = TableAccess.qualified(written, context);
     List<DroppedTable> tables = list(name, context.caller()).getTablesList();
     if (tables.isEmpty()) {

@@ -176,7 +176,11 @@ class TransactionalDdlIT {
   @Test
   void shouldNotShedARowFilterOrMaskByRenaming() {
     create("guarded");
-    other.run("CREATE USER bea", "CREATE NAMESPACE sandbox");
+    other.run(
+        "CREATE USER bea",
+        "CREATE NAMESPACE sandbox",
+        "COMMENT ON NAMESPACE sandbox IS 'x'",
+        "COMMENT ON NAMESPACE sandbox IS ''");
     warehouse
         .rest()
         .meta()
