@@ -66,7 +66,7 @@ class MetadataGrowthIT {
   }
 
   @Test
-  void shouldReadAPinnedLocationAfterItsFileIsDeleted() {
+  void shouldReadAPinnedLocationAfterItsFileIsDeleted() throws IOException {
     gateway.rows("CREATE TABLE pinned (id INTEGER PRIMARY KEY, a VARCHAR)");
     TableMetadata empty = current("pinned");
     gateway.rows("INSERT INTO pinned VALUES (1, 'x')");
@@ -78,6 +78,8 @@ class MetadataGrowthIT {
     commitProperties("pinned", 8);
 
     Table table = warehouse.table("pinned");
+    Path staged = Path.of(URI.create(table.location() + "/metadata/staged"));
+    Files.writeString(Files.createDirectory(staged).resolve("00099-other.metadata.json"), "{}");
     for (TableMetadata expected : List.of(empty, renamed)) {
       String location = expected.metadataFileLocation();
       assertThat(table.io().newInputFile(location).exists()).isFalse();
@@ -90,6 +92,7 @@ class MetadataGrowthIT {
       assertThat(read.sortOrder()).isEqualTo(expected.sortOrder());
     }
 
+    Files.delete(staged.resolve("00099-other.metadata.json"));
     table.expireSnapshots().expireSnapshotId(renamed.currentSnapshot().snapshotId()).commit();
     commitProperties("pinned", 1);
     assertThatThrownBy(

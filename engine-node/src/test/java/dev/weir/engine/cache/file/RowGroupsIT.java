@@ -181,5 +181,7 @@ class RowGroupsIT {
     assertThat(json(remote.run(ids.formatted("5, 6, 2053, 4100, 149999, 150000"))))
         .isEqualTo("[[6],[2053],[149999]]");
     assertThat(metric("weir_file_cache_fetched_bytes_total") - before).isLessThan(600_000);
+    assertThat(json(remote.run("SELECT id, h < 'g' FROM thinned ORDER BY id LIMIT 2 OFFSET 4")))
+        .isEqualTo("[[4,true],[6,true]]");
   }
 }

@@ -60,11 +60,13 @@ public final class MetadataFiles {
    */
   private static Optional<TableMetadata> findLater(SupportsPrefixOperations io, String location) {
     int version = MetadataFileName.versionOf(location);
+    String directory = MetadataFileName.directoryOf(location);
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Optional<String> newest =
-          StreamSupport.stream(
-                  io.listPrefix(MetadataFileName.directoryOf(location)).spliterator(), false)
+          StreamSupport.stream(io.listPrefix(directory).spliterator(), false)
               .map(FileInfo::location)
+              // Subdirectories hold the uncommitted versions of open transactions.
+              .filter(file -> MetadataFileName.directoryOf(file).equals(directory))
               .filter(file -> MetadataFileName.versionOf(file) > version)
               .max(Comparator.comparingInt(MetadataFileName::versionOf));
       if (newest.isEmpty()) {
