@@ -154,6 +154,9 @@
     <subpackage name="gateway">
       <allow pkg="dev.weir.engine.(gateway|analyzer|planner|execution|cache|command|session|result)" regex="true"/>
       <allow pkg="(org.apache.arrow|io.netty)" regex="true"/>
+      <subpackage name="remote">
+        <allow pkg="dev.weir.engine.(load|write)" regex="true"/>
+      </subpackage>
     </subpackage>
     <subpackage name="analyzer">
       <allow pkg="dev.weir.engine.(analyzer|session)" regex="true"/>

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -55,6 +57,12 @@ final class LoadCommand implements Callable<Integer> {
       description =
           "CSV, JSON, Parquet or Excel files, optionally compressed (.gz, .zst), directories, or quoted globs.")
   List<String> sources;
+
+  @Option(
+      names = "--cluster",
+      paramLabel = "NAME",
+      description = "The ComputeCluster that runs the load (default: the Warehouse's default).")
+  @Nullable String cluster;
 
   @Override
   public Integer call() throws Exception {
@@ -137,6 +145,9 @@ final class LoadCommand implements Callable<Integer> {
             .append(Origin.Kind.CLI)
             .append('&')
             .append(content);
+    if (cluster != null) {
+      path.append("&cluster=").append(RestClient.encode(cluster));
+    }
     FileFlags.of(command.commandLine().getParseResult())
         .forEach(
             (option, value) ->

@@ -6,9 +6,12 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import dev.weir.engine.analyzer.resolve.RejectingRelationSource;
+import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.cache.warm.TableWarmer;
 import dev.weir.engine.gateway.remote.ComputeServer;
+import dev.weir.engine.gateway.remote.GatewayCatalog;
+import dev.weir.engine.gateway.remote.GatewayMeta;
+import dev.weir.engine.gateway.remote.NodeWrites;
 import dev.weir.engine.gateway.remote.ParsedQueryCache;
 import dev.weir.engine.gateway.remote.PeerCacheClient;
 import dev.weir.engine.gateway.remote.TableAffinity;
@@ -17,20 +20,23 @@ import io.prometheus.client.CollectorRegistry;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 
-/** A node that executes queries on behalf of gateways. */
+/** A node that executes queries and writes on behalf of gateways. */
 public final class ComputeNode implements AutoCloseable {
   private final PeerCacheClient peerCaches;
   private final EngineComponents components;
+  private final NodeWrites writes;
   private final ComputeServer server;
   private final @Nullable TableWarmer warmer;
 
   private ComputeNode(
       PeerCacheClient peerCaches,
       EngineComponents components,
+      NodeWrites writes,
       ComputeServer server,
       @Nullable TableWarmer warmer) {
     this.peerCaches = peerCaches;
     this.components = components;
+    this.writes = writes;
     this.server = server;
     this.warmer = warmer;
   }
@@ -65,10 +71,21 @@ public final class ComputeNode implements AutoCloseable {
             config,
             dependencies.store(),
             dependencies.io(),
-            RejectingRelationSource.INSTANCE,
+            new MetaClient(GatewayMeta.stub()),
             peerCaches,
             dependencies.metrics());
+    components
+        .sessions()
+        .refreshColumnsWith((resolution, context) -> GatewayMeta.refreshColumns(resolution));
+    NodeWrites writes = null;
     try {
+      writes =
+          NodeWrites.open(
+              config,
+              dependencies.store(),
+              new GatewayCatalog(dependencies.io(), components.metadata()),
+              components.sessions(),
+              dependencies.metrics());
       ParsedQueryCache queries =
           new ParsedQueryCache(components.parser(), config.caches().statementBytesMax());
       ComputeServer server =
@@ -78,15 +95,20 @@ public final class ComputeNode implements AutoCloseable {
               queries::parse,
               components.sessions(),
               components.newRunner(),
+              writes,
               components::readFile,
               dependencies.meta(),
               dependencies.token());
       return new ComputeNode(
           peerCaches,
           components,
+          writes,
           server,
           warmer(config, compute, dependencies, components, server));
     } catch (RuntimeException e) {
+      if (writes != null) {
+        writes.close();
+      }
       components.close();
       throw e;
     }
@@ -114,7 +136,7 @@ public final class ComputeNode implements AutoCloseable {
     return server.port();
   }
 
-  /** Returns the number of queries that the node has accepted and not yet finished. */
+  /** Returns the number of queries and writes that the node has accepted and not yet finished. */
   public int running() {
     return server.running();
   }
@@ -129,6 +151,7 @@ public final class ComputeNode implements AutoCloseable {
       warmer.close();
     }
     server.close();
+    writes.close();
     components.close();
     peerCaches.close();
   }

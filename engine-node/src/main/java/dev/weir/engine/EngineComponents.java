@@ -54,6 +54,7 @@ final class EngineComponents implements AutoCloseable {
   private final EngineConfig config;
   private final DuckEngine duck;
   private final StatementParser parser;
+  private final IcebergMetadataCache metadata;
   private final DuckSessions sessions;
   private final BytesReadEstimator bytesRead;
   private final @Nullable FileCacheWithFallback files;
@@ -65,6 +66,7 @@ final class EngineComponents implements AutoCloseable {
       EngineConfig config,
       DuckEngine duck,
       StatementParser parser,
+      IcebergMetadataCache metadata,
       DuckSessions sessions,
       BytesReadEstimator bytesRead,
       @Nullable FileCacheWithFallback files,
@@ -73,6 +75,7 @@ final class EngineComponents implements AutoCloseable {
     this.config = config;
     this.duck = duck;
     this.parser = parser;
+    this.metadata = metadata;
     this.sessions = sessions;
     this.bytesRead = bytesRead;
     this.files = files;
@@ -141,7 +144,8 @@ final class EngineComponents implements AutoCloseable {
     BytesReadEstimator bytesRead =
         new BytesReadEstimator(new FooterCache(duck, locator, caches.footersMax()), locator);
     TablePrefetcher load = new TablePrefetcher(metadata, planner, locator, metrics);
-    return new EngineComponents(config, duck, parser, sessions, bytesRead, files, hot, load);
+    return new EngineComponents(
+        config, duck, parser, metadata, sessions, bytesRead, files, hot, load);
   }
 
   /**
@@ -185,6 +189,10 @@ final class EngineComponents implements AutoCloseable {
 
   StatementParser parser() {
     return parser;
+  }
+
+  IcebergMetadataCache metadata() {
+    return metadata;
   }
 
   DuckSessions sessions() {

@@ -9,7 +9,9 @@ import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.cache.file.PeerCaches;
 import dev.weir.engine.command.ClusterDirectory;
+import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.gateway.ClusterDefinitions;
+import dev.weir.engine.gateway.ClusterWriteScheduler;
 import dev.weir.engine.gateway.Clusters;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.gateway.EngineMetrics;
@@ -21,8 +23,8 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +61,7 @@ public final class EngineNode implements AutoCloseable {
       ObjectStore store,
       FileIO io,
       MetaServiceBlockingStub meta,
-      Function<SessionOpener, CommandRunner> commands,
+      BiFunction<SessionOpener, WriteScheduler, CommandRunner> commands,
       Consumer<FinishedQuery> finished,
       CollectorRegistry metrics) {}
 
@@ -110,7 +112,11 @@ public final class EngineNode implements AutoCloseable {
                 components.allocator(),
                 sharedBytesMax,
                 EngineBuild.name());
-    CommandRunner commands = dependencies.commands().apply(components.sessions());
+    CommandRunner commands =
+        dependencies
+            .commands()
+            .apply(
+                components.sessions(), new ClusterWriteScheduler(clusters, dependencies.metrics()));
     components.sessions().refreshColumnsWith(commands::refreshColumns);
     SqlGateway gateway =
         SqlGateway.start(

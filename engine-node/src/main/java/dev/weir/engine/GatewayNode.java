@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import org.apache.arrow.memory.BufferAllocator;
 
 /**
- * A node that accepts statements, serves cached results, executes writes itself and dispatches
- * queries to compute nodes.
+ * A node that accepts statements, serves cached results, dispatches queries and writes to compute
+ * nodes, and commits the writes.
  */
 public final class GatewayNode implements AutoCloseable {
   private final EngineNode node;
@@ -49,7 +49,12 @@ public final class GatewayNode implements AutoCloseable {
         new ClusterDefinitions(config, new WarehouseSettingsCache(dependencies.meta()), clusters);
     RemoteClusters remote =
         new RemoteClusters(
-            config, dependencies.meta(), access, definitions, components.allocator());
+            config,
+            dependencies.meta(),
+            access,
+            definitions,
+            components.sessions(),
+            components.allocator());
     EngineNode node = EngineNode.start(config, dependencies, components, remote);
     EngineMetrics.watchClusters(dependencies.metrics(), node.sqlGateway()::demand);
     return new GatewayNode(node, new ClusterWatch(remote::all));

@@ -3,6 +3,7 @@ package dev.weir.engine.command;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
@@ -11,6 +12,7 @@ import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.FileUpload;
 import dev.weir.contracts.query.Origin;
+import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
@@ -85,6 +87,8 @@ public final class DataStatementExecutor implements AutoCloseable {
   private final UploadDirectory uploads;
   private final BucketObjects bucket;
   private final FilePreviewer previews;
+  private final WritePlanner planner;
+  private final WriteScheduler scheduler;
 
   private DataStatementExecutor(
       WriteConfig config,
@@ -93,8 +97,11 @@ public final class DataStatementExecutor implements AutoCloseable {
       CatalogProvider catalogs,
       TableAccess access,
       SessionOpener sessions,
-      UploadDirectory uploads) {
+      UploadDirectory uploads,
+      WriteScheduler scheduler) {
     this.config = config;
+    this.planner = new WritePlanner(catalogs, access, uploads);
+    this.scheduler = scheduler;
     this.store = store;
     this.staging = staging;
     this.catalogs = catalogs;
@@ -116,6 +123,7 @@ public final class DataStatementExecutor implements AutoCloseable {
   /**
    * Opens this process's staging directory.
    *
+   * @param scheduler admits each write, and may run it in another process
    * @throws IOException if the directory cannot be created
    */
   public static DataStatementExecutor open(
@@ -124,10 +132,12 @@ public final class DataStatementExecutor implements AutoCloseable {
       CatalogProvider catalogs,
       TableAccess access,
       SessionOpener sessions,
-      UploadDirectory uploads)
+      UploadDirectory uploads,
+      WriteScheduler scheduler)
       throws IOException {
     StagingArea staging = StagingArea.open(config.stagingFolder());
-    return new DataStatementExecutor(config, staging, store, catalogs, access, sessions, uploads);
+    return new DataStatementExecutor(
+        config, staging, store, catalogs, access, sessions, uploads, scheduler);
   }
 
   /**
@@ -173,6 +183,50 @@ public final class DataStatementExecutor implements AutoCloseable {
    * @throws InterruptedException if it was cancelled; nothing was written
    */
   public WriteResult run(DataCommand command, QueryContext context, Progress progress)
+      throws InterruptedException {
+    return schedule(command, command.table(), false, context, progress).result();
+  }
+
+  private WriteOutcome schedule(
+      Command command,
+      TableIdentifier table,
+      boolean replace,
+      QueryContext context,
+      Progress progress)
+      throws InterruptedException {
+    return scheduler.run(
+        context,
+        () -> planner.plan(command, table, replace, context),
+        progress,
+        cluster -> execute(command, replace, cluster, context, progress));
+  }
+
+  /**
+   * Executes an admitted write in this process.
+   *
+   * @param replace as for {@link #createAs}
+   * @param cluster the ComputeCluster whose limits apply; null to apply only the node's limits
+   */
+  public WriteOutcome execute(
+      Command command,
+      boolean replace,
+      @Nullable ClusterDefinition cluster,
+      QueryContext context,
+      Progress progress)
+      throws InterruptedException {
+    try (SessionOpener.Reservation memory = sessions.reserve(context.queryId(), cluster)) {
+      return switch (command) {
+        case DataCommand change -> WriteOutcome.of(change(change, context, progress));
+        case TableCommand.CreateTableAs create ->
+            WriteOutcome.of(create(create, replace, context, progress));
+        case TableCommand.Optimize optimize ->
+            WriteOutcome.of(compaction.run(optimize.table(), context, progress));
+        default -> throw new IllegalArgumentException("not a write: " + command.kind());
+      };
+    }
+  }
+
+  private WriteResult change(DataCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
     String rows = context.request().parameterRows();
     return rows == null
@@ -229,7 +283,8 @@ public final class DataStatementExecutor implements AutoCloseable {
    */
   public Compaction.Outcome compact(TableIdentifier table, QueryContext context, Progress progress)
       throws InterruptedException {
-    return compaction.run(table, context, progress);
+    return schedule(new TableCommand.Optimize(table), table, false, context, progress)
+        .toCompaction();
   }
 
   private WriteResult insert(
@@ -276,6 +331,13 @@ public final class DataStatementExecutor implements AutoCloseable {
    * @param replace whether the table exists and the caller may replace it
    */
   public WriteResult createAs(
+      TableCommand.CreateTableAs command, boolean replace, QueryContext context, Progress progress)
+      throws InterruptedException {
+    TableIdentifier name = TableAccess.qualified(command.table(), context);
+    return schedule(command, name, replace, context, progress).result();
+  }
+
+  private WriteResult create(
       TableCommand.CreateTableAs command, boolean replace, QueryContext context, Progress progress)
       throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(command.table(), context);

@@ -22,7 +22,7 @@ public interface Clusters extends AutoCloseable {
   /** Returns every cluster that has been looked up since the gateway started. */
   Collection<Cluster> all();
 
-  /** Returns the admission controller for commands, which run in the gateway itself. */
+  /** Returns the admission controller for the commands that need no cluster. */
   AdmissionController commands();
 
   /**

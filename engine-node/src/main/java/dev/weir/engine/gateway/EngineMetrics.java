@@ -59,6 +59,13 @@ public final class EngineMetrics {
     seconds.observe(status.stats().totalMicros() / MICROS_PER_SECOND);
   }
 
+  /** Registers the counter of the writes that this process has executed. */
+  public static Counter countWrites(CollectorRegistry registry) {
+    return Counter.build(
+            "weir_writes", "Number of successful write statements whose files this process wrote.")
+        .register(registry);
+  }
+
   /** Registers a gauge of the DuckDB connections in use. */
   public static void watchConnections(CollectorRegistry registry, IntSupplier inUse) {
     new Collector() {

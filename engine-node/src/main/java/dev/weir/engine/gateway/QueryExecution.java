@@ -4,7 +4,6 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.ResultColumn;
@@ -16,10 +15,10 @@ import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.analyzer.command.SetCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.command.UseClusterCommand;
-import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.execution.duckdb.DuckSession;
 import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.execution.duckdb.SessionDescription;
@@ -48,8 +47,8 @@ import org.jspecify.annotations.Nullable;
  * single thread.
  */
 final class QueryExecution implements AutoCloseable {
-  /** Maximum number of retries after a query's compute node is lost. */
-  private static final int LOST_NODES_MAX = 2;
+  /** Maximum number of retries after a statement's compute node is lost. */
+  static final int LOST_NODES_MAX = 2;
 
   /**
    * The kinds of client that keep a session, and can therefore apply USE CLUSTER to their later
@@ -320,11 +319,12 @@ final class QueryExecution implements AutoCloseable {
     query.kind(command.kind());
     query.use().auditAs(AuditObjects.of(command, query.context()));
     ScheduledFuture<?> deadline = armDeadline(query);
-    try (AdmissionController.Permit permit = admit(query, clusters.commands(), null)) {
-      query.moveTo(QueryState.RUNNING);
-      long runStart = System.nanoTime();
-      CommandResult result = runCommand(query, command);
-      query.meter().ran(System.nanoTime() - runStart);
+    try {
+      // A write is admitted by its scheduler, once it is known where the write runs.
+      CommandResult result =
+          WriteScheduler.schedules(command)
+              ? runCommand(query, command)
+              : admitAndRun(query, command);
       if (command instanceof SetCommand set) {
         explainThreads.put(query.context().caller(), set.maxThreads());
       }
@@ -346,45 +346,25 @@ final class QueryExecution implements AutoCloseable {
     }
   }
 
+  private CommandResult admitAndRun(TrackedQuery query, Command command) {
+    try (AdmissionController.Permit permit = admit(query, clusters.commands(), null)) {
+      query.moveTo(QueryState.RUNNING);
+      return runCommand(query, command);
+    }
+  }
+
   private CommandResult runCommand(TrackedQuery query, Command command) {
     if (command instanceof UseClusterCommand use) {
       return useCluster(use, query.context());
     }
+    CommandProgress progress = new CommandProgress(query);
     try {
       query.canceller().enterWait();
-      return commands.run(
-          command,
-          query.context(),
-          new CommandRunner.Progress() {
-            @Override
-            public void report(long rows, long bytes, double percent) {
-              query.meter().returned(rows, bytes);
-              query.meter().percent(percent);
-            }
-
-            @Override
-            public void reportLineage(Derivation target, List<Derivation> views) {
-              query.use().recordWrite(target, views);
-            }
-
-            @Override
-            public void warn(String warning) {
-              query.warn(warning);
-            }
-
-            @Override
-            public StatementUsage usage() {
-              return query.use();
-            }
-
-            @Override
-            public void unchanged() {
-              query.use().auditAs(null);
-            }
-          });
+      return commands.run(command, query.context(), progress);
     } catch (InterruptedException e) {
       throw interrupted(query);
     } finally {
+      progress.finish();
       query.canceller().leaveWait();
     }
   }

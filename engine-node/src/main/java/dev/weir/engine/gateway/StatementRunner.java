@@ -1,10 +1,18 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.command.WriteOutcome;
+import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteTask;
 import dev.weir.engine.result.BatchSink;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.DoubleSupplier;
 
-/** Runs queries, either in this process or on the compute nodes of a cluster. Thread-safe. */
+/**
+ * Runs queries and writes, either in this process or on the compute nodes of a cluster.
+ * Thread-safe.
+ */
 public interface StatementRunner extends AutoCloseable {
 
   /** Observes one execution. Called on the thread that runs the query. */
@@ -34,6 +42,22 @@ public interface StatementRunner extends AutoCloseable {
    */
   void run(StatementTask task, Watcher watcher, BatchSink sink)
       throws IOException, NodeLostException;
+
+  /**
+   * Runs a write. By default it runs in this process.
+   *
+   * @return empty, having changed nothing, if the chosen node is of a release that cannot write
+   * @throws NodeLostException if the node was lost before any rows were changed
+   * @throws InterruptedException if the write was cancelled before any rows were changed
+   */
+  default Optional<WriteOutcome> write(
+      WriteTask task,
+      ClusterLimits limits,
+      CommandRunner.Progress progress,
+      WriteScheduler.LocalWrite local)
+      throws NodeLostException, InterruptedException {
+    return Optional.of(local.run(limits.definition()));
+  }
 
   @Override
   void close();

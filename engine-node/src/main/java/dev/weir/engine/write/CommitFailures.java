@@ -35,7 +35,7 @@ public final class CommitFailures {
    * store. The message must be inspected, because Iceberg's client reports every HTTP 503 as an
    * unknown commit outcome.
    */
-  static boolean isStoreUnreachableFromCatalog(Exception failure) {
+  public static boolean isStoreUnreachableFromCatalog(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof ServiceFailureException) {
         return String.valueOf(cause.getMessage())

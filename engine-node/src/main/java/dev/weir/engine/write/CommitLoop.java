@@ -10,7 +10,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableOperations;
 import org.apache.iceberg.exceptions.CommitFailedException;
 
 /**
@@ -103,8 +106,17 @@ public final class CommitLoop {
   /** Reloads the table, and reports a conflict if another table has taken its name. */
   static void refresh(Table table) {
     UUID before = table.uuid();
+    var unused = refresh(((HasTableOperations) table).operations());
+    if (!before.equals(table.uuid())) {
+      throw new CommitFailedException("the table was dropped and created again");
+    }
+    LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
+  }
+
+  /** Reloads a table's metadata, and reports a conflict if the catalog finds another table. */
+  public static TableMetadata refresh(TableOperations operations) {
     try {
-      table.refresh();
+      return operations.refresh();
     } catch (IllegalStateException replaced) {
       // Iceberg's clients compare the UUIDs themselves and have no specific exception for it.
       if (!String.valueOf(replaced.getMessage()).contains("UUID")) {
@@ -112,10 +124,6 @@ public final class CommitLoop {
       }
       throw new CommitFailedException(replaced, "the table was dropped and created again");
     }
-    if (!before.equals(table.uuid())) {
-      throw new CommitFailedException("the table was dropped and created again");
-    }
-    LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
   }
 
   /** Waits for a random time that grows with the number of lost attempts. */

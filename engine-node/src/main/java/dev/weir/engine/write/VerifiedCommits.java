@@ -59,6 +59,14 @@ public final class VerifiedCommits implements TableOperations {
     this.writeId = WriteId.of(context);
   }
 
+  /**
+   * Wraps the operations through which a gateway commits for a compute node. The node has checked
+   * the constraints against the same base.
+   */
+  public static TableOperations of(TableOperations catalog, QueryContext context) {
+    return new VerifiedCommits(catalog, null, context);
+  }
+
   /** Loads the table that a statement writes to. */
   public static Table load(CatalogProvider catalogs, TableIdentifier name, QueryContext context) {
     BaseTable table =

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value null for a statement that is never resubmitted
  */
-record WriteId(@Nullable String value) {
+public record WriteId(@Nullable String value) {
   static final String ID = "weir.write-id";
   static final String ROWS = "weir.write-rows";
 
@@ -22,15 +22,21 @@ record WriteId(@Nullable String value) {
   }
 
   /**
-   * Records the ID in the snapshot that {@code update} creates.
+   * Records the ID and the row count in the snapshot that {@code update} creates.
    *
    * @param rows the row count that the statement returns
    */
   void recordIn(SnapshotUpdate<?> update, long rows) {
     if (value != null) {
       update.set(ID, value);
-      update.set(ROWS, Long.toString(rows));
     }
+    update.set(ROWS, Long.toString(rows));
+  }
+
+  /** Returns the row count of the statement that created a snapshot; 0 for a compaction. */
+  public static long rowsOf(Snapshot snapshot) {
+    Map<String, String> summary = snapshot.summary();
+    return summary == null ? 0 : Long.parseLong(summary.getOrDefault(ROWS, "0"));
   }
 
   /**
@@ -42,7 +48,7 @@ record WriteId(@Nullable String value) {
       for (Snapshot snapshot : snapshots) {
         Map<String, String> summary = snapshot.summary();
         if (summary != null && value.equals(summary.get(ID))) {
-          return OptionalLong.of(Long.parseLong(summary.getOrDefault(ROWS, "0")));
+          return OptionalLong.of(rowsOf(snapshot));
         }
       }
     }

@@ -9,6 +9,7 @@ import dev.weir.engine.EngineNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.CommandDispatcher;
 import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.EngineGateway;
@@ -25,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,8 @@ public final class TestingNode implements AutoCloseable {
   }
 
   public TestingNode(Path root, UnaryOperator<EngineConfig> change) throws IOException {
-    this(root, new TestingIcebergWarehouse(root), change, (node, sessions) -> node.commands);
+    this(
+        root, new TestingIcebergWarehouse(root), change, (node, sessions, writes) -> node.commands);
   }
 
   /**
@@ -53,7 +54,7 @@ public final class TestingNode implements AutoCloseable {
    */
   public TestingNode(
       Path root, TestingIcebergWarehouse warehouse, UnaryOperator<EngineConfig> change) {
-    this(root, warehouse, change, (node, sessions) -> node.commands);
+    this(root, warehouse, change, (node, sessions, writes) -> node.commands);
   }
 
   /** Creates a node that executes real commands (DDL, DML and SHOW). */
@@ -69,17 +70,26 @@ public final class TestingNode implements AutoCloseable {
   public static TestingNode withStatements(
       Path root, TestingIcebergWarehouse warehouse, UnaryOperator<EngineConfig> change) {
     return new TestingNode(
-        root, warehouse, change, (node, sessions) -> node.statements(root, sessions));
+        root,
+        warehouse,
+        change,
+        (node, sessions, writes) -> node.statements(root, sessions, writes));
   }
 
-  private CommandRunner statements(Path root, SessionOpener sessions) {
+  private CommandRunner statements(Path root, SessionOpener sessions, WriteScheduler scheduler) {
     CatalogProvider catalogs = caller -> warehouse.meta().catalog();
     MetaServiceCalls meta = new MetaServiceCalls(warehouse.meta().stub());
     try {
       uploads = UploadDirectory.open(root.resolve("uploads"), 1L << 30, 0);
       data =
           DataStatementExecutor.open(
-              writes(root), warehouse.store(), catalogs, new TableAccess(meta), sessions, uploads);
+              writes(root),
+              warehouse.store(),
+              catalogs,
+              new TableAccess(meta),
+              sessions,
+              uploads,
+              scheduler);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -96,24 +106,24 @@ public final class TestingNode implements AutoCloseable {
 
   /** Returns a write configuration that allows importing files from {@code root}. */
   private static WriteConfig writes(Path root) {
-    WriteConfig plain = WriteConfig.defaults(root.resolve("engine"), 2, 512L << 20);
+    WriteConfig plain = WriteConfig.defaults(root.resolve("engine"));
     return new WriteConfig(
         plain.stagingFolder(),
-        plain.spillFolder(),
         List.of(root),
-        plain.threads(),
-        plain.memoryBytesMax(),
-        plain.spillBytesMax(),
         plain.commitAttemptsMax(),
         plain.orphanAgeMillis(),
         plain.rejectsMax());
+  }
+
+  private interface Commands {
+    CommandRunner create(TestingNode node, SessionOpener sessions, WriteScheduler writes);
   }
 
   private TestingNode(
       Path root,
       TestingIcebergWarehouse warehouse,
       UnaryOperator<EngineConfig> change,
-      BiFunction<TestingNode, SessionOpener, CommandRunner> runner) {
+      Commands runner) {
     this.warehouse = warehouse;
     node =
         EngineNode.start(
@@ -122,7 +132,7 @@ public final class TestingNode implements AutoCloseable {
                 warehouse.store(),
                 warehouse.io(),
                 warehouse.meta().stub(),
-                sessions -> runner.apply(this, sessions),
+                (sessions, writes) -> runner.create(this, sessions, writes),
                 finished -> {},
                 metrics));
   }

@@ -156,8 +156,7 @@ class FileMetricsIT {
   @BeforeContainer
   static void open() throws IOException {
     folder = Files.createTempDirectory("weir-metrics");
-    engine =
-        new WriteEnginePool(WriteConfig.defaults(folder, 2, 256L << 20), FileMetricsIT::connect);
+    engine = new WriteEnginePool(WriteConfig.defaults(folder), FileMetricsIT::connect);
   }
 
   private static DuckDBConnection connect() throws SQLException {

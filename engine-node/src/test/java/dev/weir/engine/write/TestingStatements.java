@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.CommandDispatcher;
 import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.load.upload.UploadDirectory;
@@ -78,15 +79,11 @@ public final class TestingStatements implements AutoCloseable {
     this.ownsEngine = ownsEngine;
     imports = Files.createDirectories(root.resolve("imports"));
     uploads = UploadDirectory.open(root.resolve("uploads"), 1L << 30, 0);
-    WriteConfig defaults = WriteConfig.defaults(root.resolve("engine"), 2, 512L << 20);
+    WriteConfig defaults = WriteConfig.defaults(root.resolve("engine"));
     WriteConfig config =
         new WriteConfig(
             defaults.stagingFolder(),
-            defaults.spillFolder(),
             List.of(imports),
-            2,
-            defaults.memoryBytesMax(),
-            defaults.spillBytesMax(),
             defaults.commitAttemptsMax(),
             0,
             defaults.rejectsMax());
@@ -99,7 +96,8 @@ public final class TestingStatements implements AutoCloseable {
             catalogs,
             new TableAccess(meta),
             engine.sessions(),
-            uploads);
+            uploads,
+            WriteScheduler.DIRECT);
     ClusterDirectory clusters =
         () -> List.of(new ClusterDirectory.Cluster("default", 1, "Running", 0, 0));
     statements =

@@ -21,7 +21,7 @@ final class EngineSettings {
 
   /**
    * The share of a gateway pod's memory for the SQL engine. It is lower because a gateway only
-   * executes writes and buffers the batches that it streams.
+   * executes small writes and buffers the batches that it streams.
    */
   private static final int GATEWAY_MEMORY_PERCENT = 20;
 

@@ -235,8 +235,9 @@ public interface ServerConfig {
   /** The admission limits for queries. */
   interface Queries {
     /**
-     * The maximum number of concurrent writes, and of concurrent queries while there is no
-     * ComputeCluster. Defaults to 8 on a gateway, otherwise the number of cores but at least 4.
+     * The maximum number of concurrent statements that need no ComputeCluster, and of all
+     * statements while there is no ComputeCluster. Defaults to 8 on a gateway, otherwise the number
+     * of cores but at least 4.
      */
     OptionalInt runningMax();
 

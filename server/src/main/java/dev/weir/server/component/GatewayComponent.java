@@ -14,6 +14,7 @@ import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.CommandDispatcher;
 import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.load.upload.LocalUploads;
@@ -95,7 +96,8 @@ public final class GatewayComponent implements AutoCloseable {
                           adapters.store(),
                           io,
                           adapters.meta(),
-                          sessions -> commands(config, scratch, imports, adapters, sessions),
+                          (sessions, scheduler) ->
+                              commands(config, scratch, imports, adapters, sessions, scheduler),
                           adapters.history()::record,
                           metrics)));
       this.flight =
@@ -122,14 +124,12 @@ public final class GatewayComponent implements AutoCloseable {
       Path scratch,
       List<Path> imports,
       Adapters adapters,
-      SessionOpener sessions) {
+      SessionOpener sessions,
+      WriteScheduler scheduler) {
     MetaServiceCalls calls = new MetaServiceCalls(adapters.meta());
     CatalogProvider catalogs =
         new ScopedCatalogs(adapters.catalogs(), calls, new ObjectStoreFileIO(adapters.store()));
-    WriteConfig defaults =
-        WriteConfig.defaults(
-                scratch, config.sqlEngine().threads(), config.sqlEngine().memoryBytesMax())
-            .withImportFolders(imports);
+    WriteConfig defaults = WriteConfig.defaults(scratch).withImportFolders(imports);
     DataStatementExecutor data;
     try {
       data =
@@ -140,7 +140,8 @@ public final class GatewayComponent implements AutoCloseable {
                   catalogs,
                   new TableAccess(calls),
                   sessions,
-                  uploadFolder));
+                  uploadFolder,
+                  scheduler));
       int swept = data.sweepOrphans(ProcessComponents.SERVICE);
       if (swept > 0) {
         LOG.info("removed {} data files left by interrupted writes", swept);

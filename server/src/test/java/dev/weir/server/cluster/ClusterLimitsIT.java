@@ -235,6 +235,35 @@ class ClusterLimitsIT {
 
   @ParameterizedTest
   @EnumSource
+  void shouldApplyTheQueueTimeoutAndMemoryLimitsToWrites(Mode mode) throws Exception {
+    EngineGateway gateway = mode.gateway();
+    String create = "CREATE OR REPLACE TABLE limited_" + mode + " AS ";
+
+    limit(small -> small.setMemoryBytes(64L << 20).setSpillBytes(1L << 20));
+    assertFails(
+        () -> gateway.run(on("small", create + GROUPS)),
+        ErrorCode.OUT_OF_MEMORY,
+        "spec.limits.spill of ComputeCluster small is 1Mi");
+
+    limit(small -> small.setStatementTimeoutMillis(200));
+    assertFails(
+        () -> gateway.run(on("small", create + ENDLESS)),
+        ErrorCode.DEADLINE_EXCEEDED,
+        "spec.limits.statementTimeout of ComputeCluster small");
+
+    limit(small -> small.setConcurrentQueriesMax(1).setQueueMax(1));
+    QueryHandle running = gateway.submit(on("small", create + ENDLESS));
+    TestingCluster.await(() -> mode.state("small").running() == 1);
+    QueryHandle queued = gateway.submit(on("small", create + "SELECT 1"));
+    TestingCluster.await(() -> mode.state("small").queued() == 1);
+    assertFails(
+        () -> gateway.run(on("small", create + "SELECT 2")), ErrorCode.QUEUE_FULL, "queueMax");
+    running.cancel();
+    assertThat(queued.await().error()).isNull();
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void shouldResizeTheResultCache(Mode mode) throws Exception {
     QueryRequest large = request(null, "SELECT range, '" + mode + "' FROM range(5000)", 0, true);
     QueryRequest tiny = request(null, "SELECT '" + mode + "'", 0, true);

@@ -22,6 +22,7 @@ import dev.weir.engine.GatewayNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.command.CommandDispatcher;
 import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.remote.NodeAccess;
@@ -42,12 +43,18 @@ import io.prometheus.client.CollectorRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.apache.iceberg.io.FileIO;
 import org.duckdb.DuckDBDriver;
@@ -82,11 +89,19 @@ final class TestingCluster implements AutoCloseable {
   private final CollectorRegistry metrics = new CollectorRegistry();
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
+  private volatile StoreHook hook = key -> {};
+  private final Map<String, UploadDirectory> uploads = new HashMap<>();
+
+  /** Runs before any component of this process writes an object, on the writing thread. */
+  interface StoreHook {
+    void beforeWrite(String key) throws Exception;
+  }
+
   TestingCluster(Path root) throws Exception {
     this.root = root;
     server = register(TestingS3Server.start());
     bucket = server.createBucket("warehouse", "house");
-    store = register(S3ObjectStore.open(bucket, TestingS3Server.ENVIRONMENT));
+    store = hooked(register(S3ObjectStore.open(bucket, TestingS3Server.ENVIRONMENT)));
     io = new ObjectStoreFileIO(store);
     MetaConfig standalone =
         MetaConfig.single(root.resolve("meta"), MetaConfig.Bootstrap.standard("weir_test-admin"));
@@ -120,6 +135,32 @@ final class TestingCluster implements AutoCloseable {
                 name -> name.equals("other")));
   }
 
+  private ObjectStore hooked(ObjectStore plain) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (Set.of("moveFile", "create").contains(method.getName())) {
+            hook.beforeWrite((String) arguments[0]);
+          }
+          try {
+            return method.invoke(plain, arguments);
+          } catch (InvocationTargetException failed) {
+            throw failed.getCause();
+          }
+        };
+    return (ObjectStore)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {ObjectStore.class}, handler);
+  }
+
+  void onStoreWrite(StoreHook next) {
+    hook = next;
+  }
+
+  /** Returns the upload directory of the gateway. */
+  UploadDirectory uploads() {
+    return uploads.get("gateway");
+  }
+
   private <T extends AutoCloseable> T register(T component) {
     opened.push(component);
     return component;
@@ -142,24 +183,31 @@ final class TestingCluster implements AutoCloseable {
 
   private EngineNode.Dependencies surroundings(String name, CollectorRegistry registry) {
     return new EngineNode.Dependencies(
-        store, io, meta(), sessions -> commands(name, sessions), finished -> {}, registry);
+        store,
+        io,
+        meta(),
+        (sessions, writes) -> commands(name, sessions, writes),
+        finished -> {},
+        registry);
   }
 
-  private CommandRunner commands(String name, SessionOpener sessions) {
+  private CommandRunner commands(String name, SessionOpener sessions, WriteScheduler writes) {
     MetaServiceCalls calls = new MetaServiceCalls(meta());
     CatalogProvider catalogs =
         new ScopedCatalogs(
             caller -> meta.catalog(caller.tenant()), calls, new ObjectStoreFileIO(store));
     try {
+      uploads.put(name, UploadDirectory.open(root.resolve(name + "-uploads"), 1L << 30, 0));
       DataStatementExecutor data =
           register(
               DataStatementExecutor.open(
-                  WriteConfig.defaults(root.resolve(name), THREADS, MEMORY),
+                  WriteConfig.defaults(root.resolve(name)),
                   store,
                   catalogs,
                   new TableAccess(calls),
                   sessions,
-                  UploadDirectory.open(root.resolve(name + "-uploads"), 1L << 30, 0)));
+                  uploads.get(name),
+                  writes));
       return new CommandDispatcher(
           data,
           catalogs,

@@ -7,19 +7,25 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
+import dev.weir.engine.GatewayNode;
 import dev.weir.engine.command.CommandDispatcher;
 import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.SqlGateway;
+import dev.weir.engine.gateway.remote.NodeAccess;
 import dev.weir.engine.load.upload.LocalUploads;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
@@ -53,6 +59,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -82,6 +89,7 @@ final class TestingRestWarehouse implements AutoCloseable {
   private final ObjectStore store;
   private final MetaNode meta;
   private final RESTCatalog catalog;
+  private ComputeNode node;
 
   /** Handles one commit request in place of the catalog. */
   interface CommitHook {
@@ -163,6 +171,11 @@ final class TestingRestWarehouse implements AutoCloseable {
         ADMIN);
   }
 
+  /** Returns the compute node of {@link #startCluster}. */
+  ComputeNode node() {
+    return node;
+  }
+
   ObjectStore store() {
     return store;
   }
@@ -203,33 +216,58 @@ final class TestingRestWarehouse implements AutoCloseable {
     return rows.toString(StandardCharsets.UTF_8);
   }
 
-  /** Starts a gateway with an empty disk; it is closed with the warehouse. */
+  /**
+   * Starts a gateway that runs queries itself, with an empty disk; it is closed with the warehouse.
+   */
   Gateway startGateway() throws IOException {
-    return new Gateway(root.resolve("gateway-" + started.size()));
+    return new Gateway(root.resolve("gateway-" + started.size()), EngineNode::start);
   }
 
-  /** A gateway that runs queries itself. */
+  /** Starts a gateway and one compute node, whose metrics are in {@code metrics}. */
+  Gateway startCluster(CollectorRegistry metrics) throws IOException, InterruptedException {
+    node =
+        register(
+            ComputeNode.start(
+                EngineConfig.defaults(root.resolve("compute"), 1, MEMORY_BYTES),
+                TestingCluster.computeConfig("one"),
+                new ComputeNode.Dependencies(
+                    store, new ObjectStoreFileIO(store), meta(), TOKEN, metrics)));
+    WarehouseSettingsCache.put(
+        meta(),
+        WarehouseSettings.newBuilder()
+            .setDefaultCluster("default")
+            .addClusters(TestingCluster.definition("default"))
+            .build());
+    return new Gateway(
+        root.resolve("gateway-" + started.size()),
+        (config, dependencies) ->
+            GatewayNode.start(config, dependencies, NodeAccess.plaintext(TOKEN), name -> false)
+                .engine());
+  }
+
+  /** A gateway of the warehouse. */
   final class Gateway {
     private final UploadDirectory uploads;
     private final EngineNode engine;
     private DataStatementExecutor data;
 
-    private Gateway(Path disk) throws IOException {
+    private Gateway(Path disk, BiFunction<EngineConfig, EngineNode.Dependencies, EngineNode> start)
+        throws IOException {
       uploads = UploadDirectory.open(disk.resolve("uploads"), 1L << 30, 0);
       engine =
           register(
-              EngineNode.start(
+              start.apply(
                   EngineConfig.defaults(disk, 1, MEMORY_BYTES),
                   new EngineNode.Dependencies(
                       store,
                       new ObjectStoreFileIO(store),
                       meta(),
-                      sessions -> statements(disk, sessions),
+                      (sessions, writes) -> statements(disk, sessions, writes),
                       finished::add,
                       new CollectorRegistry())));
     }
 
-    private CommandDispatcher statements(Path disk, SessionOpener sessions) {
+    private CommandDispatcher statements(Path disk, SessionOpener sessions, WriteScheduler writes) {
       MetaServiceCalls calls = new MetaServiceCalls(meta());
       CatalogProvider catalogs =
           new ScopedCatalogs(caller -> catalog, calls, new ObjectStoreFileIO(store));
@@ -237,12 +275,13 @@ final class TestingRestWarehouse implements AutoCloseable {
         data =
             register(
                 DataStatementExecutor.open(
-                    WriteConfig.defaults(disk, 1, MEMORY_BYTES),
+                    WriteConfig.defaults(disk),
                     store,
                     catalogs,
                     new TableAccess(calls),
                     sessions,
-                    uploads));
+                    uploads,
+                    writes));
       } catch (IOException failure) {
         throw new UncheckedIOException(failure);
       }
@@ -254,7 +293,11 @@ final class TestingRestWarehouse implements AutoCloseable {
           List::of,
           caller -> List.of(),
           new ConnectionStore(store),
-          new ExternalDatabases(disk.resolve("secrets")));
+          new ExternalDatabases(root.resolve("secrets")));
+    }
+
+    UploadDirectory uploads() {
+      return uploads;
     }
 
     SqlGateway sql() {

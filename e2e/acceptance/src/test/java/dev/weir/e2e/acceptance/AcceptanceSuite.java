@@ -446,6 +446,12 @@ abstract class AcceptanceSuite {
         .allMatch(total -> total > 0);
   }
 
+  @Test
+  @Order(220)
+  void shouldApplyTheLimitsOfTheChosenComputeClusterToAWrite() throws Exception {
+    ClusterWrites.applyTheMemoryLimit(this);
+  }
+
   /** Runs the CLI and returns its output. */
   String cli(String... arguments) {
     return target.cli().and(arguments).run("run the CLI");

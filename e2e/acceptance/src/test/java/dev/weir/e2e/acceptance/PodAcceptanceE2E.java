@@ -57,6 +57,19 @@ class PodAcceptanceE2E extends AcceptanceSuite {
   }
 
   @Test
+  @Order(307)
+  void shouldResumeASuspendedClusterForAWriteAndRunItThere() throws Exception {
+    ClusterWrites.resumeASuspendedCluster(this, pods);
+  }
+
+  @Test
+  @Tag("long")
+  @Order(308)
+  void shouldKeepTheGatewaysMemoryFlatDuringALargeWrite() throws Exception {
+    ClusterWrites.keepTheGatewaysMemoryFlat(this, pods);
+  }
+
+  @Test
   @Tag("long")
   @Order(310)
   void shouldLoseNoWriteAndNoJobWhenEachPodRestartsUnderLoad() throws Exception {

@@ -110,5 +110,11 @@ public interface CommandRunner {
      * succeeds.
      */
     default void warn(String warning) {}
+
+    /** Reports that a write has begun to wait for a slot. A retry waits again. */
+    default void queued() {}
+
+    /** Reports that a write has received its slot. */
+    default void admitted() {}
   }
 }

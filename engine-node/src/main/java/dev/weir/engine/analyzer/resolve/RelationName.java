@@ -56,7 +56,8 @@ public record RelationName(String namespace, String name) {
     return new RelationName(String.join(".", name.getNamespaceList()), name.getName());
   }
 
-  TableName toProto() {
+  /** Returns the name as a protobuf message. */
+  public TableName toProto() {
     return TableName.newBuilder()
         .addAllNamespace(Arrays.asList(namespace.split("\\.", -1)))
         .setName(name)

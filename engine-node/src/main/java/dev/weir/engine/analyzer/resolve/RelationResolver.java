@@ -67,6 +67,11 @@ public final class RelationResolver {
     this.limits = limits;
   }
 
+  /** Returns the default source of relations. */
+  public RelationSource source() {
+    return meta;
+  }
+
   /**
    * Like {@link #resolve(RelationSource, Caller, ParsedStatement, String, Pin)}, using the default
    * source.

@@ -170,6 +170,11 @@ public final class DuckSessions implements SessionOpener {
         : resolution;
   }
 
+  /** Returns the source against which this node resolves names. */
+  public RelationSource relations() {
+    return resolver.source();
+  }
+
   /** Resolves the statement's table and view names against {@code source}. */
   public Resolution resolve(
       RelationSource source, QueryContext context, ParsedStatement statement) {

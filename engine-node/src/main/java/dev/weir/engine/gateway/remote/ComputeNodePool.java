@@ -4,6 +4,7 @@ import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.engine.v1.ComputeServiceGrpc;
 import dev.weir.contracts.engine.v1.ComputeServiceGrpc.ComputeServiceBlockingStub;
 import dev.weir.contracts.engine.v1.Neighbour;
+import dev.weir.contracts.engine.v1.WriteServiceGrpc;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -14,9 +15,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,6 +87,10 @@ final class ComputeNodePool implements AutoCloseable {
     ComputeServiceBlockingStub stub() {
       return ComputeServiceGrpc.newBlockingStub(state.channel)
           .withInterceptors(token.clientInterceptor());
+    }
+
+    WriteServiceGrpc.WriteServiceStub writeStub() {
+      return WriteServiceGrpc.newStub(state.channel).withInterceptors(token.clientInterceptor());
     }
 
     /** Marks the node as lost after a call found it unreachable or shutting down. */
@@ -201,11 +208,25 @@ final class ComputeNodePool implements AutoCloseable {
    *
    * @param key placement key, equal for queries that read the same tables
    */
-  synchronized @Nullable Assignment choose(String key) {
+  @Nullable Assignment choose(String key) {
+    return assign(key, running -> Placement.choose(key, running));
+  }
+
+  /**
+   * Assigns a write to a node. Returns null if no node accepts tasks.
+   *
+   * @param slots the number of tasks that a node runs concurrently
+   */
+  @Nullable Assignment chooseForWrite(String key, int slots) {
+    return assign(key, running -> Placement.chooseForWrite(key, running, slots));
+  }
+
+  private synchronized @Nullable Assignment assign(
+      String key, Function<Map<String, Integer>, Optional<String>> placement) {
     Map<String, ComputeNode> accepting = Placement.bySlot(registrations(NodeState::isAccepting));
     Map<String, Integer> running = new HashMap<>();
     accepting.forEach((name, node) -> running.put(name, nodes.get(node.getId()).running));
-    String name = Placement.choose(key, running).orElse(null);
+    String name = placement.apply(running).orElse(null);
     if (name == null) {
       return null;
     }

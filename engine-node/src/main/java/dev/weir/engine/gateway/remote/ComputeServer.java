@@ -33,15 +33,22 @@ public final class ComputeServer implements AutoCloseable {
   private static final int TASK_BYTES_MAX = 64 << 20;
 
   private static final long STOP_SECONDS = 2;
+  private static final long GATEWAY_PING_SECONDS = 10;
 
   private final ComputeConfig config;
+  private final NodeTasks tasks;
   private final ComputeEndpoint endpoint;
   private final Server server;
   private final NodeLease lease;
 
   private ComputeServer(
-      ComputeConfig config, ComputeEndpoint endpoint, Server server, NodeLease lease) {
+      ComputeConfig config,
+      NodeTasks tasks,
+      ComputeEndpoint endpoint,
+      Server server,
+      NodeLease lease) {
     this.config = config;
+    this.tasks = tasks;
     this.endpoint = endpoint;
     this.server = server;
     this.lease = lease;
@@ -52,6 +59,7 @@ public final class ComputeServer implements AutoCloseable {
    *
    * @param parser parses query text
    * @param runner executes queries; closed with the server
+   * @param writes executes writes
    * @param files reads a byte range of a data file for a peer node; returns null unless the whole
    *     range is cached locally
    * @param meta meta service, where the lease is renewed
@@ -64,10 +72,12 @@ public final class ComputeServer implements AutoCloseable {
       Function<String, ParsedStatement> parser,
       DuckSessions sessions,
       StatementRunner runner,
+      NodeWrites writes,
       Function<FileRange, byte @Nullable []> files,
       MetaServiceBlockingStub meta,
       ComponentToken token) {
-    ComputeEndpoint endpoint = new ComputeEndpoint(engine, parser, sessions, runner, files);
+    NodeTasks tasks = new NodeTasks(engine);
+    ComputeEndpoint endpoint = new ComputeEndpoint(tasks, parser, sessions, runner, files);
     try {
       Server server =
           NettyServerBuilder.forAddress(
@@ -78,13 +88,19 @@ public final class ComputeServer implements AutoCloseable {
               .directExecutor()
               .maxInboundMessageSize(TASK_BYTES_MAX)
               .permitKeepAliveTime(KeepAlive.PING_INTERVAL_MIN.toSeconds(), TimeUnit.SECONDS)
+              // A write stops when its gateway disappears without closing the connection.
+              .keepAliveTime(GATEWAY_PING_SECONDS, TimeUnit.SECONDS)
+              .addService(
+                  ServerInterceptors.intercept(
+                      new WriteEndpoint(tasks, writes), token.serverInterceptor()))
               .addService(ServerInterceptors.intercept(endpoint, token.serverInterceptor()))
               .build()
               .start();
       NodeLease lease =
-          NodeLease.start(meta, config, engine.cluster(), server.getPort(), endpoint::running);
-      return new ComputeServer(config, endpoint, server, lease);
+          NodeLease.start(meta, config, engine.cluster(), server.getPort(), tasks::running);
+      return new ComputeServer(config, tasks, endpoint, server, lease);
     } catch (IOException e) {
+      tasks.close();
       endpoint.close();
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
@@ -104,9 +120,9 @@ public final class ComputeServer implements AutoCloseable {
     return server.getPort();
   }
 
-  /** Returns the number of queries that the node has accepted and not yet finished. */
+  /** Returns the number of queries and writes that the node has accepted and not yet finished. */
   public int running() {
-    return endpoint.running();
+    return tasks.running();
   }
 
   /**
@@ -116,7 +132,7 @@ public final class ComputeServer implements AutoCloseable {
   @Override
   public void close() {
     lease.drain();
-    endpoint.drain(config.drainMillisMax());
+    tasks.drain(config.drainMillisMax());
     lease.close();
     server.shutdown();
     try {
@@ -127,6 +143,7 @@ public final class ComputeServer implements AutoCloseable {
       server.shutdownNow();
       Thread.currentThread().interrupt();
     }
+    tasks.close();
     endpoint.close();
   }
 }

@@ -15,9 +15,9 @@ final class EventSink implements BatchSink {
   /** Larger batches are split, so that little data is buffered for a slow gateway. */
   private static final long MESSAGE_BYTES = 4L << 20;
 
-  private final EventStream events;
+  private final EventStream<RunEvent> events;
 
-  EventSink(EventStream events) {
+  EventSink(EventStream<RunEvent> events) {
     this.events = events;
   }
 

@@ -1,18 +1,19 @@
 package dev.weir.engine.gateway.remote;
 
-import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /**
- * Streams the events of one query execution to the gateway with flow control. Sending blocks until
- * the gateway is ready. It must therefore not happen on the gRPC call's thread, which delivers the
- * readiness notification. Thread-safe.
+ * Streams the events of one task to the gateway with flow control. Sending blocks until the gateway
+ * is ready. It must therefore not happen on the gRPC call's thread, which delivers the readiness
+ * notification. Thread-safe.
+ *
+ * @param <E> the type of the events
  */
-final class EventStream {
-  private final ServerCallStreamObserver<RunEvent> observer;
+final class EventStream<E> {
+  private final ServerCallStreamObserver<E> observer;
   private final Runnable onCancel;
   private boolean cancelled;
   private boolean ended;
@@ -22,7 +23,7 @@ final class EventStream {
    *
    * @param onCancel invoked when the gateway cancels the call
    */
-  EventStream(ServerCallStreamObserver<RunEvent> observer, Runnable onCancel) {
+  EventStream(ServerCallStreamObserver<E> observer, Runnable onCancel) {
     this.observer = observer;
     this.onCancel = onCancel;
     observer.setOnReadyHandler(this::wake);
@@ -46,7 +47,7 @@ final class EventStream {
    *
    * @throws WeirException CANCELLED if the gateway has cancelled the call or disconnected
    */
-  synchronized void send(RunEvent event) {
+  synchronized void send(E event) {
     try {
       while (!cancelled && !observer.isReady()) {
         wait();
@@ -62,15 +63,25 @@ final class EventStream {
     observer.onNext(event);
   }
 
+  /**
+   * Sends an event without flow control, unless the call has ended. Only for events of which a task
+   * has few outstanding.
+   */
+  synchronized void post(E event) {
+    if (!cancelled && !ended) {
+      observer.onNext(event);
+    }
+  }
+
   /** Sends an optional event if the gateway is ready, and drops the event otherwise. */
-  synchronized void offer(RunEvent event) {
+  synchronized void offer(E event) {
     if (!cancelled && !ended && observer.isReady()) {
       observer.onNext(event);
     }
   }
 
   /** Sends the final event and completes the call. */
-  synchronized void end(RunEvent event) {
+  synchronized void end(E event) {
     if (!cancelled && !ended) {
       ended = true;
       observer.onNext(event);

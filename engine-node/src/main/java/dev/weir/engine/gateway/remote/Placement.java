@@ -66,6 +66,17 @@ final class Placement {
   }
 
   /**
+   * Chooses the node for a write. Unlike a query, it leaves its first choice only if that node has
+   * no free slot, because the writers of a table take turns on one node but conflict across nodes.
+   */
+  static Optional<String> chooseForWrite(String key, Map<String, Integer> running, int slots) {
+    return order(key, running.keySet())
+        .filter(node -> running.getOrDefault(node, 0) < slots)
+        .findFirst()
+        .or(() -> choose(key, running));
+  }
+
+  /**
    * Returns the other node that is most likely to have cached the query's files: the best-ranked
    * node apart from {@code chosen}. That node either ran such queries before {@code chosen} joined,
    * or is the first choice but was overloaded.

@@ -2,6 +2,7 @@ package dev.weir.engine.gateway.remote;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.engine.execution.duckdb.DuckSessions;
 import dev.weir.engine.gateway.AdmissionController;
 import dev.weir.engine.gateway.Cluster;
 import dev.weir.engine.gateway.ClusterDefinitions;
@@ -40,6 +41,7 @@ public final class RemoteClusters implements Clusters {
   private final MetaServiceBlockingStub meta;
   private final NodeAccess access;
   private final ClusterDefinitions definitions;
+  private final DuckSessions sessions;
   private final BufferAllocator allocator;
   private final AdmissionController commands;
   private final Map<String, Remote> clusters = new ConcurrentHashMap<>();
@@ -54,6 +56,7 @@ public final class RemoteClusters implements Clusters {
    * @param meta meta service, which lists the nodes
    * @param access how to connect to the nodes
    * @param definitions the names and limits of the clusters
+   * @param sessions resolves names for the nodes that run writes
    * @param allocator allocates result batches
    */
   public RemoteClusters(
@@ -61,7 +64,9 @@ public final class RemoteClusters implements Clusters {
       MetaServiceBlockingStub meta,
       NodeAccess access,
       ClusterDefinitions definitions,
+      DuckSessions sessions,
       BufferAllocator allocator) {
+    this.sessions = sessions;
 
     this.meta = meta;
     this.access = access;
@@ -81,7 +86,7 @@ public final class RemoteClusters implements Clusters {
     ComputeNodePool nodes = new ComputeNodePool(meta, name, access);
     AdmissionController admission =
         new AdmissionController(() -> definitions.limits(name), nodes::accepting);
-    RemoteRunner runner = new RemoteRunner(nodes, admission::capacityChanged, allocator);
+    RemoteRunner runner = new RemoteRunner(nodes, sessions, admission::capacityChanged, allocator);
     return new Remote(new Cluster(name, admission, runner, nodes::accepting), nodes);
   }
 
@@ -128,7 +133,8 @@ public final class RemoteClusters implements Clusters {
   }
 
   /**
-   * Returns the admission queue for commands, which run in the gateway regardless of cluster load.
+   * Returns the admission queue for the commands that run in the gateway, regardless of cluster
+   * load.
    */
   @Override
   public AdmissionController commands() {

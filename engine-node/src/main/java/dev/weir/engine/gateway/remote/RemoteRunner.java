@@ -5,12 +5,19 @@ import dev.weir.contracts.engine.v1.Planned;
 import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.command.WriteOutcome;
+import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteTask;
+import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.gateway.ClusterLimits;
 import dev.weir.engine.gateway.NodeLostException;
 import dev.weir.engine.gateway.PlanTotals;
 import dev.weir.engine.gateway.RunTotals;
 import dev.weir.engine.gateway.StatementRunner;
 import dev.weir.engine.gateway.StatementTask;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.session.QueryContext;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -18,11 +25,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.arrow.memory.BufferAllocator;
 
-/** Runs queries on the compute nodes of a cluster. Thread-safe. */
+/** Runs queries and writes on the compute nodes of a cluster. Thread-safe. */
 final class RemoteRunner implements StatementRunner {
   /**
    * Time added to the query's deadline to form the gRPC deadline. The gateway normally cancels the
@@ -31,6 +39,7 @@ final class RemoteRunner implements StatementRunner {
   private static final long GRACE_MILLIS = 5_000;
 
   private final ComputeNodePool nodes;
+  private final DuckSessions sessions;
   private final Runnable onNodeLost;
   private final BufferAllocator allocator;
 
@@ -38,11 +47,17 @@ final class RemoteRunner implements StatementRunner {
    * Creates the runner.
    *
    * @param nodes closed with this runner
+   * @param sessions resolves names for the nodes that run writes
    * @param onNodeLost invoked when a node is lost
    * @param allocator allocates result batches
    */
-  RemoteRunner(ComputeNodePool nodes, Runnable onNodeLost, BufferAllocator allocator) {
+  RemoteRunner(
+      ComputeNodePool nodes,
+      DuckSessions sessions,
+      Runnable onNodeLost,
+      BufferAllocator allocator) {
     this.nodes = nodes;
+    this.sessions = sessions;
     this.onNodeLost = onNodeLost;
     this.allocator = allocator;
   }
@@ -58,6 +73,39 @@ final class RemoteRunner implements StatementRunner {
         ResultReader result = new ResultReader(allocator, sink)) {
       run(task, watcher, assignment, result);
     }
+  }
+
+  @Override
+  public Optional<WriteOutcome> write(
+      WriteTask task,
+      ClusterLimits limits,
+      CommandRunner.Progress progress,
+      WriteScheduler.LocalWrite local)
+      throws NodeLostException, InterruptedException {
+    ComputeNodePool.Assignment assignment =
+        nodes.chooseForWrite(task.placementKey(), limits.concurrentQueriesMax());
+    if (assignment == null) {
+      throw NodeLostException.none();
+    }
+    try (assignment) {
+      return Optional.of(
+          new RemoteWrite(task, new GatewayRequests(task, sessions), progress)
+              .run(
+                  assignment
+                      .writeStub()
+                      .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS),
+                  WriteMessages.start(task, limits.definition(), assignment.peer())));
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        return Optional.empty();
+      }
+      throw failure(e, assignment, false);
+    }
+  }
+
+  private static long callMillis(QueryContext context) {
+    return Math.max(
+        1, Duration.between(Instant.now(), context.deadline()).toMillis() + GRACE_MILLIS);
   }
 
   /**
@@ -81,8 +129,6 @@ final class RemoteRunner implements StatementRunner {
       ComputeNodePool.Assignment assignment,
       ResultReader result)
       throws IOException, NodeLostException {
-    long millis =
-        Duration.between(Instant.now(), task.context().deadline()).toMillis() + GRACE_MILLIS;
     Context.CancellableContext call = Context.ROOT.withCancellation();
     Context before = call.attach();
     try {
@@ -90,14 +136,17 @@ final class RemoteRunner implements StatementRunner {
       Iterator<RunEvent> events =
           assignment
               .stub()
-              .withDeadlineAfter(Math.max(1, millis), TimeUnit.MILLISECONDS)
+              .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS)
               .run(TaskMessages.message(task, assignment.peer()));
       if (!read(events, watcher, result)) {
         throw nodeLost(
-            assignment, result, new IOException("the result stream ended without a final event"));
+            assignment,
+            result.started(),
+            new IOException("the result stream ended without a final event"));
       }
     } catch (StatusRuntimeException e) {
-      throw failure(e, watcher, assignment, result);
+      WeirException reason = watcher.canceller().reason();
+      throw reason == null ? failure(e, assignment, result.started()) : reason;
     } finally {
       watcher.canceller().leaveSession();
       call.detach(before);
@@ -146,15 +195,8 @@ final class RemoteRunner implements StatementRunner {
   }
 
   private WeirException failure(
-      StatusRuntimeException e,
-      Watcher watcher,
-      ComputeNodePool.Assignment assignment,
-      ResultReader result)
+      StatusRuntimeException e, ComputeNodePool.Assignment assignment, boolean started)
       throws NodeLostException {
-    WeirException reason = watcher.canceller().reason();
-    if (reason != null) {
-      return reason;
-    }
     Status.Code code = e.getStatus().getCode();
     return switch (code) {
       case UNAUTHENTICATED ->
@@ -178,18 +220,18 @@ final class RemoteRunner implements StatementRunner {
                   + e.getStatus(),
               "See the compute node's log for details.",
               e);
-      default -> throw nodeLost(assignment, result, e);
+      default -> throw nodeLost(assignment, started, e);
     };
   }
 
   private NodeLostException nodeLost(
-      ComputeNodePool.Assignment assignment, ResultReader result, Exception cause) {
+      ComputeNodePool.Assignment assignment, boolean started, Exception cause) {
     // Refresh the node list before marking the node as lost. Otherwise a lease renewal sent just
     // before the failure would later make the node appear alive again.
     nodes.refresh();
     assignment.markLost();
     onNodeLost.run();
-    return NodeLostException.of(assignment.node(), result.started(), cause);
+    return NodeLostException.of(assignment.node(), started, cause);
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.weir.contracts.engine.v1.TaskCaller;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -31,7 +32,20 @@ final class TaskMessages {
   private TaskMessages() {}
 
   static Task message(StatementTask task, @Nullable Neighbour peer) {
-    QueryContext context = task.context();
+    Task.Builder message =
+        builder(task.context(), task.cluster(), peer)
+            .addAllRelations(PinnedRelations.of(task.resolution()))
+            .setExplainThreads(task.explainThreads());
+    String schemaRows = task.resolution().schemaRows();
+    if (schemaRows != null) {
+      message.setSchemaRows(schemaRows);
+    }
+    return message.build();
+  }
+
+  /** Returns the fields that queries and writes have in common. */
+  static Task.Builder builder(
+      QueryContext context, @Nullable ClusterDefinition cluster, @Nullable Neighbour peer) {
     QueryRequest request = context.request();
     Task.Builder message =
         Task.newBuilder()
@@ -42,24 +56,18 @@ final class TaskMessages {
             .setDefaultNamespace(context.defaultNamespace())
             .setTimeoutMillis(
                 Math.max(1, Duration.between(Instant.now(), context.deadline()).toMillis()))
-            .addAllRelations(PinnedRelations.of(task.resolution()))
-            .setExplainThreads(task.explainThreads())
             .setTimeZone(request.timeZone().getId());
     request.filters().forEach(filter -> message.addFilters(message(filter)));
     if (request.asOf() != null) {
       message.setAsOfEpochMillis(request.asOf().toEpochMilli());
     }
-    String schemaRows = task.resolution().schemaRows();
-    if (schemaRows != null) {
-      message.setSchemaRows(schemaRows);
-    }
-    if (task.cluster() != null) {
-      message.setCluster(task.cluster());
+    if (cluster != null) {
+      message.setCluster(cluster);
     }
     if (peer != null) {
       message.setNeighbour(peer);
     }
-    return message.build();
+    return message;
   }
 
   private static TaskCaller message(Caller caller) {
@@ -90,6 +98,10 @@ final class TaskMessages {
 
   /** Rebuilds the query context on the node, with the deadline computed from the node's clock. */
   static QueryContext context(Task task) {
+    return context(task, Origin.Kind.SYSTEM);
+  }
+
+  static QueryContext context(Task task, Origin.Kind origin) {
     TaskCaller caller = task.getCaller();
     QueryRequest request =
         new QueryRequest(
@@ -105,7 +117,7 @@ final class TaskMessages {
                 TaskValues.values(task.getParametersList()),
                 task.getFiltersList().stream().map(TaskMessages::filter).toList(),
                 task.getDefaultNamespace(),
-                Origin.of(Origin.Kind.SYSTEM),
+                Origin.of(origin),
                 null,
                 task.hasAsOfEpochMillis() ? Instant.ofEpochMilli(task.getAsOfEpochMillis()) : null,
                 task.getTimeoutMillis(),

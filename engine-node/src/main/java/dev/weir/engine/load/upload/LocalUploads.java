@@ -12,7 +12,9 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryStatus;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalUploads implements FileUploads {
   private static final Logger LOG = LoggerFactory.getLogger(LocalUploads.class);
+
+  /** The request parameter that names the ComputeCluster that runs the load. */
+  private static final String CLUSTER = "cluster";
 
   private final QueryGateway gateway;
   private final UploadDirectory uploads;
@@ -44,12 +49,16 @@ public final class LocalUploads implements FileUploads {
 
   @Override
   public QueryStatus load(FileUpload request, InputStream body) throws IOException {
-    CopyStatement copy = CopyStatement.of(request.table(), request.format(), request.options());
+    Map<String, List<String>> options = new HashMap<>(request.options());
+    List<String> clusters = options.remove(CLUSTER);
+    CopyStatement copy = CopyStatement.of(request.table(), request.format(), options);
     List<Upload> files = receive(request, body);
     try {
       String sql = copy.from(files.stream().map(Upload::reference).toList());
       QueryHandle query =
-          gateway.submit(QueryRequest.of(request.caller(), sql, Origin.of(originOf(request))));
+          gateway.submit(
+              QueryRequest.of(request.caller(), sql, Origin.of(originOf(request)))
+                  .withCluster(clusters == null ? null : clusters.getLast()));
       discardAtEnd(query, files);
       return query.status();
     } catch (RuntimeException failure) {

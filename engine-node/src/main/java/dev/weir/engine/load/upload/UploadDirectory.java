@@ -160,9 +160,17 @@ public final class UploadDirectory {
         .filter(upload -> upload.owner().id().equals(caller.id()));
   }
 
+  /** Gives the copy of another process's upload the ID by which statements refer to it. */
+  public Upload rename(Upload copy, String id) {
+    Upload renamed = new Upload(id, copy.owner(), copy.fileName(), copy.file(), copy.bytes());
+    uploads.remove(copy.id());
+    uploads.put(id, renamed);
+    return renamed;
+  }
+
   /** Deletes an upload. Does nothing if it is already deleted. */
   public void discard(Upload upload) throws IOException {
-    uploads.remove(upload.id());
+    uploads.remove(upload.id(), upload);
     Files.deleteIfExists(upload.file());
   }
 

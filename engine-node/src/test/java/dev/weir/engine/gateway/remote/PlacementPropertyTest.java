@@ -139,4 +139,16 @@ class PlacementPropertyTest {
     }
     assertThat(Placement.choose("table", running)).isPresent();
   }
+
+  @Example
+  void shouldKeepAWriteOnTheFirstChoiceUntilThatNodeIsFull() {
+    Map<String, Integer> running = idle(List.of("a", "b", "c"));
+    String first = Placement.choose("table", running).orElseThrow();
+
+    running.put(first, 7);
+    assertThat(Placement.chooseForWrite("table", running, 8)).contains(first);
+
+    running.put(first, 8);
+    assertThat(Placement.chooseForWrite("table", running, 8).orElseThrow()).isNotEqualTo(first);
+  }
 }

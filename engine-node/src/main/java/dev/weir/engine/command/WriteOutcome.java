@@ -1,0 +1,26 @@
+package dev.weir.engine.command;
+
+import dev.weir.engine.write.WriteResult;
+import dev.weir.engine.write.maintenance.Compaction;
+import java.util.List;
+
+/**
+ * The result of any statement that writes data files.
+ *
+ * @param filesRemoved the number of data files that a compaction replaced; 0 for other statements
+ */
+public record WriteOutcome(WriteResult result, int filesRemoved) {
+  static WriteOutcome of(WriteResult result) {
+    return new WriteOutcome(result, 0);
+  }
+
+  static WriteOutcome of(Compaction.Outcome compacted) {
+    return new WriteOutcome(
+        new WriteResult(compacted.rows(), compacted.added(), compacted.bytes(), 0, null, List.of()),
+        compacted.removed());
+  }
+
+  Compaction.Outcome toCompaction() {
+    return new Compaction.Outcome(filesRemoved, result.files(), result.rows(), result.bytes());
+  }
+}

@@ -1,0 +1,46 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.session.QueryContext;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Admits the statements that write data files and chooses the process that runs them. Thread-safe.
+ */
+@FunctionalInterface
+public interface WriteScheduler {
+  /** Runs every write at once, in this process and within the node's limits. */
+  WriteScheduler DIRECT = (context, task, progress, local) -> local.run(null);
+
+  /** Executes the write in this process. */
+  @FunctionalInterface
+  interface LocalWrite {
+    /**
+     * @param cluster the ComputeCluster whose limits apply; null to apply only the node's limits
+     */
+    WriteOutcome run(@Nullable ClusterDefinition cluster) throws InterruptedException;
+  }
+
+  /**
+   * Runs a write to completion.
+   *
+   * @param task plans the write as a task for a cluster; supplies empty if it needs no cluster
+   * @throws InterruptedException if the write was cancelled before it committed
+   */
+  WriteOutcome run(
+      QueryContext context, Supplier<Optional<WriteTask>> task, Progress progress, LocalWrite local)
+      throws InterruptedException;
+
+  /** Returns whether a command writes data files, and is therefore admitted by a scheduler. */
+  static boolean schedules(Command command) {
+    return command instanceof DataCommand
+        || command instanceof TableCommand.CreateTableAs
+        || command instanceof TableCommand.Optimize;
+  }
+}

@@ -1,0 +1,111 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.command.WriteOutcome;
+import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteTask;
+import dev.weir.engine.session.QueryContext;
+import io.prometheus.client.CollectorRegistry;
+import io.prometheus.client.Counter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Runs writes on the ComputeCluster of their request, through its admission queue and within its
+ * limits. A write runs in the gateway if it needs no compute node, if the warehouse has no such
+ * cluster, or if the node is of a release that cannot write. Thread-safe.
+ */
+public final class ClusterWriteScheduler implements WriteScheduler {
+  private final Clusters clusters;
+  private final Counter writes;
+
+  public ClusterWriteScheduler(Clusters clusters, CollectorRegistry metrics) {
+    this.clusters = clusters;
+    this.writes = EngineMetrics.countWrites(metrics);
+  }
+
+  @Override
+  public WriteOutcome run(
+      QueryContext context, Supplier<Optional<WriteTask>> task, Progress progress, LocalWrite local)
+      throws InterruptedException {
+    LocalWrite counted =
+        cluster -> {
+          WriteOutcome outcome = local.run(cluster);
+          writes.inc();
+          return outcome;
+        };
+    WriteTask planned = task.get().orElse(null);
+    Optional<WriteOutcome> onCluster =
+        planned == null ? Optional.empty() : runOnCluster(planned, progress, counted);
+    if (onCluster.isPresent()) {
+      return onCluster.get();
+    }
+    try (AdmissionController.Permit permit =
+        admit(clusters.commands(), context, context.deadline(), progress)) {
+      return counted.run(null);
+    }
+  }
+
+  /** Returns empty if the cluster cannot run writes. */
+  private Optional<WriteOutcome> runOnCluster(WriteTask task, Progress progress, LocalWrite local)
+      throws InterruptedException {
+    QueryContext context = task.context();
+    int lost = 0;
+    while (true) {
+      Cluster cluster = clusters.find(context.request().cluster());
+      ClusterLimits limits = clusters.definitions().limits(cluster.name());
+      if (limits.definition() == null && cluster.nodes().getAsInt() == 0) {
+        return Optional.empty();
+      }
+      try (AdmissionController.Permit permit =
+          admit(cluster.admission(), context, queueDeadline(task, limits), progress)) {
+        // The limits may have changed while the write was queued.
+        limits = clusters.definitions().limits(cluster.name());
+        return cluster.runner().write(task, limits, progress, local);
+      } catch (WeirException e) {
+        throw LimitErrors.withMemory(e, limits);
+      } catch (NodeLostException e) {
+        lost += e.node() == null ? 0 : 1;
+        if (lost > QueryExecution.LOST_NODES_MAX) {
+          throw tooManyLost(task, lost, e);
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns when a write stops waiting for a slot. A background job has a deadline of many hours,
+   * and maintenance that waited so long for a suspended cluster would hold up that of all tables.
+   */
+  private static Instant queueDeadline(WriteTask task, ClusterLimits limits) {
+    Instant deadline = task.context().deadline();
+    Instant interactive = Instant.now().plusMillis(limits.timeoutMillis());
+    return task.isMaintenance() && interactive.isBefore(deadline) ? interactive : deadline;
+  }
+
+  private static AdmissionController.Permit admit(
+      AdmissionController admission, QueryContext context, Instant deadline, Progress progress)
+      throws InterruptedException {
+    progress.queued();
+    AdmissionController.Permit permit =
+        admission.acquire(
+            context.caller().principal(),
+            null,
+            () -> Duration.between(Instant.now(), deadline).toNanos());
+    progress.admitted();
+    return permit;
+  }
+
+  private static WeirException tooManyLost(WriteTask task, int lost, NodeLostException last) {
+    return new WeirException(
+        ErrorCode.UNAVAILABLE,
+        lost + " compute nodes were lost while running the write, most recently " + last.node(),
+        (task.isCompaction() ? "No rows were changed." : "Nothing was committed.")
+            + " Check the cluster's status, and the logs, memory and disk space of its nodes.",
+        last);
+  }
+}

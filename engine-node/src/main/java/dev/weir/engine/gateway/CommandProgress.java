@@ -1,0 +1,73 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.query.Derivation;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.lineage.StatementUsage;
+import java.util.List;
+
+/** Records the progress reports of a command in its status and statistics. */
+final class CommandProgress implements CommandRunner.Progress {
+  private final TrackedQuery query;
+  private final long startNanos = System.nanoTime();
+  private long queuedNanos;
+  private long queuedSinceNanos;
+  private boolean waiting;
+
+  CommandProgress(TrackedQuery query) {
+    this.query = query;
+  }
+
+  @Override
+  public void report(long rows, long bytes, double percent) {
+    query.meter().returned(rows, bytes);
+    query.meter().percent(percent);
+  }
+
+  @Override
+  public void reportLineage(Derivation target, List<Derivation> views) {
+    query.use().recordWrite(target, views);
+  }
+
+  @Override
+  public void warn(String warning) {
+    query.warn(warning);
+  }
+
+  @Override
+  public StatementUsage usage() {
+    return query.use();
+  }
+
+  @Override
+  public void unchanged() {
+    query.use().auditAs(null);
+  }
+
+  @Override
+  public void queued() {
+    waiting = true;
+    queuedSinceNanos = System.nanoTime();
+    query.moveTo(QueryState.QUEUED);
+  }
+
+  @Override
+  public void admitted() {
+    stopWaiting();
+    query.moveTo(QueryState.RUNNING);
+  }
+
+  /** Records the command's run time, which excludes the time that it was queued. */
+  void finish() {
+    stopWaiting();
+    query.meter().ran(System.nanoTime() - startNanos - queuedNanos);
+  }
+
+  private void stopWaiting() {
+    if (waiting) {
+      waiting = false;
+      queuedNanos += System.nanoTime() - queuedSinceNanos;
+      query.meter().queued(queuedNanos);
+    }
+  }
+}
