@@ -87,6 +87,7 @@ public final class ColumnBackfill {
                   .commits()
                   .commit(
                       scope.table(),
+                      scope.context(),
                       pinned -> {
                         ConstraintGuard.requireSchema(pinned, schemaId);
                         Transaction change = withColumn(pinned);

@@ -2,6 +2,7 @@ package dev.weir.engine.write;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.weir.engine.session.QueryContext;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,14 +19,15 @@ import org.apache.iceberg.exceptions.CommitFailedException;
 
 /**
  * Commits changes that are valid for exactly one state of a table. The writers of this process take
- * turns per table; a writer that loses to another process reloads the table and tries again.
- * Thread-safe.
+ * turns per table; a writer that loses to another process reloads the table and tries again, with
+ * {@link CommitPriority} if it keeps losing. Thread-safe.
  */
 public final class CommitLoop {
   private static final long PAUSE_MILLIS_MAX = 100;
 
   private final LoadingCache<UUID, Lock> locks =
       Caffeine.newBuilder().weakValues().build(table -> new ReentrantLock(true));
+  private final String process = UUID.randomUUID().toString();
   private final int attemptsMax;
 
   CommitLoop(int attemptsMax) {
@@ -43,19 +45,23 @@ public final class CommitLoop {
   }
 
   /** Refreshes {@code table} and runs the attempt, until no concurrent commit gets ahead of it. */
-  public <T> T commit(Table table, Attempt<T> attempt) throws InterruptedException {
+  public <T> T commit(Table table, QueryContext context, Attempt<T> attempt)
+      throws InterruptedException {
     return exclusively(
         table,
         () -> {
-          for (int number = 1; ; number++) {
-            refresh(table);
-            try {
-              return attempt.run(PinnedOperations.pin(table));
-            } catch (PinnedOperations.StaleException stale) {
-              if (number >= attemptsMax) {
-                throw stale;
+          try (CommitPriority priority = priority(table, context)) {
+            for (int number = 1; ; number++) {
+              refresh(table);
+              priority.awaitTurn(number - 1);
+              try {
+                return attempt.run(PinnedOperations.pin(table));
+              } catch (PinnedOperations.StaleException stale) {
+                if (number >= attemptsMax) {
+                  throw stale;
+                }
+                pause(number);
               }
-              pause(number);
             }
           }
         });
@@ -68,13 +74,15 @@ public final class CommitLoop {
    *
    * @param load loads the table's latest state
    */
-  <T> T untilNoConflict(Supplier<Table> load, Attempt<T> statement) throws InterruptedException {
+  <T> T untilNoConflict(Supplier<Table> load, QueryContext context, Attempt<T> statement)
+      throws InterruptedException {
     Table table = load.get();
     for (int number = 1; ; number++) {
       try {
-        return number == 1
+        int lost = number - 1;
+        return lost == 0
             ? statement.run(table)
-            : exclusively(table, () -> statement.run(load.get()));
+            : exclusively(table, () -> runAgain(load.get(), context, lost, statement));
       } catch (RuntimeException failure) {
         if (!(failure instanceof RowConflictException) || number >= attemptsMax) {
           throw CommitFailures.of(failure, "commit to " + table.name());
@@ -82,6 +90,24 @@ public final class CommitLoop {
         pause(number - 1);
       }
     }
+  }
+
+  private <T> T runAgain(Table table, QueryContext context, int lost, Attempt<T> statement)
+      throws InterruptedException {
+    try (CommitPriority priority = priority(table, context)) {
+      priority.awaitTurn(lost);
+      return statement.run(table);
+    }
+  }
+
+  private CommitPriority priority(Table table, QueryContext context) {
+    // A statement in a transaction commits to a private copy of the table.
+    return priority(context.caller().inTransaction() ? List.of() : List.of(table));
+  }
+
+  /** Returns the priority of one writer, which must hold this process's turn for the tables. */
+  CommitPriority priority(List<Table> tables) {
+    return new CommitPriority(process, tables);
   }
 
   private <T> T exclusively(Table table, TableCreator.Step<T> step) throws InterruptedException {

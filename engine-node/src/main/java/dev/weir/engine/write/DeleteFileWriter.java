@@ -96,6 +96,8 @@ final class DeleteFileWriter {
         .build();
   }
 
+  // The other constructor chooses the location itself, which the journal must have in advance.
+  @SuppressWarnings("deprecation")
   private static DeleteFile writeVector(
       WriteScope scope, DuckDBConnection connection, DataFile data, String positions)
       throws SQLException, IOException, InterruptedException {

@@ -45,6 +45,7 @@ public final class NotNullChange {
               .commits()
               .commit(
                   table,
+                  context,
                   pinned -> {
                     ConstraintGuard.requireSchema(pinned, schemaId);
                     TableVersion now =

@@ -118,11 +118,10 @@ record PendingRows(
     }
   }
 
+  /** Checks only the type; {@link ConstraintGuard} checks NOT NULL and defaults. */
   private static boolean accepts(Types.NestedField column, Types.@Nullable NestedField written) {
-    if (written == null || (column.isRequired() && written.isOptional())) {
-      return column.isOptional();
-    }
-    return column.type().equals(written.type())
+    return written == null
+        || column.type().equals(written.type())
         || (column.type().isPrimitiveType()
             && TypeUtil.isPromotionAllowed(written.type(), column.type().asPrimitiveType()));
   }

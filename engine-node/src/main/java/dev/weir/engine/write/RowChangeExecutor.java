@@ -123,7 +123,7 @@ public final class RowChangeExecutor {
     TableIdentifier name = TableAccess.identifier(relation);
     Table table = VerifiedCommits.load(catalogs, name, context);
     try {
-      return writer.commits().commit(table, pinned -> deleteAll(pinned, context));
+      return writer.commits().commit(table, context, pinned -> deleteAll(pinned, context));
     } catch (RuntimeException failure) {
       throw CommitFailures.of(failure, "delete the rows of " + name);
     }
@@ -203,6 +203,7 @@ public final class RowChangeExecutor {
         .commits()
         .untilNoConflict(
             () -> VerifiedCommits.load(catalogs, name, context),
+            context,
             table ->
                 executeOnce(
                     table, statement.apply(TableLayout.of(table)), check, context, progress));

@@ -51,6 +51,7 @@ final class RowCommit {
                       .commits()
                       .commit(
                           scope.table(),
+                          scope.context(),
                           pinned -> {
                             if (record.isCommitted(pinned)) {
                               return false;
@@ -91,6 +92,7 @@ final class RowCommit {
                     .commits()
                     .commit(
                         scope.table(),
+                        scope.context(),
                         pinned -> {
                           rebased(added, RowRemover.Rewrites.SMALL)
                               .toUpdate(pinned, false)

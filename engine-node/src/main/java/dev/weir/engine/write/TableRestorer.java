@@ -57,6 +57,7 @@ public final class TableRestorer {
               .commits()
               .commit(
                   table,
+                  context,
                   pinned -> {
                     ConstraintGuard.requireSchema(pinned, schemaId);
                     // The snapshot may have expired in the meantime.

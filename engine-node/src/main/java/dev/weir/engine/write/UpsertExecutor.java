@@ -44,6 +44,7 @@ public final class UpsertExecutor {
     RowPolicyCheck.requireUnrestricted(relation);
     return commits.untilNoConflict(
         () -> VerifiedCommits.load(catalogs, name, context),
+        context,
         table -> {
           try {
             return runOnce(table, name, insert, context, progress);

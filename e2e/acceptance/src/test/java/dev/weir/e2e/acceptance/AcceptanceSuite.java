@@ -312,6 +312,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(139)
+  void shouldCommitEightConcurrentWritersBesideCompaction() throws Exception {
+    ConcurrentWrites.run(admin);
+  }
+
+  @Test
   @Order(136)
   void shouldRunATransactionThroughEachClient() throws Exception {
     ClientTransactions.transfer(this, flightUrl());

@@ -62,7 +62,7 @@ final class CompactionCommit {
         writer.withdrawOnFailure(
             scope.work(),
             this::written,
-            () -> writer.commits().commit(scope.table(), this::attempt));
+            () -> writer.commits().commit(scope.table(), scope.context(), this::attempt));
     if (!committed) {
       writer.publisher().withdrawQuietly(written());
     }

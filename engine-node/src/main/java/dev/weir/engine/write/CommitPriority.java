@@ -1,0 +1,99 @@
+package dev.weir.engine.write;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.UpdateProperties;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a writer that keeps losing to writers of other processes ask them to wait. Its claim is a
+ * table property, which every writer loads before it commits anyway. The claim is advisory: it
+ * prevents starvation, and correctness does not depend on it. Not thread-safe.
+ */
+public final class CommitPriority implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CommitPriority.class);
+
+  /** The table property that holds a claim. */
+  public static final String PROPERTY = "weir.commit-priority";
+
+  /** The number of lost attempts after which a writer claims priority. */
+  private static final int LOSSES_MIN = 3;
+
+  /** How long writers respect one claim. Its owner may have been killed. */
+  private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+  private final String process;
+  private final List<Table> tables;
+  private final String claim;
+  private final Set<Table> claimed = new HashSet<>();
+
+  /**
+   * @param process identifies this process, whose writers take turns by other means
+   * @param tables the tables that the writer commits to, outside of any transaction
+   */
+  CommitPriority(String process, List<Table> tables) {
+    this.process = process;
+    this.tables = tables;
+    this.claim = process + "/" + UUID.randomUUID();
+  }
+
+  /**
+   * Prepares an attempt to commit: waits for the claims of other processes to end, and claims
+   * priority if the writer has lost too often. The tables must be freshly loaded.
+   *
+   * @param lost the number of attempts that the writer has lost
+   */
+  public void awaitTurn(int lost) throws InterruptedException {
+    for (Table table : tables) {
+      awaitOthers(table);
+      if (lost >= LOSSES_MIN && claimOn(table) == null) {
+        change(table, update -> update.set(PROPERTY, claim));
+        claimed.add(table);
+      }
+    }
+  }
+
+  private void awaitOthers(Table table) throws InterruptedException {
+    String other = claimOn(table);
+    if (other == null || other.startsWith(process)) {
+      return;
+    }
+    long deadline = System.nanoTime() + CLAIM_TIMEOUT.toNanos();
+    while (other.equals(claimOn(table))) {
+      if (System.nanoTime() - deadline > 0) {
+        change(table, update -> update.remove(PROPERTY));
+        return;
+      }
+      Thread.sleep(POLL_INTERVAL);
+      CommitLoop.refresh(table);
+    }
+  }
+
+  private static @Nullable String claimOn(Table table) {
+    return table.properties().get(PROPERTY);
+  }
+
+  /** A failure is only logged, so that it is never mistaken for the outcome of the write. */
+  private static void change(Table table, UnaryOperator<UpdateProperties> change) {
+    try {
+      change.apply(table.updateProperties()).commit();
+    } catch (RuntimeException failure) {
+      LOG.warn("cannot change the commit priority of a table: table=" + table.name(), failure);
+    }
+  }
+
+  /** Withdraws the claim, if one was made. */
+  @Override
+  public void close() {
+    claimed.forEach(table -> change(table, update -> update.remove(PROPERTY)));
+  }
+}
