@@ -10,6 +10,9 @@ import dev.weir.contracts.meta.v1.Scope;
 import dev.weir.contracts.meta.v1.TransactionNote;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.CommitPriority;
+import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TransactionRebase;
 import java.time.Instant;
@@ -17,7 +20,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.catalog.Catalog;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
 
 /**
  * One execution of COMMIT. It replays the transaction's row changes onto the tables that other
@@ -27,6 +34,7 @@ final class TransactionCommit {
   private static final long PAUSE_MILLIS_MAX = 100;
 
   private final MetaServiceCalls meta;
+  private final CatalogProvider catalogs;
   private final StagedFiles files;
   private final TransactionRebase rebase;
   private final QueryContext context;
@@ -35,8 +43,13 @@ final class TransactionCommit {
   private boolean undecided;
 
   TransactionCommit(
-      MetaServiceCalls meta, StagedFiles files, TransactionRebase rebase, QueryContext context) {
+      MetaServiceCalls meta,
+      CatalogProvider catalogs,
+      StagedFiles files,
+      TransactionRebase rebase,
+      QueryContext context) {
     this.meta = meta;
+    this.catalogs = catalogs;
     this.files = files;
     this.rebase = rebase;
     this.context = context;
@@ -55,27 +68,55 @@ final class TransactionCommit {
 
   /** Commits, and repeats lost attempts until the deadline. */
   void run() throws InterruptedException {
-    List<UUID> tables =
+    List<PreparedTransaction.Change> tables =
         prepare().getChangesList().stream()
             .filter(change -> change.hasLive() && !change.getLive().getView())
-            .map(change -> UUID.fromString(change.getLive().getUuid()))
             .toList();
     // The other writers of this process wait, so that a slow replay cannot starve.
     rebase.exclusively(
-        tables,
+        tables.stream().map(change -> UUID.fromString(change.getLive().getUuid())).toList(),
         () -> {
-          for (int lost = 1; !attempt(); lost++) {
-            if (Instant.now().isAfter(context.deadline())) {
-              throw new WeirException(
-                  ErrorCode.COMMIT_CONFLICT,
-                  "COMMIT lost to concurrent commits until its deadline",
-                  TransactionStatements.RETRY_HINT);
-            }
-            Thread.sleep(
-                ThreadLocalRandom.current().nextLong(1 + Math.min(PAUSE_MILLIS_MAX, 10L * lost)));
-          }
+          repeat(loadWritten(tables));
           return true;
         });
+  }
+
+  /** Loads the catalog's versions of the tables in which the transaction only changes rows. */
+  private List<Table> loadWritten(List<PreparedTransaction.Change> changes) {
+    Catalog catalog = catalogs.tables(context.caller().withTransaction(null).withSession(null));
+    return changes.stream()
+        .filter(
+            change ->
+                change.hasStaged()
+                    && !change.getAltered()
+                    && !change.getStaged().equals(change.getBase()))
+        .map(
+            change ->
+                TableIdentifier.of(
+                    Namespace.of(change.getName().getNamespaceList().toArray(String[]::new)),
+                    change.getName().getName()))
+        .map(
+            name ->
+                IcebergCatalogCalls.call("load the table " + name, () -> catalog.loadTable(name)))
+        .toList();
+  }
+
+  private void repeat(List<Table> written) throws InterruptedException {
+    try (CommitPriority priority = rebase.priority(written)) {
+      for (int lost = 0; ; lost++) {
+        priority.awaitTurn(lost);
+        if (attempt()) {
+          return;
+        }
+        if (Instant.now().isAfter(context.deadline())) {
+          throw conflict("COMMIT lost to concurrent commits until its deadline");
+        }
+        Thread.sleep(
+            ThreadLocalRandom.current().nextLong(Math.min(PAUSE_MILLIS_MAX, 10L * lost + 10)));
+        IcebergCatalogCalls.run(
+            "reload the transaction's tables", () -> written.forEach(Table::refresh));
+      }
+    }
   }
 
   private PreparedTransaction prepare() {

@@ -26,6 +26,7 @@ public final class TransactionStatements {
   static final String RETRY_HINT = "The transaction was rolled back. Run it again from BEGIN.";
 
   private final MetaServiceCalls meta;
+  private final CatalogProvider catalogs;
   private final @Nullable StagedFiles files;
   private final TransactionRebase rebase;
 
@@ -36,6 +37,7 @@ public final class TransactionStatements {
   public TransactionStatements(
       MetaServiceCalls meta, CatalogProvider catalogs, TransactionRebase rebase) {
     this.meta = meta;
+    this.catalogs = catalogs;
     this.files = catalogs instanceof ScopedCatalogs scoped ? scoped.files() : null;
     this.rebase = rebase;
   }
@@ -97,7 +99,8 @@ public final class TransactionStatements {
   private CommandResult commit(QueryContext context, Progress progress)
       throws InterruptedException {
     Caller caller = context.caller();
-    TransactionCommit commit = new TransactionCommit(meta, requireFiles(), rebase, context);
+    TransactionCommit commit =
+        new TransactionCommit(meta, catalogs, requireFiles(), rebase, context);
     try (CommandRunner.Activity renewal = enter(caller)) {
       commit.run();
     } catch (RuntimeException | InterruptedException failure) {

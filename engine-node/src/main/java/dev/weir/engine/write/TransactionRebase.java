@@ -67,6 +67,11 @@ public final class TransactionRebase {
     }
   }
 
+  /** Returns the priority of a COMMIT that runs within {@link #exclusively}. */
+  public CommitPriority priority(List<Table> tables) {
+    return writer.commits().priority(tables);
+  }
+
   /** Runs a step while no other writer of this process commits to the tables. */
   public <T> T exclusively(List<UUID> tables, TableCreator.Step<T> step)
       throws InterruptedException {
