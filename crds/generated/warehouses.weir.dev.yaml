@@ -415,6 +415,22 @@ spec:
                     maximum: 1.0E11
                     minimum: 0.0
                     type: integer
+                  temporaryTableIdleTimeout:
+                    default: 4h
+                    description: Idle time after which a session's temporary tables
+                      are dropped; `0s` selects the default.
+                    maxLength: 32
+                    minLength: 2
+                    pattern: ^([0-9]+h)?([0-9]+m)?([0-9]+s)?$
+                    type: string
+                  transactionIdleTimeout:
+                    default: 10m
+                    description: Time without a statement after which a transaction
+                      is rolled back; `0s` selects the default.
+                    maxLength: 32
+                    minLength: 2
+                    pattern: ^([0-9]+h)?([0-9]+m)?([0-9]+s)?$
+                    type: string
                 type: object
               image:
                 description: Container image of the components. Defaults to the operator's

@@ -7,6 +7,8 @@ import dev.weir.crds.pod.PodSettings;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Size;
 
 /** Settings of the SQL gateway, a small component that is always running. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -19,12 +21,26 @@ public record GatewaySettings(
         @JsonPropertyDescription(
             "Size of each gateway's result cache in bytes; 0 disables the cache.")
         Long resultCacheBytesMax,
+    @Default("10m")
+        @Pattern("^([0-9]+h)?([0-9]+m)?([0-9]+s)?$")
+        @Size(min = 2, max = 32)
+        @JsonPropertyDescription(
+            "Time without a statement after which a transaction is rolled back; `0s` selects the default.")
+        String transactionIdleTimeout,
+    @Default("4h")
+        @Pattern("^([0-9]+h)?([0-9]+m)?([0-9]+s)?$")
+        @Size(min = 2, max = 32)
+        @JsonPropertyDescription(
+            "Idle time after which a session's temporary tables are dropped; `0s` selects the default.")
+        String temporaryTableIdleTimeout,
     @JsonPropertyDescription("Resources, scheduling and metadata of the gateway pods.")
         PodSettings pod) {
 
   public GatewaySettings {
     replicas = SpecDefaults.orElse(replicas, 1);
     resultCacheBytesMax = SpecDefaults.orElse(resultCacheBytesMax, 50_000_000L);
+    transactionIdleTimeout = SpecDefaults.orElse(transactionIdleTimeout, "10m");
+    temporaryTableIdleTimeout = SpecDefaults.orElse(temporaryTableIdleTimeout, "4h");
     pod = SpecDefaults.orElse(pod, PodSettings.DEFAULT);
   }
 }

@@ -58,6 +58,10 @@ public final class WarehouseSettingsFactory {
     if (warehouse != null) {
       settings
           .setResultCacheBytesMax(warehouse.getSpec().gateway().resultCacheBytesMax())
+          .setTransactionIdleTimeoutMillis(
+              millis(warehouse.getSpec().gateway().transactionIdleTimeout()))
+          .setTemporaryTableIdleTimeoutMillis(
+              millis(warehouse.getSpec().gateway().temporaryTableIdleTimeout()))
           .setSessionLifetimeMillis(millis(warehouse.getSpec().auth().sessionLifetime()));
     }
     return settings.build();

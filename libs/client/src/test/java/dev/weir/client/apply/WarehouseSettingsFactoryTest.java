@@ -33,7 +33,7 @@ class WarehouseSettingsFactoryTest {
             parse(
                 "Warehouse",
                 "lake",
-                "auth: {sessionLifetime: 1h30m}, gateway: {resultCacheBytesMax: 0}");
+                "auth: {sessionLifetime: 1h30m}, gateway: {resultCacheBytesMax: 0, transactionIdleTimeout: 90s}");
     ComputeCluster cluster =
         cluster(
             "small",
@@ -46,6 +46,8 @@ class WarehouseSettingsFactoryTest {
                 .setDefaultCluster("small")
                 .setSessionLifetimeMillis(5_400_000)
                 .setResultCacheBytesMax(0)
+                .setTransactionIdleTimeoutMillis(90_000)
+                .setTemporaryTableIdleTimeoutMillis(14_400_000)
                 .addClusters(
                     ClusterDefinition.newBuilder()
                         .setName("small")
