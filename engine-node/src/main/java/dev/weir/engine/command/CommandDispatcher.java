@@ -136,7 +136,7 @@ public final class CommandDispatcher implements CommandRunner {
   @Override
   public CommandResult run(Command command, QueryContext context, Progress progress)
       throws InterruptedException {
-    ScopeRules.require(command, context);
+    ScopeRules.require(command, context, access);
     ScopeAudit.amend(command, context, access, progress.usage());
     if (!context.caller().inTransaction() || command instanceof SessionCommand) {
       return execute(command, context, progress);

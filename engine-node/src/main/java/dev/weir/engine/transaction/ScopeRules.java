@@ -3,6 +3,7 @@ package dev.weir.engine.transaction;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DataCommand;
@@ -20,8 +21,11 @@ import org.apache.iceberg.catalog.TableIdentifier;
 public final class ScopeRules {
   private ScopeRules() {}
 
-  /** Throws STATEMENT_NOT_SUPPORTED unless the caller's scope allows the command. */
-  public static void require(Command command, QueryContext context) {
+  /**
+   * Throws STATEMENT_NOT_SUPPORTED or PERMISSION_DENIED unless the caller's scope allows the
+   * command.
+   */
+  public static void require(Command command, QueryContext context, TableAccess access) {
     Caller caller = context.caller();
     if (caller.inTransaction() && !takesPart(command)) {
       throw new WeirException(
@@ -40,6 +44,37 @@ public final class ScopeRules {
       case TableCommand.RenameRelation rename when rename.view() ->
           requirePermanent(TableAccess.qualified(rename.newName(), context).namespace());
       default -> {}
+    }
+    if (caller.inTransaction()) {
+      requirePolicyRetained(command, context, access);
+    }
+  }
+
+  /**
+   * Row filters and masks refer to columns by name. A caller who is subject to them could read past
+   * them by moving a name, and then roll the change back.
+   */
+  private static void requirePolicyRetained(
+      Command command, QueryContext context, TableAccess access) {
+    switch (command) {
+      case TableCommand.AlterIfExists alter ->
+          requirePolicyRetained(alter.change(), context, access);
+      case TableCommand.RenameColumn rename ->
+          access.find(rename.table(), context).ifPresent(ScopeRules::requireUnrestricted);
+      case TableCommand.DropColumn drop ->
+          access.find(drop.table(), context).ifPresent(ScopeRules::requireUnrestricted);
+      default -> {}
+    }
+  }
+
+  private static void requireUnrestricted(Relation table) {
+    if (table.getPolicy().getRowFiltersCount() > 0 || table.getPolicy().getColumnMasksCount() > 0) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "a row filter or column mask on "
+              + TableAccess.identifier(table)
+              + " applies to you, so you cannot rename or drop its columns in a transaction",
+          "Ask an administrator to change the table.");
     }
   }
 

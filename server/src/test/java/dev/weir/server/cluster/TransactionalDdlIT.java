@@ -112,6 +112,18 @@ class TransactionalDdlIT {
   }
 
   @Test
+  void shouldNotServeTheCachedResultOfARolledBackSchema() {
+    create("cached");
+    TestingSqlSession session = begin("ALTER TABLE cached DROP COLUMN n");
+    // Each query runs twice, so that both gateways cache it.
+    session.run("FROM cached ORDER BY k", "FROM cached ORDER BY k", "ROLLBACK");
+
+    other.run("ALTER TABLE cached ADD COLUMN c INT");
+
+    assertThat(other.rows("FROM cached ORDER BY k")).isEqualTo("[[1,10,null],[2,20,null]]");
+  }
+
+  @Test
   void shouldConflictWithConcurrentDdlButNotWithCompaction() {
     List<List<String>> races =
         List.of(
@@ -203,6 +215,8 @@ class TransactionalDdlIT {
     TestingSqlSession session = warehouse.open(warehouse.user("bea")).run("BEGIN");
 
     assertThat(session.rows("FROM guarded")).isEqualTo("[[1,0]]");
+    session.fails("ALTER TABLE IF EXISTS guarded RENAME COLUMN n TO m", PERMISSION_DENIED);
+    session.fails("ALTER TABLE guarded DROP COLUMN n", PERMISSION_DENIED);
     session.run("ALTER TABLE guarded RENAME TO sandbox.mine");
 
     assertThat(session.rows("FROM sandbox.mine")).isEqualTo("[[1,0]]");

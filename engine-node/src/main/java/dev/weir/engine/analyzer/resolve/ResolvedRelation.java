@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.SchemaParser;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.types.Types.NestedField;
@@ -65,11 +66,12 @@ public sealed interface ResolvedRelation {
       implements ResolvedSource {
     @Override
     public String version() {
+      // The schema ID is not enough: different transactions can stage different schemas under it.
       return metadata.uuid()
           + ':'
           + (snapshot == null ? "none" : snapshot.snapshotId())
           + ':'
-          + schema.schemaId();
+          + UUID.nameUUIDFromBytes(SchemaParser.toJson(schema).getBytes(StandardCharsets.UTF_8));
     }
   }
 

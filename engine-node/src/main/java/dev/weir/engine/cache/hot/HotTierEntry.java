@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of one table snapshot that are in the hot tier. Only the final fields are
@@ -23,7 +24,12 @@ final class HotTierEntry {
     }
   }
 
-  private record Column(String name, Type type) {}
+  /** A field ID is not enough, because a rollback frees it for a different column. */
+  private record Column(String name, Type type, @Nullable Object initialDefault) {
+    static Column of(NestedField field) {
+      return new Column(field.name(), field.type(), field.initialDefault());
+    }
+  }
 
   private final Key key;
   private final HotDatabase database;
@@ -46,7 +52,7 @@ final class HotTierEntry {
       long nowNanos) {
     this.key = key;
     this.database = database;
-    fields.forEach(field -> columns.put(field.fieldId(), new Column(field.name(), field.type())));
+    fields.forEach(field -> columns.put(field.fieldId(), Column.of(field)));
     this.rows = rows;
     this.sequenceNumber = sequenceNumber;
     this.bytes = bytes;
@@ -84,16 +90,13 @@ final class HotTierEntry {
     return bytes;
   }
 
-  /** Returns whether the entry has these columns with the table's current names and types. */
+  /** Returns whether the entry has these columns with the table's current definitions. */
   boolean has(ResolvedTable table, Set<Integer> ids) {
     return ids.stream()
         .allMatch(
             id -> {
               NestedField field = table.schema().findField(id);
-              Column column = columns.get(id);
-              return column != null
-                  && column.name().equals(field.name())
-                  && column.type().equals(field.type());
+              return field != null && Column.of(field).equals(columns.get(id));
             });
   }
 
