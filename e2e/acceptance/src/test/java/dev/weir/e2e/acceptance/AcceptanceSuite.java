@@ -324,6 +324,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(136)
+  void shouldSwapATableInOneTransaction() throws Exception {
+    TransactionalDdl.swap(this);
+  }
+
+  @Test
   @Order(100)
   void shouldShowAFailingReportAndTheRowsOfATableInTheirStatus() throws Exception {
     target.apply(resource("failing-report.yaml"));
