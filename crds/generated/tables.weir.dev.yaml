@@ -49,14 +49,15 @@ spec:
           spec:
             properties:
               columns:
-                description: Columns of the table, in order. Adding a nullable column
-                  here adds it to the table. Removing a column or changing its type
-                  is rejected, because data would be lost.
+                description: Columns of the table, in order. Adding a column or widening
+                  a type here changes the table. Removing a column or any other type
+                  change is rejected, because data would be lost.
                 items:
                   properties:
                     default:
-                      description: SQL literal for rows that were written without
-                        this column. Not implemented yet.
+                      description: SQL expression for rows that omit the column, such
+                        as `0`, `'new'` or `now()`. Existing rows get it when the
+                        column is added.
                       maxLength: 1000
                       type: string
                     doc:
@@ -205,7 +206,8 @@ spec:
                 type: array
               primaryKey:
                 description: Columns that uniquely identify a row. Data files are
-                  sorted by them unless `sortOrder` is set. Immutable.
+                  sorted by them unless `sortOrder` is set. Omit it for a table without
+                  a key, which cannot take upserts. Immutable.
                 items:
                   maxLength: 255
                   minLength: 1
@@ -304,14 +306,15 @@ spec:
                 type: object
             required:
             - columns
-            - primaryKey
             - warehouseRef
             type: object
             x-kubernetes-validations:
             - message: primaryKey references a column that is not defined in columns
-              rule: self.primaryKey.all(k, self.columns.exists(c, c.name == k))
+              rule: '!has(self.primaryKey) || self.primaryKey.all(k, self.columns.exists(c,
+                c.name == k))'
             - message: primaryKey must not contain duplicates
-              rule: self.primaryKey.all(k, self.primaryKey.exists_one(o, o == k))
+              rule: '!has(self.primaryKey) || self.primaryKey.all(k, self.primaryKey.exists_one(o,
+                o == k))'
             - message: sortOrder references a column that is not defined in columns
               rule: '!has(self.sortOrder) || self.sortOrder.all(s, self.columns.exists(c,
                 c.name == s.column))'
@@ -320,7 +323,8 @@ spec:
                 c.name == p.column))'
             - message: primaryKey cannot be changed; create a new table and copy the
                 rows
-              rule: self.primaryKey == oldSelf.primaryKey
+              rule: has(self.primaryKey) == has(oldSelf.primaryKey) && (!has(self.primaryKey)
+                || self.primaryKey == oldSelf.primaryKey)
             - message: namespace and tableName cannot be changed, because the data
                 would not be moved
               rule: self.__namespace__ == oldSelf.__namespace__ && (has(self.tableName)

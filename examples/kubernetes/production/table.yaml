@@ -1,5 +1,4 @@
 # A partitioned table that is loaded from the bucket and dropped with its resource.
-# Column defaults are not implemented: remove them before you apply this file.
 apiVersion: weir.dev/v1alpha1
 kind: Table
 metadata:

@@ -42,6 +42,7 @@ export interface CatalogColumn {
 
 export interface CatalogNamespace {
   name: string;
+  doc?: string | null;
   tables: CatalogTable[];
 }
 

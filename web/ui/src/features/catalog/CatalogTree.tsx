@@ -38,6 +38,11 @@ export function CatalogTree({
       {shown.map((ns) => (
         <section key={ns.name} aria-label={ns.name}>
           <h2 className="side-head">{ns.name}</h2>
+          {ns.doc && (
+            <p className="note mut ell" title={ns.doc}>
+              {ns.doc}
+            </p>
+          )}
           {ns.tables.length === 0 && <p className="note mut">No tables.</p>}
           {ns.tables.map((t) => (
             <Link

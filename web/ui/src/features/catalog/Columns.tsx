@@ -48,6 +48,9 @@ export function Columns({ info }: { info: TableInfo }) {
                   <b className="mono">{c.name}</b>
                   {c.key && <Key size={12} className="mut" aria-label="primary key" />}
                   {!c.nullable && !c.key && <span className="mut xs">not null</span>}
+                  {info.properties[`weir.default.${c.id}`] && (
+                    <span className="mut xs">default {info.properties[`weir.default.${c.id}`]}</span>
+                  )}
                 </Description>
               </td>
               <td className="mono t2">{c.type}</td>

@@ -36,7 +36,9 @@ export function DropDialog({ info, column, onClose }: DropDialogProps) {
           <p role="alert">{error.message} Its dependents will fail.</p>
         ) : (
           <p className="t2">
-            {column ? 'The column and its values' : 'The table and its rows'} will be deleted for all users.
+            {column
+              ? 'The column and its values will be deleted for all users.'
+              : 'The table will be dropped for all users. UNDROP TABLE brings it back within its snapshot retention.'}
           </p>
         )}
         {error && !used && <ErrorNote error={error} />}

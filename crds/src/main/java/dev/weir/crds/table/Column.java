@@ -32,7 +32,7 @@ public record Column(
     @JsonProperty("default")
         @Size(max = 1000)
         @JsonPropertyDescription(
-            "SQL literal for rows that were written without this column. Not implemented yet.")
+            "SQL expression for rows that omit the column, such as `0`, `'new'` or `now()`. Existing rows get it when the column is added.")
         @Nullable String initial) {
 
   public Column {

@@ -18,10 +18,11 @@ import org.jspecify.annotations.Nullable;
 /** The desired state of a Table. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
-    value = "self.primaryKey.all(k, self.columns.exists(c, c.name == k))",
+    value = "!has(self.primaryKey) || self.primaryKey.all(k, self.columns.exists(c, c.name == k))",
     message = "primaryKey references a column that is not defined in columns")
 @ValidationRule(
-    value = "self.primaryKey.all(k, self.primaryKey.exists_one(o, o == k))",
+    value =
+        "!has(self.primaryKey) || self.primaryKey.all(k, self.primaryKey.exists_one(o, o == k))",
     message = "primaryKey must not contain duplicates")
 @ValidationRule(
     value =
@@ -33,7 +34,8 @@ import org.jspecify.annotations.Nullable;
             + " p.column))",
     message = "partitioning references a column that is not defined in columns")
 @ValidationRule(
-    value = "self.primaryKey == oldSelf.primaryKey",
+    value =
+        "has(self.primaryKey) == has(oldSelf.primaryKey) && (!has(self.primaryKey) || self.primaryKey == oldSelf.primaryKey)",
     message = "primaryKey cannot be changed; create a new table and copy the rows")
 @ValidationRule(
     value =
@@ -56,15 +58,12 @@ public record TableSpec(
     @Required
         @Size(min = 1, max = 2000)
         @JsonPropertyDescription(
-            "Columns of the table, in order. Adding a nullable column here adds it to "
-                + "the table. Removing a column or changing its type is rejected, because "
-                + "data would be lost.")
+            "Columns of the table, in order. Adding a column or widening a type here changes the table. Removing a column or any other type change is rejected, because data would be lost.")
         List<Column> columns,
-    @Required
-        @Size(min = 1, max = 16)
+    @Size(min = 1, max = 16)
         @JsonPropertyDescription(
             "Columns that uniquely identify a row. Data files are sorted by them unless "
-                + "`sortOrder` is set. Immutable.")
+                + "`sortOrder` is set. Omit it for a table without a key, which cannot take upserts. Immutable.")
         List<@Size(min = 1, max = Patterns.IDENTIFIER_MAX) String> primaryKey,
     @Size(max = 16)
         @JsonPropertyDescription(

@@ -5,7 +5,6 @@ import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.cluster.Engine;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.connection.ConnectionType;
-import dev.weir.crds.table.Table;
 import dev.weir.crds.warehouse.Profile;
 import dev.weir.crds.warehouse.Warehouse;
 import java.util.List;
@@ -78,14 +77,6 @@ public record UnimplementedField<R extends WeirResource<?, ?>>(
               "use engine: Native instead of Trino",
               cluster -> cluster.getSpec().engine() == Engine.TRINO,
               List.of("spec.engine", "spec.trinoProperties")),
-          new UnimplementedField<>(
-              Table.class,
-              "spec.columns[].default",
-              Effect.BLOCKS,
-              "remove the column defaults",
-              table ->
-                  table.getSpec().columns().stream().anyMatch(column -> column.initial() != null),
-              List.of("spec.columns[].default")),
           new UnimplementedField<>(
               Connection.class,
               "spec.type",

@@ -27,8 +27,19 @@ class UnimplementedFieldTest {
 
   @Test
   void shouldNameEveryFieldThatBlocks() throws IOException {
-    assertThat(UnimplementedField.blocking(example("table.yaml")).orElseThrow())
-        .contains("spec.columns[].default");
+    String yaml =
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: ComputeCluster
+        metadata: {name: c}
+        spec: {warehouseRef: {name: w}, engine: Trino}
+        """;
+
+    assertThat(
+            UnimplementedField.blocking(ResourceParser.parse("c.yaml", yaml).getFirst().resource())
+                .orElseThrow())
+        .contains("spec.engine");
+    assertThat(UnimplementedField.blocking(example("table.yaml"))).isEmpty();
   }
 
   @Test

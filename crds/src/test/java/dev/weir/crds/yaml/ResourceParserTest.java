@@ -100,7 +100,7 @@ class ResourceParserTest {
         TABLE
             .replace("kind: Table", "kind: Table\nspce: 1")
             .replace("nullable: false", "nullable: maybe")
-            .replace("primaryKey: [id]", "rowGroupRows: 5\n  rowGroupRows: 6");
+            .replaceFirst("warehouseRef:.*", "rowGroupRows: 5\n  rowGroupRows: 6");
 
     // When
     List<Problem> problems = ResourceParser.inspect("t.yaml", text).problems();
@@ -113,7 +113,7 @@ class ResourceParserTest {
             "spce: unknown field",
             "spec.columns[0].nullable: is a string, not a boolean",
             "spec.rowGroupRows: 5 is less than 2048",
-            "spec.primaryKey: missing");
+            "spec.warehouseRef: missing");
   }
 
   @Test

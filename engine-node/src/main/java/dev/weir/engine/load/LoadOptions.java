@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param replaceRows whether rows with an existing key replace the old rows instead of failing the
  *     load
  * @param rejectRows whether unreadable rows are skipped and reported instead of failing the load
- * @param primaryKey the primary key if the table is to be created; empty if the table must exist
+ * @param primaryKey the primary key if the table is to be created; empty for none
  * @param generateKey the name of a BIGINT column to fill with row numbers; null for none
  * @param loadId an idempotency key: a load with an already committed ID is skipped; null to always
  *     load

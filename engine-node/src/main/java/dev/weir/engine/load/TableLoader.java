@@ -140,8 +140,15 @@ public final class TableLoader {
     Optional<Relation> found = access.find(name, context);
     boolean replaced = found.isPresent() && isReplaced(found.get(), options, context);
     Optional<Relation> relation = replaced ? Optional.empty() : found;
-    if (relation.isEmpty() && options.primaryKey().isEmpty() && options.generateKey() == null) {
+    boolean keyless = options.primaryKey().isEmpty() && options.generateKey() == null;
+    if (keyless && found.isEmpty() && options.existing() == LoadOptions.IfExists.APPEND) {
+      // No option asks for a new table, so the name may be misspelled.
       requireExists(name, options, context);
+    } else if (keyless && replaced) {
+      progress.warn(
+          "The replaced table has no primary key. To give it one, load with "
+              + FileOption.PRIMARY_KEY.with("id", options.tool())
+              + ".");
     }
     Table existing = relation.isPresent() ? table(relation.get(), options, context) : null;
     if (existing != null && record.isCommitted(existing)) {
@@ -211,6 +218,8 @@ public final class TableLoader {
           missing.hint()
               + " To create the table, specify its primary key: "
               + FileOption.PRIMARY_KEY.with("id", options.tool())
+              + ". For a table without a key, use "
+              + FileOption.IF_EXISTS.with("fail", options.tool())
               + ".",
           missing);
     }

@@ -100,7 +100,7 @@ final class PartitionSql {
               ErrorCode.STATEMENT_NOT_SUPPORTED,
               "the table is partitioned by " + field.transform() + ", which Weir does not support",
               "Write to the table with the engine that created it, or copy it: CREATE "
-                  + "TABLE … PRIMARY KEY (…) AS SELECT.");
+                  + "TABLE … AS SELECT.");
     };
   }
 

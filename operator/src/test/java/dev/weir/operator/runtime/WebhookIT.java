@@ -313,8 +313,7 @@ class WebhookIT {
           columns: [{name: id, type: BIGINT, nullable: false}, {name: day, type: DATE}, {name: note, type: INTEGER, default: '1'}]
           primaryKey: [id]
           retention: {rows: {column: day, days: 1}}
-        """,
-        "spec.columns[].default");
+        """);
     assertWarnings("kind: Warehouse\nspec: {}");
   }
 

@@ -43,7 +43,10 @@ public final class CatalogService {
     }
     return new CatalogResponse(
         tables.entrySet().stream()
-            .map(entry -> new CatalogNamespace(entry.getKey(), entry.getValue()))
+            .map(
+                entry ->
+                    new CatalogNamespace(
+                        entry.getKey(), visible.docs().get(entry.getKey()), entry.getValue()))
             .toList(),
         visible.version());
   }

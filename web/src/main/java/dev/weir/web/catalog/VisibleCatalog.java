@@ -14,11 +14,15 @@ import java.util.TreeSet;
  * The part of the catalog that is visible to one principal. Immutable.
  *
  * @param namespaces sorted namespace names, with levels joined by dots
+ * @param docs the comments of the namespaces that have one, by name
  * @param relations relations keyed and sorted by {@code namespace.table}
  * @param version increases with every catalog change
  */
 record VisibleCatalog(
-    List<String> namespaces, Map<String, VisibleRelation> relations, long version) {
+    List<String> namespaces,
+    Map<String, String> docs,
+    Map<String, VisibleRelation> relations,
+    long version) {
 
   static VisibleCatalog of(ListRelationsResponse response) {
     Map<String, VisibleRelation> relations = new TreeMap<>();
@@ -31,7 +35,11 @@ record VisibleCatalog(
     TreeSet<String> namespaces = new TreeSet<>();
     response.getNamespacesList().forEach(n -> namespaces.add(String.join(".", n.getLevelsList())));
     relations.values().forEach(relation -> namespaces.add(relation.namespace()));
-    return new VisibleCatalog(new ArrayList<>(namespaces), relations, response.getVersion());
+    Map<String, String> docs = new TreeMap<>();
+    response.getNamespacesList().stream()
+        .filter(n -> !n.getComment().isEmpty())
+        .forEach(n -> docs.put(String.join(".", n.getLevelsList()), n.getComment()));
+    return new VisibleCatalog(new ArrayList<>(namespaces), docs, relations, response.getVersion());
   }
 
   /** Finds a relation by name, preferring an exact match over a case-insensitive one. */

@@ -371,6 +371,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(133)
+  void shouldChangeRestoreAndUndropATable() throws Exception {
+    SchemaChanges.check(admin);
+  }
+
+  @Test
   @Order(120)
   void shouldDeleteOrphanFiles() throws Exception {
     String table = "/iceberg/v1/namespaces/default/tables/swept";

@@ -162,7 +162,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
           .ifPresent(statement -> RestSqlRunner.run(api, statement));
       return "table " + name + " was kept with its data: its deletionPolicy is Retain";
     }
-    RestSqlRunner.run(api, "DROP TABLE IF EXISTS " + TablePlan.quotedName(resource));
+    RestSqlRunner.run(api, "DROP TABLE IF EXISTS " + TablePlan.quotedName(resource) + " PURGE");
     return "table " + name + " was dropped: its deletionPolicy is Delete";
   }
 }

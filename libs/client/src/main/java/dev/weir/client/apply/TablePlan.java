@@ -86,10 +86,14 @@ record TablePlan(List<String> statements, List<String> problems) {
     }
     StringBuilder sql = new StringBuilder("CREATE TABLE IF NOT EXISTS ").append(quotedName(table));
     sql.append(" (\n");
-    for (Column column : spec.columns()) {
-      sql.append("  ").append(definition(column, isRequired(spec, column))).append(",\n");
+    List<String> lines = new ArrayList<>();
+    spec.columns()
+        .forEach(
+            column -> lines.add("  " + ColumnPlan.definition(column, isRequired(spec, column))));
+    if (!spec.primaryKey().isEmpty()) {
+      lines.add("  PRIMARY KEY (" + names(spec.primaryKey()) + ")");
     }
-    sql.append("  PRIMARY KEY (").append(names(spec.primaryKey())).append(")\n)");
+    sql.append(String.join(",\n", lines)).append("\n)");
     if (!spec.partitioning().isEmpty()) {
       sql.append("\nPARTITION BY (").append(partitioning(spec, SqlText::name)).append(")");
     }
@@ -119,11 +123,11 @@ record TablePlan(List<String> statements, List<String> problems) {
         .forEach(column -> present.put(key(column.path("name").asText()), column));
     for (Column column : spec.columns()) {
       JsonNode existing = present.remove(key(column.name()));
+      ColumnPlan plan = new ColumnPlan(quotedName(table), column, isRequired(spec, column));
       if (existing == null) {
-        add(table, column, statements, problems);
+        plan.add(statements, problems);
       } else {
-        compare(column, isRequired(spec, column), existing).ifPresent(problems::add);
-        comment(table, column, existing).ifPresent(statements::add);
+        plan.change(existing, stored.path("properties"), statements, problems);
       }
     }
     for (String removed : new TreeSet<>(present.keySet())) {
@@ -153,59 +157,6 @@ record TablePlan(List<String> statements, List<String> problems) {
     return settings.isEmpty()
         ? Optional.empty()
         : Optional.of("ALTER TABLE " + quotedName(table) + " SET " + TableSettings.toSql(settings));
-  }
-
-  private static void add(
-      Table table, Column column, List<String> statements, List<String> problems) {
-    if (isRequired(table.getSpec(), column)) {
-      problems.add(
-          "new column "
-              + column.name()
-              + " must be nullable, because existing rows have no value for it");
-    } else {
-      statements.add(
-          "ALTER TABLE " + quotedName(table) + " ADD COLUMN " + definition(column, false));
-    }
-  }
-
-  /**
-   * Returns the statement that updates a column's comment. If the spec has no comment, the existing
-   * comment is kept, since a user may have written it.
-   */
-  private static Optional<String> comment(Table table, Column desired, JsonNode existing) {
-    String doc = desired.doc();
-    return doc == null || doc.equals(existing.path("doc").asText(null))
-        ? Optional.empty()
-        : Optional.of(
-            "ALTER TABLE "
-                + quotedName(table)
-                + " ALTER COLUMN "
-                + SqlText.name(desired.name())
-                + " COMMENT "
-                + SqlText.string(doc));
-  }
-
-  private static Optional<String> compare(Column desired, boolean required, JsonNode existing) {
-    String type = existing.path("type").asText();
-    if (!TypeNames.isSameType(desired.type(), type)) {
-      return Optional.of(
-          "column "
-              + desired.name()
-              + " is "
-              + type
-              + " and cannot be changed to "
-              + desired.type()
-              + "; add a column with another name");
-    }
-    if (existing.path("nullable").asBoolean() == required) {
-      String nullability = required ? " is nullable" : " is NOT NULL";
-      return Optional.of(
-          "column "
-              + desired.name()
-              + nullability
-              + " in the table, and changing nullability is not supported yet");
-    }
-    return Optional.empty();
   }
 
   private static void checkKeyAndOrder(TableSpec spec, JsonNode stored, List<String> problems) {
@@ -241,14 +192,6 @@ record TablePlan(List<String> statements, List<String> problems) {
 
   private static boolean isRequired(TableSpec spec, Column column) {
     return !column.nullable() || lower(spec.primaryKey()).contains(key(column.name()));
-  }
-
-  private static String definition(Column column, boolean required) {
-    return SqlText.name(column.name())
-        + " "
-        + column.type()
-        + (required ? " NOT NULL" : "")
-        + (column.doc() == null ? "" : " COMMENT " + SqlText.string(column.doc()));
   }
 
   /**

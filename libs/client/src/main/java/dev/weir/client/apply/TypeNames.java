@@ -3,9 +3,11 @@ package dev.weir.client.apply;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.SqlType;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Normalizes SQL type names so that they can be compared. */
 final class TypeNames {
@@ -74,5 +76,46 @@ final class TypeNames {
   /** Returns whether two names denote the same type. */
   static boolean isSameType(String one, String other) {
     return normalize(one).equals(normalize(other));
+  }
+
+  /** Returns whether {@code to} differs from {@code from} only by Iceberg's type promotions. */
+  static boolean isWidening(String from, String to) {
+    try {
+      return !isSameType(from, to)
+          && holds(SqlType.parse(normalize(to)), SqlType.parse(normalize(from)));
+    } catch (SqlSyntaxException e) {
+      return false;
+    }
+  }
+
+  private static boolean holds(SqlType wide, SqlType narrow) {
+    if (canonical(wide).equals(canonical(narrow))) {
+      return true;
+    }
+    return switch (narrow.kind() + " " + wide.kind()) {
+      case "INTEGER BIGINT", "FLOAT DOUBLE" -> true;
+      case "DECIMAL DECIMAL" ->
+          !wide.numbers().isEmpty()
+              && !narrow.numbers().isEmpty()
+              && scale(wide) == scale(narrow)
+              && wide.numbers().getFirst() >= narrow.numbers().getFirst();
+      case "LIST LIST" -> holds(wide.member(0), narrow.member(0));
+      case "MAP MAP" ->
+          canonical(wide.member(0)).equals(canonical(narrow.member(0)))
+              && holds(wide.member(1), narrow.member(1));
+      case "STRUCT STRUCT" ->
+          names(wide).equals(names(narrow))
+              && IntStream.range(0, wide.members().size())
+                  .allMatch(i -> holds(wide.member(i), narrow.member(i)));
+      default -> false;
+    };
+  }
+
+  private static int scale(SqlType decimal) {
+    return decimal.numbers().size() > 1 ? decimal.numbers().get(1) : 0;
+  }
+
+  private static List<String> names(SqlType struct) {
+    return struct.members().stream().map(SqlType.Member::name).toList();
   }
 }

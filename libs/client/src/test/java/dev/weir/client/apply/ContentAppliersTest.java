@@ -368,7 +368,7 @@ class ContentAppliersTest {
     assertThat(retained).contains("kept");
     assertThat(gone).contains("dropped");
     assertThat(server.takeCalls())
-        .contains("POST /api/v1/queries DROP TABLE IF EXISTS \"web\".\"page_views\"");
+        .contains("POST /api/v1/queries DROP TABLE IF EXISTS \"web\".\"page_views\" PURGE");
   }
 
   @Test
@@ -413,18 +413,15 @@ class ContentAppliersTest {
   @Test
   void shouldReportUnsupportedFeatures() throws IOException {
     add("kubernetes/production/warehouse.yaml");
-    for (WeirResource<?, ?> resource :
-        List.of(
-            ResourceParser.parse("oracle", ORACLE).getFirst().resource(),
-            add("kubernetes/production/table.yaml").getFirst().resource())) {
-      // When
-      ApplyResult applied = appliers.apply(resource, NOW);
+    WeirResource<?, ?> resource = ResourceParser.parse("oracle", ORACLE).getFirst().resource();
 
-      // Then
-      assertReady(applied, "False", "NotYetSupported");
-      assertThat(condition(applied, "Accepted").status()).isEqualTo("True");
-      assertThat(applied.retry()).isFalse();
-    }
+    // When
+    ApplyResult applied = appliers.apply(resource, NOW);
+
+    // Then
+    assertReady(applied, "False", "NotYetSupported");
+    assertThat(condition(applied, "Accepted").status()).isEqualTo("True");
+    assertThat(applied.retry()).isFalse();
     assertThat(server.takeCalls()).noneMatch(call -> !call.startsWith("GET "));
   }
 

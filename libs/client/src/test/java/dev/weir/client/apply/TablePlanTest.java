@@ -220,6 +220,53 @@ class TablePlanTest {
   }
 
   @Test
+  void shouldCreateATableWithDefaultsAndWithoutAKey() {
+    String yaml =
+        BASE.replace("  primaryKey: [id]\n", "")
+            .replace("type: BIGINT }", "type: BIGINT, default: '7 -- lucky' }");
+
+    assertThat(TablePlan.of(table(yaml), null).statements().getLast())
+        .contains("\"id\" BIGINT DEFAULT 7,\n")
+        .doesNotContain("PRIMARY KEY");
+  }
+
+  @Test
+  void shouldWidenTypesAndChangeDefaultsAndNullability() throws JsonProcessingException {
+    // Given
+    String changed =
+        BASE.replace(
+                "\"NUMERIC(12, 2)\"",
+                "\"NUMERIC(20, 2)\", nullable: false, default: 'round(1.234, 2)'")
+            .replace(
+                "  primaryKey",
+                "    - { name: state, type: VARCHAR, nullable: false, default: \"'new'\" }\n  primaryKey");
+    String stored =
+        STORED
+            .replace("{\"name\":\"id\"", "{\"id\":1,\"name\":\"id\"")
+            .replace("\"properties\":{", "\"properties\":{\"weir.default.1\":\"5\",");
+
+    // Then
+    assertThat(TablePlan.of(table(changed), json(stored)).statements())
+        .map(statement -> statement.substring(statement.indexOf("COLUMN")))
+        .containsExactly(
+            "COLUMN \"id\" DROP DEFAULT",
+            "COLUMN \"amount\" TYPE NUMERIC(20, 2)",
+            "COLUMN \"amount\" SET NOT NULL",
+            "COLUMN \"amount\" SET DEFAULT (round(1.234, 2))",
+            "COLUMN \"state\" VARCHAR NOT NULL DEFAULT 'new'");
+    assertThat(
+            TablePlan.of(
+                    table(BASE.replace("type: BIGINT }", "type: BIGINT, default: '5' }")),
+                    json(stored))
+                .statements())
+        .isEmpty();
+    assertThat(TypeNames.isWidening("STRUCT(a INTEGER, b FLOAT[])", "struct(A int8, b double[])"))
+        .isTrue();
+    assertThat(TypeNames.isWidening("DECIMAL(12,2)", "DECIMAL(14,3)")).isFalse();
+    assertThat(TypeNames.isWidening("BIGINT", "INTEGER")).isFalse();
+  }
+
+  @Test
   void shouldListEveryIncompatibleChangeAndPlanNothing() throws JsonProcessingException {
     // Given
     String changed =
