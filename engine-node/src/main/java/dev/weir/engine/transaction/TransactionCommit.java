@@ -81,7 +81,10 @@ final class TransactionCommit {
         });
   }
 
-  /** Loads the catalog's versions of the tables in which the transaction only changes rows. */
+  /**
+   * Loads the catalog's versions of the permanent tables in which the transaction only changes
+   * rows.
+   */
   private List<Table> loadWritten(List<PreparedTransaction.Change> changes) {
     Catalog catalog = catalogs.tables(context.caller().withTransaction(null).withSession(null));
     return changes.stream()
@@ -89,6 +92,7 @@ final class TransactionCommit {
             change ->
                 change.hasStaged()
                     && !change.getAltered()
+                    && !Scopes.isTemporary(change.getName().getNamespaceList())
                     && !change.getStaged().equals(change.getBase()))
         .map(
             change ->
