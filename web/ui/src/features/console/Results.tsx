@@ -87,7 +87,7 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
             stale={failed || running}
           />
         )}
-        {result && result.columns.length > 0 && (
+        {result && result.columns.length > 0 && !result.sessionOnly && (
           <>
             <Link className="btn small" href={`/explore?sql=${encodeURIComponent(result.statement)}`}>
               Create chart

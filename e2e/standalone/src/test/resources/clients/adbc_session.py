@@ -92,6 +92,7 @@ with connect(os.environ["WEIR_TOKEN"]) as connection, connection.cursor() as cur
         read = pandas.read_sql("SELECT day, kind FROM frames", connection)
         assert len(read) == rows and str(read["day"][0]) == "2025-07-01 10:00:00" and read["kind"][0] == "a", read
     cursor.execute("DROP TABLE frames")
+    connection.commit()
 
     # a large result arrives complete
     cursor.execute("SELECT range AS id FROM range(1000000)")

@@ -143,7 +143,7 @@ final class SqlSession implements AutoCloseable {
       requireSuccess(status);
       return status.path("state").asText().equals("SUCCEEDED");
     } catch (WeirException failure) {
-      return failure.code() == ErrorCode.TRANSACTION_NOT_FOUND;
+      return false;
     }
   }
 }

@@ -79,7 +79,7 @@ public final class ScopeRules {
   }
 
   /** Returns whether all effects of the command go through the transaction's catalog. */
-  private static boolean takesPart(Command command) {
+  public static boolean takesPart(Command command) {
     return switch (command) {
       case TableCommand.Optimize optimize -> false;
       case TableCommand.Vacuum vacuum -> false;

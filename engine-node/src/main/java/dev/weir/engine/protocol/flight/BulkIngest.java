@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.flight;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.load.upload.CopyStatement;
 import java.util.HashMap;
@@ -39,7 +40,10 @@ final class BulkIngest {
       CommandStatementIngest command, Caller caller, String schema, List<String> columns) {
     requireSupported(command);
     TableDefinitionOptions definition = command.getTableDefinitionOptions();
-    String namespace = command.hasSchema() ? command.getSchema() : schema;
+    String namespace =
+        command.getTemporary()
+            ? Scopes.TEMPORARY
+            : command.hasSchema() ? command.getSchema() : schema;
     // As in SQL, the table name may include the namespace.
     boolean qualified = !command.hasSchema() && command.getTable().contains(".");
     String table =
@@ -82,10 +86,8 @@ final class BulkIngest {
   }
 
   private static void requireSupported(CommandStatementIngest command) {
-    if (command.getTemporary()) {
-      throw notSupported(
-          "temporary tables are not supported",
-          "Ingest into a regular table and drop it afterwards.");
+    if (command.getTemporary() && (command.hasSchema() || command.getTable().contains("."))) {
+      throw notSupported("a temporary table cannot be in a namespace", "Omit the namespace.");
     }
 
     if (command.hasCatalog() && !command.getCatalog().equals(FlightMetadataCalls.CATALOG)) {

@@ -3,6 +3,9 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.script.SqlScript;
+import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.SetCommand;
+import dev.weir.engine.transaction.ScopeRules;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,13 +54,30 @@ final class CallScope {
   }
 
   /** Prepares the session for a statement that returns no rows. May begin the transaction. */
-  void beforeUpdate(String sql, String kind) {
-    if (driverTransaction != null && StatementKind.isTransactional(kind)) {
+  void beforeUpdate(String sql) {
+    if (driverTransaction != null && driverTransaction.id() == null && needsTransaction(sql)) {
       String unused = driverTransaction.begin(caller());
     }
     if (!client.sessionId().isEmpty() && SqlScript.createsTemporaryTable(sql)) {
-      state.get().mayHaveTemporaryTables();
+      createsTemporaryTable();
     }
+  }
+
+  /**
+   * Records that the session has temporary tables to drop when it closes.
+   *
+   * @throws dev.weir.contracts.error.WeirException BAD_REQUEST if the client has no session
+   */
+  void createsTemporaryTable() {
+    state.get().mayHaveTemporaryTables();
+  }
+
+  /** A statement that no transaction can contain, such as GRANT, commits on its own instead. */
+  private static boolean needsTransaction(String sql) {
+    return CommandParser.parse(sql)
+        .filter(command -> !(command instanceof SetCommand))
+        .filter(ScopeRules::takesPart)
+        .isPresent();
   }
 
   /** Runs BEGIN, COMMIT or ROLLBACK, and returns false for any other statement. */

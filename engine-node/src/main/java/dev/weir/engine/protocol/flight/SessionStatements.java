@@ -1,7 +1,5 @@
 package dev.weir.engine.protocol.flight;
 
-import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -25,24 +23,13 @@ record SessionStatements(EngineGateway gateway) {
     run(caller, "COMMIT");
   }
 
-  /** Rolls back the caller's transaction. Succeeds if it has already ended. */
   void rollback(Caller caller) {
-    rollback(caller, "ROLLBACK");
+    run(caller, "ROLLBACK");
   }
 
-  /** Like {@link #rollback(Caller)}, with a comment that explains it in the query history. */
+  /** Rolls back with a comment that explains the statement in the query history. */
   void rollbackAbandoned(Caller caller) {
-    rollback(caller, "ROLLBACK /* the client closed its connection without COMMIT */");
-  }
-
-  private void rollback(Caller caller, String sql) {
-    try {
-      run(caller, sql);
-    } catch (WeirException failure) {
-      if (failure.code() != ErrorCode.TRANSACTION_NOT_FOUND) {
-        throw failure;
-      }
-    }
+    run(caller, "ROLLBACK /* the client closed its connection without COMMIT */");
   }
 
   void discardTemporaryTables(Caller caller) {

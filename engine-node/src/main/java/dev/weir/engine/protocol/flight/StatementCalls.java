@@ -232,7 +232,7 @@ final class StatementCalls {
       return 0;
     }
     if (!kind.equals(UseClusterCommand.KIND)) {
-      scope.beforeUpdate(sql, kind);
+      scope.beforeUpdate(sql);
       return update(request.get());
     }
     SessionMiddleware client = scope.client();
@@ -280,6 +280,9 @@ final class StatementCalls {
   /** Loads rows into a table and returns their number. */
   long ingest(CallScope scope, CommandStatementIngest command, FlightStream rows) {
     List<String> columns = rows.getSchema().getFields().stream().map(Field::getName).toList();
+    if (command.getTemporary()) {
+      scope.createsTemporaryTable();
+    }
     CopyStatement copy = ingest.copy(command, scope.caller(), scope.session().namespace(), columns);
     return stager.withStagedFile(
         scope.caller(), rows, false, file -> update(scope, copy.from(file)));

@@ -7,14 +7,7 @@ final class StatementKind {
   private static final Set<String> ROWS =
       Set.of("SELECT", "VALUES", "FROM", "WITH", "SHOW", "DESCRIBE", "EXPLAIN", "SUMMARIZE");
 
-  private static final Set<String> OUTSIDE_TRANSACTIONS = Set.of("USE CLUSTER", "SET");
-
   private StatementKind() {}
-
-  /** Returns whether an update of this kind takes part in a transaction. */
-  static boolean isTransactional(String kind) {
-    return !returnsRows(kind) && !OUTSIDE_TRANSACTIONS.contains(kind);
-  }
 
   /**
    * Returns whether statements of a kind return rows.

@@ -9,11 +9,28 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.script.SqlScript.Statement;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SqlScriptTest {
+
+  @Test
+  void shouldRecognizeStatementsThatNeedASession() {
+    assertThat(
+            List.of("begin", "/* a */ START TRANSACTION", "End", "create or replace temp table t"))
+        .allMatch(SqlScript::needsSession);
+    assertThat(List.of("SELECT 'BEGIN'", "CREATE TABLE temp (n INT)", "-- COMMIT\nFROM t"))
+        .noneMatch(SqlScript::needsSession);
+  }
+
+  @Test
+  void shouldRecognizeTheEndOfATypedStatement() {
+    assertThat(List.of("", "-- note\n", "SELECT 1; -- done\n")).allMatch(SqlScript::isComplete);
+    assertThat(List.of("SELECT ';", "SELECT 1 -- ;\n", "SELECT 1; SELECT", "SELECT 1; /* ;"))
+        .noneMatch(SqlScript::isComplete);
+  }
 
   @Test
   void shouldSplitAtSemicolonsAndOmitCommentsBetweenStatements() {

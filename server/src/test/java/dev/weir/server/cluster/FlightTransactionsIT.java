@@ -1,0 +1,227 @@
+package dev.weir.server.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.config.FlightConfig;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.engine.EngineNode;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.resolve.MetaClient;
+import dev.weir.engine.protocol.flight.FlightSqlServer;
+import dev.weir.engine.protocol.flight.MetaRelationCatalog;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Properties;
+import org.apache.arrow.driver.jdbc.ArrowFlightJdbcDriver;
+import org.apache.arrow.flight.CallOption;
+import org.apache.arrow.flight.FlightCallHeaders;
+import org.apache.arrow.flight.FlightClient;
+import org.apache.arrow.flight.HeaderCallOption;
+import org.apache.arrow.flight.Location;
+import org.apache.arrow.flight.sql.FlightSqlClient;
+import org.apache.arrow.flight.sql.FlightSqlClient.Transaction;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.RootAllocator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests transactions and temporary tables through the Flight SQL client and the JDBC driver. */
+@Tag("long")
+@Timeout(120)
+class FlightTransactionsIT {
+  private static final Caller ADMIN = TestingCluster.ADMIN;
+  private static final Caller CLERK = new Caller("default", "bob", "Bob", List.of(), false);
+  private static final CallOption AS_ADMIN = headers("admin");
+
+  @TempDir static Path folder;
+  private static BufferAllocator allocator;
+  private static TestingCluster cluster;
+  private static EngineNode node;
+  private static FlightSqlServer server;
+
+  @BeforeAll
+  static void start() throws Exception {
+    allocator = new RootAllocator();
+    cluster = new TestingCluster(folder);
+    node = cluster.single();
+    server =
+        FlightSqlServer.start(
+            FlightConfig.defaults(0),
+            node.gateway(),
+            new MetaRelationCatalog(
+                new MetaClient(cluster.meta()),
+                new IcebergMetadataCache(new ObjectStoreFileIO(cluster.store()), 1 << 20)),
+            cluster.uploads(),
+            token -> token.equals("admin") ? ADMIN : CLERK,
+            node.allocator(),
+            "0-test");
+    try (Connection connection = jdbc()) {
+      update(connection, "CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT)");
+    }
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    server.close();
+    cluster.close();
+    allocator.close();
+  }
+
+  @Test
+  void shouldRunSeveralTransactionsOfOneConnectionIndependently() throws Exception {
+    try (FlightSqlClient client = client()) {
+      Transaction committed = client.beginTransaction(AS_ADMIN);
+      Transaction rolledBack = client.beginTransaction(AS_ADMIN);
+      client.executeUpdate("INSERT INTO t VALUES (1, 0)", committed, AS_ADMIN);
+      client.executeUpdate("INSERT INTO t VALUES (2, 0)", rolledBack, AS_ADMIN);
+      client.executeUpdate("INSERT INTO t VALUES (3, 0)", AS_ADMIN);
+      assertThat(committedValue("sum(id) FROM t WHERE id < 10")).isEqualTo(3);
+
+      assertThatThrownBy(() -> client.commit(committed, headers("bob")))
+          .hasMessageContaining("TRANSACTION_NOT_FOUND");
+      client.commit(committed, AS_ADMIN);
+      client.rollback(rolledBack, AS_ADMIN);
+
+      assertThatThrownBy(() -> client.executeUpdate("DELETE FROM t", committed, AS_ADMIN))
+          .hasMessageContaining("TRANSACTION_NOT_FOUND");
+      assertThat(committedValue("sum(id) FROM t WHERE id < 10")).isEqualTo(4);
+    }
+  }
+
+  @Test
+  void shouldRollBackWhenTheClientDisconnects() throws Exception {
+    Transaction transaction;
+    try (FlightSqlClient client = client()) {
+      transaction = client.beginTransaction(AS_ADMIN);
+      client.executeUpdate("INSERT INTO t VALUES (10, 0)", transaction, AS_ADMIN);
+    }
+
+    awaitInHistory("without COMMIT");
+
+    try (FlightSqlClient again = client()) {
+      assertThatThrownBy(
+              () -> again.executeUpdate("INSERT INTO t VALUES (11, 0)", transaction, AS_ADMIN))
+          .hasMessageContaining("TRANSACTION_NOT_FOUND");
+      assertThatThrownBy(() -> again.commit(transaction, AS_ADMIN))
+          .hasMessageContaining("TRANSACTION_NOT_FOUND");
+    }
+    assertThat(committedValue("count(*) FROM t WHERE id IN (10, 11)")).isZero();
+  }
+
+  @Test
+  void shouldNotShareTheConnectionOfAProxyAsASession() throws Exception {
+    try (FlightSqlClient client = client()) {
+      assertThatThrownBy(() -> client.beginTransaction(headers("admin", "x-forwarded-for")))
+          .hasMessageContaining("cookie");
+    }
+  }
+
+  @Test
+  void shouldRunTransactionStatementsThroughJdbc() throws Exception {
+    try (Connection connection = jdbc();
+        PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?, 0)")) {
+      for (long id : new long[] {20, 21}) {
+        update(connection, "BEGIN");
+        insert.setLong(1, id);
+        insert.executeUpdate();
+        assertThat(value(connection, "count(*) FROM t WHERE id = " + id)).isOne();
+        assertThat(committedValue("count(*) FROM t WHERE id = " + id)).isZero();
+        update(connection, id == 20 ? "ROLLBACK" : "COMMIT");
+      }
+    }
+    assertThat(committedValue("sum(id) FROM t WHERE id IN (20, 21)")).isEqualTo(21);
+  }
+
+  @Test
+  void shouldLeaveTheTransactionWhenCommitFails() throws Exception {
+    try (Connection connection = jdbc();
+        Connection other = jdbc()) {
+      update(other, "INSERT INTO t VALUES (30, 0)");
+      update(connection, "BEGIN");
+      update(connection, "UPDATE t SET n = n + 1 WHERE id = 30");
+      update(other, "UPDATE t SET n = n + 10 WHERE id = 30");
+
+      assertThatThrownBy(() -> update(connection, "COMMIT"))
+          .hasMessageContaining("COMMIT_CONFLICT");
+
+      update(connection, "BEGIN");
+      update(connection, "UPDATE t SET n = n + 1 WHERE id = 30");
+      update(connection, "COMMIT");
+      assertThat(value(other, "n FROM t WHERE id = 30")).isEqualTo(11);
+    }
+  }
+
+  @Test
+  void shouldScopeTemporaryTablesToAJdbcConnection() throws Exception {
+    try (Connection connection = jdbc()) {
+      update(connection, "CREATE TEMP TABLE scratch AS SELECT 5 AS n");
+
+      assertThat(value(connection, "n FROM scratch")).isEqualTo(5);
+      assertThatThrownBy(() -> committedValue("n FROM scratch"))
+          .hasMessageContaining("TABLE_NOT_FOUND");
+    }
+    awaitInHistory("DISCARD TEMP");
+  }
+
+  /** Waits for a statement that the server runs on its own. */
+  private static void awaitInHistory(String text) throws InterruptedException {
+    TestingCluster.await(
+        () ->
+            node.gateway().history(ADMIN, 100).stream()
+                .anyMatch(
+                    query -> query.sql().contains(text) && query.state() == QueryState.SUCCEEDED));
+  }
+
+  private static FlightSqlClient client() {
+    Location location = Location.forGrpcInsecure("127.0.0.1", server.port());
+    return new FlightSqlClient(FlightClient.builder(allocator, location).build());
+  }
+
+  private static CallOption headers(String token, String... proxyHeaders) {
+    FlightCallHeaders headers = new FlightCallHeaders();
+    headers.insert("authorization", "Bearer " + token);
+    List.of(proxyHeaders).forEach(name -> headers.insert(name, "127.0.0.1"));
+    return new HeaderCallOption(headers);
+  }
+
+  private static Connection jdbc() throws SQLException {
+    return new ArrowFlightJdbcDriver()
+        .connect(
+            "jdbc:arrow-flight-sql://127.0.0.1:"
+                + server.port()
+                + "/?useEncryption=false&token=admin",
+            new Properties());
+  }
+
+  private static void update(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private static long committedValue(String select) throws SQLException {
+    try (Connection connection = jdbc()) {
+      return value(connection, select);
+    }
+  }
+
+  private static long value(Connection connection, String select) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT " + select)) {
+      rows.next();
+      return rows.getLong(1);
+    }
+  }
+}
