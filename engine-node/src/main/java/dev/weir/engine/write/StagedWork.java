@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * The staging directory of one statement. It holds the statement's temporary files, and a journal
@@ -99,6 +101,15 @@ public final class StagedWork implements AutoCloseable {
     try {
       if (!Files.exists(folder.resolve(UNDECIDED))) {
         StagingArea.deleteDirectory(folder);
+        return;
+      }
+      // Only the journal is needed later, and the other files may be as large as the write.
+      try (Stream<Path> files = Files.list(folder)) {
+        for (Path file : files.toList()) {
+          if (!Set.of(JOURNAL, UNDECIDED).contains(file.getFileName().toString())) {
+            StagingArea.deleteDirectory(file);
+          }
+        }
       }
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
