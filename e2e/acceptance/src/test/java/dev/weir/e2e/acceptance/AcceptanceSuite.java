@@ -357,6 +357,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(134)
+  void shouldMergeRows() throws Exception {
+    MergedRows.check(admin);
+  }
+
+  @Test
   @Order(130)
   void shouldStoreTheValuesThatWereSent() throws Exception {
     StoredValues.check(admin);
