@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.engine.analyzer.command.CommandResult;
-import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -119,15 +118,8 @@ class DmlSyntaxIT {
             "CREATE TABLE shop.s AS FROM (VALUES (7, 2, 'p'), (8, 3, 'q')) v(b, id, a)",
             "CREATE TABLE other.keyed AS SELECT 1 AS id, 55 AS b",
             "CREATE TABLE other.keyless AS SELECT 1 AS id, 55 AS b")) {
-      weir.run(sql.replaceAll(" DEFAULT [^ ,]+", ""));
+      weir.run(sql);
       onDuck(sql);
-    }
-    for (String table : List.of("shop.keyed", "shop.keyless")) {
-      weir.table(table)
-          .updateProperties()
-          .set(ColumnDefaults.PREFIX + 1, "99")
-          .set(ColumnDefaults.PREFIX + 2, "'d'")
-          .commit();
     }
     onDuck("USE weir.shop");
   }
