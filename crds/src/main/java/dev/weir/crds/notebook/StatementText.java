@@ -1,5 +1,6 @@
 package dev.weir.crds.notebook;
 
+import dev.weir.sql.MainKeyword;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
@@ -70,6 +71,7 @@ final class StatementText {
   private final List<Reference> references = new ArrayList<>();
   private final Set<String> defined = new HashSet<>();
   private final Deque<Scope> outer = new ArrayDeque<>();
+  private final boolean joinsWithUsing;
   private Scope scope = new Scope();
   private boolean recursive;
 
@@ -77,6 +79,8 @@ final class StatementText {
   private boolean next;
 
   private StatementText(String sql) {
+    Token keyword = MainKeyword.of(sql);
+    joinsWithUsing = keyword.isWord("MERGE") || keyword.isWord("DELETE");
     List<Token> tokens = SqlLexer.tokenize(sql);
     for (int i = 0; i < tokens.size(); i++) {
       followWith(tokens.get(i));
@@ -168,7 +172,7 @@ final class StatementText {
       scope = outer.isEmpty() ? scope : outer.pop();
     } else if (upper.equals(",")) {
       next = scope.inFromList;
-    } else if (BEFORE_TABLES.contains(upper)) {
+    } else if (BEFORE_TABLES.contains(upper) || isUsingTable(upper, following)) {
       scope.inFromList = true;
       next = true;
     } else if (AFTER_TABLES.contains(upper) || scope.with == With.BEFORE_NAME) {
@@ -183,6 +187,11 @@ final class StatementText {
         references.add(new Reference(name, token, aliased));
       }
     }
+  }
+
+  /** Returns whether a token is the USING of a MERGE or DELETE, which a table follows. */
+  private boolean isUsingTable(String upper, String following) {
+    return upper.equals("USING") && joinsWithUsing && outer.isEmpty() && !following.equals("(");
   }
 
   private static String name(Token token) {

@@ -66,6 +66,17 @@ class CellStatementTest {
   }
 
   @Test
+  void shouldReadAnEarlierCellAsTheSourceOfAWrite() {
+    for (String write :
+        List.of(
+            "MERGE INTO flights USING cell_1 USING (n) WHEN MATCHED THEN DELETE",
+            "DELETE FROM flights USING cell_1 c WHERE c.n = flights.n")) {
+      assertThat(last("SELECT 1 AS n", write).sql())
+          .isEqualTo("WITH \"cell_1\" AS (SELECT 1 AS n) " + write);
+    }
+  }
+
+  @Test
   void shouldReadEarlierCellsByName() {
     // Given a cell that reads another cell, which has comments, line breaks and a semicolon
     CellStatement read =

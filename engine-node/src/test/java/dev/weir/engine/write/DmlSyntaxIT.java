@@ -50,6 +50,7 @@ class DmlSyntaxIT {
       UPDATE @ t SET b = n FROM s, range(9) r(n) WHERE t.id = s.id AND n = s.b
       UPDATE shop.@ SET b = other.@.b FROM other.@ WHERE shop.@.id = other.@.id
       WITH q AS (SELECT max(b) AS m FROM s) UPDATE @ SET (a, b) = ('m', (SELECT m FROM q)) WHERE a IS DISTINCT FROM 'x'
+      UPDATE @ SET b = (SELECT max(COLUMNS('b')) FROM s) * 2
       DELETE FROM @ USING s
       DELETE FROM @ t USING s, (VALUES (1), (2)) v(n) WHERE t.id <= s.id AND n <= t.id
       DELETE FROM @ USING (SELECT 1 WHERE false) q
@@ -90,6 +91,8 @@ class DmlSyntaxIT {
       MERGE INTO @ t USING s UNION ALL SELECT 1 ON true WHEN MATCHED THEN DELETE -- found UNION
       MERGE INTO @ t USING s USING (id) -- expected WHEN
       UPDATE @ SET b = unnest([1, 2]) -- several values
+      UPDATE @ SET id = abs(COLUMNS('id|b')) -- several columns
+      MERGE INTO @ t USING s USING (id) WHEN MATCHED THEN UPDATE SET b = s.* -- several columns
       UPDATE @ SET b = 1 FROM s UNION ALL SELECT 2, 1 -- found UNION
       DELETE FROM @ USING s WHERE id = s.id -- Ambiguous
       WITH @ AS (SELECT 1) DELETE FROM @ -- WITH clause
@@ -201,6 +204,28 @@ class DmlSyntaxIT {
   }
 
   @Test
+  void shouldPreserveNestedAndSpecialValuesInJoinedChanges() throws Exception {
+    String values =
+        "{x: [1, NULL], y: NULL}, MAP {'k': 'nan'::DOUBLE}, '\\x00\\xFF', '2030-01-01 00:00:00.000001+02'";
+    for (String sql :
+        List.of(
+            "CREATE TABLE nested (id INT, s STRUCT(x INT[], y UUID), m MAP(VARCHAR, DOUBLE), b BLOB, z TIMESTAMPTZ)",
+            "INSERT INTO nested VALUES (1, %1$s), (1, %1$s), (2, NULL, MAP {}, '', NULL)"
+                .formatted(values),
+            "MERGE INTO nested USING (FROM nested UNION FROM nested) s ON nested.id = s.id + 1"
+                + " WHEN MATCHED THEN UPDATE SET s = s.s WHEN NOT MATCHED THEN INSERT"
+                + " WHEN NOT MATCHED BY SOURCE THEN UPDATE SET id = 5",
+            "UPDATE nested SET id = 6 FROM range(2) WHERE id = 5",
+            "DELETE FROM nested USING range(2) WHERE s IS NULL")) {
+      long count = onWeir(sql);
+      assertThat(Math.max(0, count)).as(sql).isEqualTo(Math.max(0, onDuck(sql)));
+    }
+
+    String select = "SELECT (id, s, m, b, epoch_us(z))::VARCHAR FROM shop.nested ORDER BY ALL";
+    assertThat(weir.rows(select)).hasSize(3).isEqualTo(queryDuck(select));
+  }
+
+  @Test
   void shouldNotRunAWriteInsideAQuery() {
     for (String sql :
         List.of(
@@ -240,8 +265,12 @@ class DmlSyntaxIT {
   }
 
   private static List<String> duckRows(String table) throws SQLException {
+    return queryDuck(select(table));
+  }
+
+  private static List<String> queryDuck(String sql) throws SQLException {
     try (Statement statement = duck.createStatement();
-        ResultSet rows = statement.executeQuery(select(table))) {
+        ResultSet rows = statement.executeQuery(sql)) {
       List<String> found = new ArrayList<>();
       while (rows.next()) {
         found.add(rows.getString(1));

@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.DataCommand.With;
 import dev.weir.sql.MainKeyword;
+import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import java.util.ArrayList;
 import java.util.List;
@@ -163,17 +164,54 @@ final class ChangeParser {
 
   /** Consumes an expression up to RETURNING or one of the given keywords and symbols. */
   static SqlSlice expression(TokenReader reader, String... ends) {
-    return reader.sliceUntil(
-        "an expression",
-        new ClauseEnd(
-            token ->
-                DataParser.isReturning(token)
-                    || Stream.of(ends)
-                        .anyMatch(
-                            end ->
-                                end.length() == 1
-                                    ? token.isSymbol(end.charAt(0))
-                                    : token.isWord(end))));
+    SqlSlice expression =
+        reader.sliceUntil(
+            "an expression",
+            new ClauseEnd(
+                token ->
+                    DataParser.isReturning(token)
+                        || Stream.of(ends)
+                            .anyMatch(
+                                end ->
+                                    end.length() == 1
+                                        ? token.isSymbol(end.charAt(0))
+                                        : token.isWord(end))));
+    rejectExpansion(expression);
+    return expression;
+  }
+
+  /**
+   * Rejects {@code *} and {@code COLUMNS(…)} outside a subquery. In the select list of the
+   * generated query they would expand to several columns and shift the values after them.
+   */
+  private static void rejectExpansion(SqlSlice expression) {
+    List<Token> tokens = SqlLexer.tokenize(expression.text());
+    int depth = 0;
+    int queryDepth = Integer.MAX_VALUE;
+    for (int i = 0; i < tokens.size(); i++) {
+      Token token = tokens.get(i);
+      depth += token.isSymbol('(') ? 1 : token.isSymbol(')') ? -1 : 0;
+      boolean opens = i == 0 || tokens.get(i - 1).isSymbol('(');
+      if (depth < queryDepth) {
+        queryDepth = opens && DataParser.startsQuery(token) ? depth : Integer.MAX_VALUE;
+      }
+      boolean star =
+          token.isSymbol('*') && (i == 0 || (depth == 0 && tokens.get(i - 1).isSymbol('.')));
+      boolean columns =
+          token.isWord("COLUMNS")
+              && i + 1 < tokens.size()
+              && tokens.get(i + 1).isSymbol('(')
+              && (i < 2 || !tokens.get(i - 1).isSymbol('*') || !tokens.get(i - 2).isSymbol('('));
+      if (depth < queryDepth && (star || columns)) {
+        throw expression
+            .statement()
+            .syntaxError(
+                expression.offset() + token.start(),
+                token.length(),
+                token.text() + " stands for several columns, but a single value is expected",
+                "Name the column.");
+      }
+    }
   }
 
   private static @Nullable SqlSlice where(TokenReader reader) {

@@ -289,6 +289,42 @@ class FlightSqlEngineIT {
   }
 
   @Test
+  void shouldRunBatchesWithDefaultsMergesAndIdenticalRows() throws Exception {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      // Given
+      statement.executeUpdate("CREATE TABLE bag (id BIGINT, n BIGINT DEFAULT 7)");
+
+      // When
+      runBatch(connection, "INSERT INTO bag VALUES (?, DEFAULT)", 1, 1, 2, 3, 3);
+      runBatch(connection, "UPDATE bag SET n = 8 WHERE id = ?", 1, 1);
+      runBatch(connection, "DELETE FROM bag WHERE id = ?", 3, 3);
+      runBatch(
+          connection,
+          "MERGE INTO bag USING (VALUES (?)) s(id) USING (id)"
+              + " WHEN MATCHED THEN UPDATE SET n = n + 1 WHEN NOT MATCHED THEN INSERT BY NAME",
+          4,
+          4,
+          2);
+
+      // Then
+      assertThat(column(statement.executeQuery("SELECT id || ':' || n AS r FROM bag"), "r"))
+          .containsExactlyInAnyOrder("1:8", "1:8", "2:8", "4:8");
+    }
+  }
+
+  private static void runBatch(Connection connection, String sql, long... values)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (long value : values) {
+        statement.setLong(1, value);
+        statement.addBatch();
+      }
+      statement.executeBatch();
+    }
+  }
+
+  @Test
   void shouldRejectWholeBatchWithInvalidRow() throws Exception {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
