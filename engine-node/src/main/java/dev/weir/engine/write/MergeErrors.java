@@ -29,7 +29,9 @@ final class MergeErrors {
     query.add(") AS INTEGER)");
   }
 
-  /** Returns the error of the ERROR clause that caused the failure, or else the failure itself. */
+  /**
+   * Returns the error of the ERROR clause that caused the failure, or else the failure with a hint.
+   */
   static WeirException explain(WeirException failure, DataCommand.Merge merge) {
     Throwable root = failure;
     while (root instanceof WeirException) {
@@ -38,7 +40,15 @@ final class MergeErrors {
     Matcher raised =
         RAISED.matcher(root instanceof SQLException cause ? EngineError.of(cause).message() : "");
     if (!raised.find() || Integer.parseInt(raised.group(1)) >= merge.clauses().size()) {
-      return failure;
+      return failure.code() == ErrorCode.VALUE_ERROR && failure.hint() == null
+          ? new WeirException(
+              failure.code(),
+              String.valueOf(failure.getMessage()),
+              "Nothing was written. Each value must fit the type of its column: correct the source"
+                  + " rows, or skip them with an AND condition.",
+              failure.position(),
+              failure)
+          : failure;
     }
     MergeClause clause = merge.clauses().get(Integer.parseInt(raised.group(1)));
     // The failure omits DuckDB's text if a policy hides values from the caller.

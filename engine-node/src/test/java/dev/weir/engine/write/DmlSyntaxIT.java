@@ -42,7 +42,6 @@ class DmlSyntaxIT {
       MERGE INTO @ t USING s ON t.id = s.id WHEN MATCHED THEN DELETE WHEN NOT MATCHED THEN INSERT (id) VALUES (2)
       MERGE INTO @ t USING s ON t.id = s.id WHEN NOT MATCHED THEN INSERT DEFAULT VALUES WHEN MATCHED AND s.b < 0 THEN ERROR
       MERGE INTO @ t USING s ON t.id = 1 WHEN MATCHED AND s.id = 2 THEN UPDATE SET b = (SELECT max(b) FROM s AS i WHERE i.id > t.id)
-      MERGE INTO @ t USING (VALUES (2, 'no number'), (8, '5')) v(id, n) ON t.id = v.id WHEN NOT MATCHED THEN INSERT (id, b) VALUES (id, n::INT)
       MERGE INTO shop.@ USING shop.s ON shop.@.id = shop.s.id WHEN MATCHED THEN UPDATE BY NAME WHEN NOT MATCHED THEN INSERT (id) VALUES (shop.s.id)
       MERGE INTO shop.@ USING other.@ ON shop.@.id = other.@.id WHEN MATCHED THEN UPDATE SET b = other.@.b
       WITH RECURSIVE n(id) AS (SELECT 1 UNION ALL SELECT id + 2 FROM n WHERE id < 5) MERGE INTO @ USING n USING (id) WHEN MATCHED THEN DELETE WHEN NOT MATCHED THEN INSERT BY NAME
@@ -184,6 +183,33 @@ class DmlSyntaxIT {
 
     assertThat(onWeir(update.formatted("sign(s.b)"))).isEqualTo(table.equals("keyed") ? 1 : 2);
     onDuck(update.formatted("sign(s.b)"));
+    assertThat(weirRows(table)).isEqualTo(duckRows(table));
+  }
+
+  @Test
+  void shouldConvertOnlyTheValuesThatAMergeWrites() throws Exception {
+    reset("keyed");
+    String merge =
+        "MERGE INTO keyed USING (VALUES (2, 'no number'), (8, '5')) v(id, n) USING (id) ";
+
+    assertThat(onWeir(merge + "WHEN NOT MATCHED THEN INSERT (id, b) VALUES (id, n)")).isEqualTo(1);
+    WeirExceptionAssert.by(() -> onWeir(merge + "WHEN MATCHED THEN UPDATE SET b = n"))
+        .has(ErrorCode.VALUE_ERROR)
+        .hasText("'no number'")
+        .hints("Nothing was written");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"keyed", "keyless"})
+  void shouldTakeRowsFromAnOlderSnapshotOfTheTarget(String table) throws Exception {
+    reset(table);
+    long version = weir.table("shop." + table).currentSnapshot().snapshotId();
+    String old = "(SELECT DISTINCT * FROM " + table + " AT (VERSION => " + version + ")) AS old";
+    onWeir("UPDATE " + table + " SET b = -1");
+    onWeir("UPDATE " + table + " t SET b = old.b + 1 FROM " + old + " WHERE t.id = old.id");
+
+    onWeir("MERGE INTO " + table + " USING " + old + " USING (id) WHEN MATCHED THEN UPDATE");
+
     assertThat(weirRows(table)).isEqualTo(duckRows(table));
   }
 
