@@ -165,6 +165,24 @@ class TemporaryTableIT {
   }
 
   @Test
+  void shouldRebuildTheTableThatItShadows() {
+    other.run("CREATE TABLE tiers AS SELECT * FROM (VALUES (1), (2)) v(id)");
+    TestingSqlSession session = warehouse.admin();
+
+    session.run(
+        "BEGIN",
+        "CREATE TEMP TABLE tiers AS SELECT id, id * 10 AS price FROM tiers",
+        "UPDATE tiers SET price = price + 1 WHERE id = 2",
+        "CREATE TABLE tiers_next AS SELECT * FROM tiers",
+        "ALTER TABLE default.tiers RENAME TO tiers_backup",
+        "ALTER TABLE tiers_next RENAME TO tiers",
+        "DROP TABLE tiers_backup",
+        "COMMIT");
+
+    assertThat(other.rows("FROM tiers ORDER BY id")).isEqualTo("[[1,10],[2,21]]");
+  }
+
+  @Test
   void shouldExpireWithoutExposingTheShadowedTable() throws InterruptedException {
     create("precious");
     TestingSqlSession session =
