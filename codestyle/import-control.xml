@@ -145,6 +145,8 @@
     <subpackage name="protocol">
       <allow pkg="dev.weir.engine.(protocol|gateway|analyzer|execution|load|write|result)" regex="true"/>
       <subpackage name="flight">
+        <!-- Decides whether a statement begins the transaction of a driver without autocommit. -->
+        <allow class="dev.weir.engine.transaction.ScopeRules"/>
         <allow pkg="(org.apache.arrow|io.netty)" regex="true"/>
       </subpackage>
       <subpackage name="rest">
