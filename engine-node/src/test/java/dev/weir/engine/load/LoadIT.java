@@ -7,7 +7,6 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.load.upload.Upload;
-import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.engine.write.WeirExceptionAssert;
 import dev.weir.storage.PutCondition;
@@ -336,15 +335,15 @@ class LoadIT {
   void shouldRejectALoadThatExceedsTheMemoryLimit() throws Exception {
     ClusterDefinition little =
         ClusterDefinition.newBuilder().setMemoryBytes(32L << 20).setSpillBytes(1L << 20).build();
-    try (TestingStatements small = new TestingStatements(folder.resolve("small"));
-        SessionOpener.Reservation limit = small.engine().sessions().reserve("load", little)) {
+    try (TestingStatements small = new TestingStatements(folder.resolve("small"))) {
       Path file =
           parquet(
               small,
               "big.parquet",
               "SELECT hash(range) AS id, md5(range::VARCHAR) AS s FROM range(1000000)");
 
-      WeirExceptionAssert.by(() -> small.run("COPY t FROM '" + file + "' (PRIMARY_KEY 'id')"))
+      WeirExceptionAssert.by(
+              () -> small.runWithin(little, "COPY t FROM '" + file + "' (PRIMARY_KEY 'id')"))
           .has(ErrorCode.OUT_OF_MEMORY)
           .hints("memory");
 

@@ -1,6 +1,7 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -164,6 +165,16 @@ public final class TestingStatements implements AutoCloseable {
     List<String> warnings = new ArrayList<>();
     run(context(ADMIN, sql), warnings::add);
     return warnings;
+  }
+
+  /** Runs a write within the limits of a cluster. */
+  public void runWithin(ClusterDefinition cluster, String sql) throws InterruptedException {
+    data.execute(
+        statements.parse(sql).orElseThrow(),
+        false,
+        cluster,
+        context(ADMIN, sql),
+        (rows, bytes, percent) -> {});
   }
 
   /** Runs a statement that reports to {@code progress}. */
