@@ -307,6 +307,11 @@ spec:
                 description: The SQL gateway, which accepts queries and routes them
                   to compute clusters.
                 properties:
+                  flightTransactions:
+                    description: Whether ADBC clients can turn autocommit off. Defaults
+                      to true, or to false if the Warehouse was created by a release
+                      without transactions.
+                    type: boolean
                   pod:
                     description: Resources, scheduling and metadata of the gateway
                       pods.

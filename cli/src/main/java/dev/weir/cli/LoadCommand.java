@@ -109,10 +109,12 @@ final class LoadCommand implements Callable<Integer> {
     printWarnings(row.path(1).asLong(), row.path(2).asText(), row.path(3).asText(), status);
   }
 
-  /** Returns the name under which a single file is sent, with its directories if they matter. */
+  /**
+   * Returns the name under which a single file is sent, with its directories if a pattern selected
+   * it.
+   */
   private String nameOf(Path file) {
-    boolean partitioned = file.toString().contains("=");
-    return isListed(file) && !partitioned ? file.getFileName().toString() : file.toString();
+    return isListed(file) ? file.getFileName().toString() : file.toString();
   }
 
   private boolean isListed(Path file) {

@@ -33,6 +33,9 @@ public record GatewaySettings(
         @JsonPropertyDescription(
             "Idle time after which a session's temporary tables are dropped; `0s` selects the default.")
         String temporaryTableIdleTimeout,
+    @JsonPropertyDescription(
+            "Whether ADBC clients can turn autocommit off. Defaults to true, or to false if the Warehouse was created by a release without transactions.")
+        Boolean flightTransactions,
     @JsonPropertyDescription("Resources, scheduling and metadata of the gateway pods.")
         PodSettings pod) {
 

@@ -103,7 +103,7 @@ public record WarehouseSpec(
   public WarehouseSpec {
     profile = SpecDefaults.orElse(profile, Profile.DEVELOPMENT);
     meta = SpecDefaults.orElse(meta, new MetaSettings(null, null, null, null));
-    gateway = SpecDefaults.orElse(gateway, new GatewaySettings(null, null, null, null, null));
+    gateway = SpecDefaults.orElse(gateway, new GatewaySettings(null, null, null, null, null, null));
     web = SpecDefaults.orElse(web, new WebSettings(null, null, null));
     auth = SpecDefaults.orElse(auth, new Auth(null, null, null));
     deletionPolicy = SpecDefaults.orElse(deletionPolicy, DeletionPolicy.RETAIN);

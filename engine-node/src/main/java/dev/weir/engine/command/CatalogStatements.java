@@ -190,6 +190,9 @@ final class CatalogStatements {
     Table table = load(name, context);
     if (properties.containsKey(RowExpiration.COLUMN)
         || properties.containsKey(RowExpiration.DAYS)) {
+      // Maintenance deletes the expired rows with its own privileges.
+      RowPolicyCheck.requireUnrestricted(
+          access.require(name, RelationKind.TABLE, Privilege.DELETE, context));
       Map<String, String> merged = new HashMap<>(table.properties());
       merged.putAll(properties);
       var unused = RowExpiration.of(table.schema(), merged);

@@ -28,6 +28,11 @@ public interface EngineGateway extends QueryGateway {
    */
   boolean supportsBatch(QueryRequest request);
 
+  /** Returns whether Flight SQL clients are told that they can turn autocommit off. */
+  default boolean offersFlightTransactions() {
+    return true;
+  }
+
   /**
    * Runs a statement on the calling thread and passes its batches to the sink as they are produced.
    * Nothing is spooled, so memory use is constant for any result size; a blocking sink applies

@@ -286,6 +286,11 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   }
 
   @Override
+  public boolean offersFlightTransactions() {
+    return clusters.definitions().offersFlightTransactions();
+  }
+
+  @Override
   public boolean supportsBatch(QueryRequest request) {
     statements.checkSize(request.sql());
     return execution.supportsBatch(request.sql());

@@ -85,8 +85,7 @@ public final class CopyFiles implements AutoCloseable {
       return LoadFile.of(bucket.open(reference, context, fetched), reference, labeled);
     }
     Path file = ImportDirectories.require(importFolders, reference, context.caller());
-    boolean needsPath = labeled || reference.contains("=");
-    return LoadFile.of(file, needsPath ? reference : file.getFileName().toString(), labeled);
+    return LoadFile.of(file, labeled ? reference : file.getFileName().toString(), labeled);
   }
 
   @Override

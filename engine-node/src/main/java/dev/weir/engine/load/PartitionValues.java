@@ -46,6 +46,10 @@ final class PartitionValues {
         name.startsWith(BucketObjects.REFERENCE_PREFIX)
             ? BucketObjects.REFERENCE_PREFIX.length()
             : 0;
+    if (start > 0 && file.label().isEmpty()) {
+      // A load of one named object has only that object's columns.
+      return List.of();
+    }
     List<String> names = List.of(name.substring(start).split("/", -1));
     List<Value> values = new ArrayList<>();
     for (String directory : names.subList(0, names.size() - 1)) {

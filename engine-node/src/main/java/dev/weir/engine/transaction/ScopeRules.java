@@ -45,14 +45,12 @@ public final class ScopeRules {
           requirePermanent(TableAccess.qualified(rename.newName(), context).namespace());
       default -> {}
     }
-    if (caller.inTransaction()) {
-      requirePolicyRetained(command, context, access);
-    }
+    requirePolicyRetained(command, context, access);
   }
 
   /**
    * Row filters and masks refer to columns by name. A caller who is subject to them could read past
-   * them by moving a name, and then roll the change back.
+   * them by moving a name.
    */
   private static void requirePolicyRetained(
       Command command, QueryContext context, TableAccess access) {
@@ -73,7 +71,7 @@ public final class ScopeRules {
           ErrorCode.PERMISSION_DENIED,
           "a row filter or column mask on "
               + TableAccess.identifier(table)
-              + " applies to you, so you cannot rename or drop its columns in a transaction",
+              + " applies to you, so you cannot rename or drop its columns",
           "Ask an administrator to change the table.");
     }
   }

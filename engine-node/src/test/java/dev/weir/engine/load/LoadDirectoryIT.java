@@ -169,6 +169,15 @@ class LoadDirectoryIT {
   }
 
   @Test
+  void shouldAddNoPartitionColumnForASingleNamedFile() throws Exception {
+    put("single/year=2024/a.csv", "id,n\n1,10\n");
+
+    db.run("COPY t FROM 'bucket:single/year=2024/a.csv' (PRIMARY_KEY 'id')");
+
+    assertThat(db.rows("SELECT * FROM t")).containsExactly("1,10");
+  }
+
+  @Test
   void shouldReadAFileWhoseNameLooksLikeAGlob() throws Exception {
     duckDb("COPY (SELECT 1 AS id) TO '" + db.imports().resolve("a1.parquet") + "'");
     duckDb("COPY (SELECT 2 AS id) TO '" + db.imports().resolve("a[1].parquet") + "'");

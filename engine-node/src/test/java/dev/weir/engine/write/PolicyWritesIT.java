@@ -85,6 +85,19 @@ class PolicyWritesIT {
   }
 
   @Test
+  void shouldNotLiftAPolicyByChangingTheTable() throws Exception {
+    grant(MASKED, policy().addPrivileges(Privilege.ALTER).putColumnMasks("salary", "0"));
+    db.run("ALTER TABLE t ADD COLUMN seen DATE");
+    assertDenied(MASKED, "ALTER TABLE t RENAME COLUMN salary TO pay");
+    assertDenied(
+        MASKED, "ALTER TABLE t SET (row_retention_column = 'seen', row_retention_days = 1)");
+
+    db.run("ALTER TABLE t RENAME COLUMN salary TO pay");
+
+    assertDenied(MASKED, "INSERT INTO copy SELECT id, region, pay FROM t");
+  }
+
+  @Test
   void shouldChangeOnlyVisibleRows() throws Exception {
     assertThat(db.runAs(NORA, "UPDATE t SET salary = salary + 1").affectedRows()).isEqualTo(2);
     assertThat(db.runAs(SAM, "UPDATE t SET salary = 0 WHERE id < 100").affectedRows()).isEqualTo(1);

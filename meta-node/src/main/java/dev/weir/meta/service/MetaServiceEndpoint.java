@@ -372,7 +372,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   @Override
   public void getWarehouseSettings(
       GetWarehouseSettingsRequest request, StreamObserver<WarehouseSettings> out) {
-    respond(out, settings::load);
+    respond(out, settings::loadEffective);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.weir.meta.service;
 
+import dev.weir.contracts.config.MetaConfig.Bootstrap;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
@@ -9,6 +10,7 @@ import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.NameValidator;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
+import dev.weir.meta.state.v1.TenantRecord;
 
 /**
  * Stores the warehouse's settings as one record, so that a reader never sees half of a change.
@@ -31,6 +33,25 @@ public final class SettingsStore {
     return stored == null
         ? WarehouseSettings.getDefaultInstance()
         : RecordParser.parse(stored.value(), WarehouseSettings.parser());
+  }
+
+  /**
+   * Like {@link #load}, with the defaults that depend on the warehouse's age. Python scripts
+   * written for a release without transactions never commit, and would lose their writes if their
+   * driver could turn autocommit off.
+   */
+  public WarehouseSettings loadEffective() {
+    WarehouseSettings stored = load();
+    if (stored.hasFlightTransactions()) {
+      return stored;
+    }
+    Versioned<byte[]> tenant =
+        log.read(view -> view.find(StateKeys.tenant(Bootstrap.standard(null).tenant())));
+    boolean upgraded =
+        tenant != null
+            && !RecordParser.parse(tenant.value(), TenantRecord.parser())
+                .getCreatedWithTransactions();
+    return upgraded ? stored.toBuilder().setFlightTransactions(false).build() : stored;
   }
 
   /**

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.RaftNode;
+import dev.weir.meta.state.StateKeys;
+import dev.weir.meta.state.v1.TenantRecord;
 import java.nio.file.Path;
+import java.time.Clock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +49,25 @@ class SettingsStoreIT {
     }
     try (RaftNode raft = start()) {
       assertThat(new SettingsStore(raft).load()).isEqualTo(SETTINGS);
+    }
+  }
+
+  @Test
+  void shouldDisableFlightTransactionsByDefaultOnlyInAnUpgradedWarehouse() {
+    try (RaftNode raft = start()) {
+      SettingsStore store = new SettingsStore(raft);
+      new TenantStore(raft, Clock.systemUTC()).create(MetaConfig.Bootstrap.standard(null));
+      store.put(SETTINGS);
+      assertThat(store.loadEffective()).isEqualTo(SETTINGS);
+
+      ConditionalWrite.of("default")
+          .put(StateKeys.tenant("default"), TenantRecord.getDefaultInstance())
+          .commit(raft);
+      assertThat(store.loadEffective())
+          .isEqualTo(SETTINGS.toBuilder().setFlightTransactions(false).build());
+
+      store.put(SETTINGS.toBuilder().setFlightTransactions(true).build());
+      assertThat(store.loadEffective().getFlightTransactions()).isTrue();
     }
   }
 }

@@ -295,6 +295,7 @@ public final class RelationResolver {
     TableMetadata table = metadata.table(relation.getMetadataLocation());
     ResolvedTable chosen = SnapshotResolver.choose(name, relation.getPolicy(), table, pin);
     DistinctColumns.require(name.toString(), chosen.schema());
+    DistinctColumns.requireMasksApply(chosen);
     return chosen;
   }
 

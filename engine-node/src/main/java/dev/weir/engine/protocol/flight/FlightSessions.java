@@ -52,6 +52,11 @@ final class FlightSessions {
     this.executor = executor;
   }
 
+  /** Returns whether clients are told that they can turn autocommit off. */
+  boolean offersTransactions() {
+    return statements.gateway().offersFlightTransactions();
+  }
+
   /**
    * Returns the session and transaction of a call.
    *

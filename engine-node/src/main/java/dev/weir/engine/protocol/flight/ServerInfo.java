@@ -85,7 +85,7 @@ final class ServerInfo {
   private ServerInfo() {}
 
   /**
-   * @param transactions whether the client has a session, which a transaction requires
+   * @param transactions whether the client can turn autocommit off
    */
   static SqlInfoBuilder of(String version, boolean transactions) {
     return limits(supported(names(new SqlInfoBuilder())))

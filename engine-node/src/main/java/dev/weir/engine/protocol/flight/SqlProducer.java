@@ -422,7 +422,8 @@ final class SqlProducer implements FlightSqlProducer {
   public void getStreamSqlInfo(
       CommandGetSqlInfo command, CallContext context, ServerStreamListener listener) {
     boolean hasSession = !SessionMiddleware.of(context).sessionId().isEmpty();
-    ServerInfo.of(version, hasSession).send(command.getInfoList(), listener);
+    ServerInfo.of(version, hasSession && sessions.offersTransactions())
+        .send(command.getInfoList(), listener);
   }
 
   @Override

@@ -63,6 +63,10 @@ public final class WarehouseSettingsFactory {
           .setTemporaryTableIdleTimeoutMillis(
               millis(warehouse.getSpec().gateway().temporaryTableIdleTimeout()))
           .setSessionLifetimeMillis(millis(warehouse.getSpec().auth().sessionLifetime()));
+      Boolean flightTransactions = warehouse.getSpec().gateway().flightTransactions();
+      if (flightTransactions != null) {
+        settings.setFlightTransactions(flightTransactions);
+      }
     }
     return settings.build();
   }
