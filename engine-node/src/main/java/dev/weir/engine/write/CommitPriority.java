@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.UpdateProperties;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,7 @@ public final class CommitPriority implements AutoCloseable {
       if (lost >= LOSSES_MIN && claimOn(table) == null) {
         change(table, update -> update.set(PROPERTY, claim));
         claimed.add(table);
+        CommitLoop.refresh(table);
       }
     }
   }
@@ -76,6 +78,15 @@ public final class CommitPriority implements AutoCloseable {
       Thread.sleep(POLL_INTERVAL);
       CommitLoop.refresh(table);
     }
+  }
+
+  /** Returns whether a metadata update only makes or withdraws a claim. */
+  public static boolean isClaim(MetadataUpdate update) {
+    return switch (update) {
+      case MetadataUpdate.SetProperties set -> set.updated().keySet().equals(Set.of(PROPERTY));
+      case MetadataUpdate.RemoveProperties remove -> remove.removed().equals(Set.of(PROPERTY));
+      default -> false;
+    };
   }
 
   private static @Nullable String claimOn(Table table) {

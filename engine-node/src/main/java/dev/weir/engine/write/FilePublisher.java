@@ -115,10 +115,16 @@ public final class FilePublisher {
     if (locations.isEmpty()) {
       return;
     }
+    // A cancelled write must still clean up, and the store fails on an interrupted thread.
+    boolean interrupted = Thread.interrupted();
     try {
       store.delete(locations.stream().map(store::keyOf).toList());
     } catch (IOException failure) {
       LOG.warn("cannot delete uncommitted files: count=" + locations.size(), failure);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 }

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -366,6 +367,50 @@ class ClusterWriteResultsIT {
         .isIn("[[1]]", "COMMIT_STATE_UNKNOWN");
     TestingCluster.await(() -> warehouse.node().running() == 0);
     assertThat(cluster.rows("FROM late ORDER BY n")).isEqualTo("[[0],[5]]");
+  }
+
+  /** Lets an insert overtake each of the next commits, and then installs another hook. */
+  private void overtake(String table, int times, TestingRestWarehouse.CommitHook then) {
+    warehouse.onNextCommit(
+        times == 0
+            ? then
+            : catalog -> {
+              single.rows("INSERT INTO " + table + " VALUES (100)");
+              overtake(table, times - 1, then);
+              return catalog.get();
+            });
+  }
+
+  @Test
+  void shouldClaimPriorityAfterThreeLossesAndWithdrawIt() {
+    cluster.rows("CREATE TABLE starved AS SELECT 0 AS n");
+    overtake("starved", 3, Supplier::get);
+
+    assertThat(cluster.rows("UPDATE starved SET n = 1 WHERE n = 0")).isEqualTo("[[1]]");
+
+    assertThat(cluster.rows("SELECT sum(n)::INTEGER FROM starved")).isEqualTo("[[301]]");
+    assertThat(cluster.rows("SHOW CREATE TABLE starved")).doesNotContain("priority");
+  }
+
+  @Test
+  void shouldNotMistakeAClaimOfPriorityForTheCommit() throws Exception {
+    cluster.rows("CREATE TABLE claimed AS SELECT 0 AS n");
+    CompletableFuture<QueryHandle> write = new CompletableFuture<>();
+    overtake(
+        "claimed",
+        3,
+        catalog -> {
+          RestResponse claim = catalog.get();
+          write.join().cancel();
+          return claim;
+        });
+
+    write.complete(
+        cluster.sql().submit(TestingRestWarehouse.request("UPDATE claimed SET n = 1 WHERE n = 0")));
+
+    assertThat(write.get().await().error()).isNotNull();
+    TestingCluster.await(() -> warehouse.node().running() == 0);
+    assertThat(cluster.rows("SELECT sum(n)::INTEGER FROM claimed")).isEqualTo("[[300]]");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.engine.command.WriteTask;
 import dev.weir.engine.write.CommitLoop;
+import dev.weir.engine.write.CommitPriority;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.engine.write.WriteId;
@@ -122,15 +123,20 @@ final class ServedTables {
     TableMetadata start = handle.staged() == null ? handle.current() : handle.staged();
     TableMetadata.Builder next = TableMetadata.buildFrom(Objects.requireNonNull(start));
     long rows = 0;
+    boolean claim = true;
     for (String json : request.getUpdatesList()) {
       MetadataUpdate update = MetadataUpdateParser.fromJson(json);
       update.applyTo(next);
+      claim &= CommitPriority.isClaim(update);
       if (update instanceof MetadataUpdate.AddSnapshot added) {
         rows += WriteId.rowsOf(added.snapshot());
       }
     }
     handle.operations().commit(handle.current(), next.build());
-    committed = new WriteResult(rows, 0, 0, 0, null, List.of());
+    // A claim of commit priority is not the statement's commit.
+    if (!claim) {
+      committed = new WriteResult(rows, 0, 0, 0, null, List.of());
+    }
     handles.put(request.getHandle(), new Handle(handle.name(), handle.operations(), null, null));
   }
 
