@@ -248,7 +248,7 @@ public final class WritesBenchmark implements Benchmark {
 
   private static void drop(BenchFlightClient weir, String... tables) throws IOException {
     for (String table : tables) {
-      execute(weir, "DROP TABLE " + table);
+      execute(weir, "DROP TABLE " + table + " PURGE");
     }
   }
 

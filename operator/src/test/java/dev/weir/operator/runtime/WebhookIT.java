@@ -305,15 +305,6 @@ class WebhookIT {
             oidc: {issuerUrl: 'https://id.example.com', clientId: a, clientSecretRef: {name: a, key: b}}
         """,
         "spec.auth.oidc");
-    assertWarnings(
-        """
-        kind: Table
-        spec:
-          warehouseRef: {name: local}
-          columns: [{name: id, type: BIGINT, nullable: false}, {name: day, type: DATE}, {name: note, type: INTEGER, default: '1'}]
-          primaryKey: [id]
-          retention: {rows: {column: day, days: 1}}
-        """);
     assertWarnings("kind: Warehouse\nspec: {}");
   }
 

@@ -201,7 +201,7 @@ class BadInputIT {
     assertThat(node.run("SELECT d FROM edges WHERE id = 7")).isEqualTo("[[\"Infinity\"]]");
     assertThat(failureOf("INSERT INTO edges (id) VALUES (1 // 0)").code())
         .isEqualTo(ErrorCode.VALUE_ERROR);
-    node.run("DROP TABLE edges");
+    node.run("DROP TABLE edges PURGE");
   }
 
   @Test
@@ -233,7 +233,7 @@ class BadInputIT {
         .isEqualTo(ErrorCode.VALUE_ERROR);
     assertThat(failureOf("UPDATE times SET t = t + INTERVAL 1 DAY WHERE id = 4").code())
         .isEqualTo(ErrorCode.VALUE_ERROR);
-    node.run("DROP TABLE times");
+    node.run("DROP TABLE times PURGE");
   }
 
   @Test
@@ -257,7 +257,7 @@ class BadInputIT {
     assertThat(near.code()).isEqualTo(ErrorCode.TABLE_NOT_FOUND);
     assertThat(near.hint()).contains("naïve 表");
     node.run("DROP VIEW \"視図\"");
-    node.run("DROP TABLE \"naïve 表\"");
+    node.run("DROP TABLE \"naïve 表\" PURGE");
   }
 
   @Test

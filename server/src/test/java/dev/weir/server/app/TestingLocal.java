@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
-import org.apache.iceberg.DataFile;
+import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Namespace;
@@ -114,7 +114,7 @@ final class TestingLocal implements AutoCloseable {
   }
 
   /**
-   * Returns the data files that no snapshot of any table references. The files of a dropped table
+   * Returns the Parquet files that no snapshot of any table references. The files of a purged table
    * are deleted asynchronously, so only files that still exist after ten seconds are returned.
    */
   List<Path> orphans() throws IOException {
@@ -132,7 +132,10 @@ final class TestingLocal implements AutoCloseable {
     for (TableIdentifier name : node.metaNode().catalog("default").listTables(DEFAULT)) {
       Table table = node.metaNode().catalog("default").loadTable(name);
       for (Snapshot snapshot : table.snapshots()) {
-        for (DataFile file : snapshot.addedDataFiles(table.io())) {
+        List<ContentFile<?>> added = new ArrayList<>();
+        snapshot.addedDataFiles(table.io()).forEach(added::add);
+        snapshot.addedDeleteFiles(table.io()).forEach(added::add);
+        for (ContentFile<?> file : added) {
           named.add(node.store().localPath(node.store().keyOf(file.location())).orElseThrow());
         }
       }
