@@ -85,7 +85,7 @@ public final class ClusterDefinitions {
     return new ClusterLimits(name, find(settings.current(), name), config.admission());
   }
 
-  /** Returns whether Flight SQL clients are told that they can turn autocommit off. */
+  /** Returns whether Flight SQL clients can turn autocommit off. */
   boolean offersFlightTransactions() {
     WarehouseSettings stored = settings.load();
     return !stored.hasFlightTransactions() || stored.getFlightTransactions();

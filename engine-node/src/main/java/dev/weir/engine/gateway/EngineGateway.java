@@ -28,7 +28,7 @@ public interface EngineGateway extends QueryGateway {
    */
   boolean supportsBatch(QueryRequest request);
 
-  /** Returns whether Flight SQL clients are told that they can turn autocommit off. */
+  /** Returns whether Flight SQL clients can turn autocommit off. */
   default boolean offersFlightTransactions() {
     return true;
   }

@@ -52,7 +52,7 @@ final class FlightSessions {
     this.executor = executor;
   }
 
-  /** Returns whether clients are told that they can turn autocommit off. */
+  /** Returns whether clients can turn autocommit off. */
   boolean offersTransactions() {
     return statements.gateway().offersFlightTransactions();
   }
