@@ -9,6 +9,7 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -49,6 +50,14 @@ final class GroupClient implements AutoCloseable {
       client = now.isEmpty() ? null : open(members.getAllPeers());
     }
     return client;
+  }
+
+  /** Replaces the connection to one member. */
+  void reconnect(RaftPeerId member) {
+    RaftClient current = find();
+    if (current != null) {
+      current.getClientRpc().handleException(member, new IOException("the address changed"), true);
+    }
   }
 
   private static Map<String, String> addresses(Collection<RaftPeer> peers) {

@@ -1,11 +1,13 @@
 package dev.weir.meta.raft;
 
 import dev.weir.contracts.config.MetaConfig;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.util.TimeDuration;
 
 /**
@@ -16,7 +18,11 @@ import org.apache.ratis.util.TimeDuration;
  * @param reports polls the peers through that client
  */
 record RaftPeers(
-    GroupClient group, GroupClient probes, PeerReports reports, FollowerRecovery recovery)
+    GroupClient group,
+    GroupClient probes,
+    PeerReports reports,
+    FollowerRecovery recovery,
+    PeerAddressWatch addresses)
     implements AutoCloseable {
   private static final int ATTEMPTS = 3;
   private static final TimeDuration PAUSE = TimeDuration.valueOf(50, TimeUnit.MILLISECONDS);
@@ -37,11 +43,23 @@ record RaftPeers(
     long timeoutNanos =
         RaftClientConfigKeys.Rpc.requestTimeout(probeProperties).toLong(TimeUnit.NANOSECONDS);
     PeerReports reports = new PeerReports(division, probes, timeoutNanos);
-    return new RaftPeers(group, probes, reports, FollowerRecovery.start(division, group, reports));
+    RaftServerRpc rpc = division.getRaftServer().getServerRpc();
+    PeerAddressWatch addresses =
+        new PeerAddressWatch(
+            () -> division.getRaftConf().getAllPeers(),
+            peer -> {
+              group.reconnect(peer);
+              probes.reconnect(peer);
+              rpc.handleException(peer, new IOException("the address changed"), true);
+            });
+    addresses.start();
+    return new RaftPeers(
+        group, probes, reports, FollowerRecovery.start(division, group, reports), addresses);
   }
 
   @Override
   public void close() {
+    addresses.close();
     recovery.close();
     probes.close();
     group.close();
