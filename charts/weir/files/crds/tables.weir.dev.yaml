@@ -215,6 +215,13 @@ spec:
                 maxItems: 16
                 minItems: 1
                 type: array
+              replication:
+                description: Number of compute nodes of each cluster that keep the
+                  table's files cached under a preloading cache strategy. Defaults
+                  to 3, and is limited to the number of nodes.
+                maximum: 100.0
+                minimum: 1.0
+                type: integer
               retention:
                 description: Retention of old snapshots and rows.
                 properties:
@@ -279,6 +286,42 @@ spec:
                   type: object
                 maxItems: 16
                 type: array
+              streaming:
+                description: How streamed rows are applied to the table.
+                properties:
+                  clusterRef:
+                    description: The ComputeCluster that applies the rows and compacts
+                      the table. Defaults to the Warehouse's default cluster.
+                    properties:
+                      name:
+                        description: Name of the object, in the same namespace.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  commitIntervalSeconds:
+                    description: Seconds between commits of streamed rows. Defaults
+                      to 5.
+                    maximum: 3600.0
+                    minimum: 1.0
+                    type: integer
+                  tombstoneRetentionDays:
+                    description: Days for which a deleted key is protected from rows
+                      with an older version. Defaults to 7.
+                    maximum: 36500.0
+                    minimum: 1.0
+                    type: integer
+                  versionColumn:
+                    description: Timestamp or integer column outside the primary key.
+                      Among the streamed rows of a key, the one with the greatest
+                      value wins. If omitted, the last row wins.
+                    maxLength: 255
+                    minLength: 1
+                    type: string
+                type: object
               tableName:
                 description: SQL name of the table. Defaults to the resource name.
                   Immutable.

@@ -85,6 +85,13 @@ public record TableSpec(
             "Number of rows per Parquet row group. Smaller row groups make key lookups "
                 + "cheaper.")
         Integer rowGroupRows,
+    @Min(1)
+        @Max(100)
+        @JsonPropertyDescription(
+            "Number of compute nodes of each cluster that keep the table's files cached under a preloading cache strategy. Defaults to 3, and is limited to the number of nodes.")
+        @Nullable Integer replication,
+    @JsonPropertyDescription("How streamed rows are applied to the table.")
+        @Nullable Streaming streaming,
     @Default("Retain")
         @JsonPropertyDescription(
             "Whether the table and its data are kept (Retain) or dropped (Delete) when this"

@@ -18,6 +18,11 @@ final class TableRules {
   /** Matches DATE and every spelling of the timestamp types, but not lists of them. */
   private static final Pattern TEMPORAL = Pattern.compile("(?i)(DATE|TIMESTAMP)[^\\[]*");
 
+  /** Matches every spelling of the timestamp and integer types, but not lists of them. */
+  private static final Pattern VERSION =
+      Pattern.compile(
+          "(?i)DATETIME|TIMESTAMP[^\\[]*|U?(TINY|SMALL|BIG)?INT(EGER|\\d+)?|LONG|SHORT");
+
   private TableRules() {}
 
   static List<Problem> check(TableSpec spec) {
@@ -42,7 +47,29 @@ final class TableRules {
     if (spec.retention().rows() != null) {
       checkRowRetention(spec.retention().rows().column(), spec.columns(), problems);
     }
+    if (spec.streaming() != null && spec.streaming().versionColumn() != null) {
+      checkVersionColumn(spec.streaming().versionColumn(), spec, problems);
+    }
     return problems;
+  }
+
+  private static void checkVersionColumn(String name, TableSpec spec, List<Problem> problems) {
+    List<String> suitable =
+        spec.columns().stream()
+            .filter(column -> VERSION.matcher(column.type().strip()).matches())
+            .map(Column::name)
+            .filter(column -> !spec.primaryKey().contains(column))
+            .toList();
+    String path = "spec.streaming.versionColumn";
+    if (spec.primaryKey().isEmpty()) {
+      problems.add(Problem.of(path, "a version column requires a primaryKey", null));
+    } else if (!suitable.contains(name)) {
+      problems.add(
+          Problem.of(
+              path,
+              "\"" + name + "\" is not a timestamp or integer column outside the primary key",
+              Suggestion.hint(name, suitable).orElse(null)));
+    }
   }
 
   private static void checkRowRetention(String name, List<Column> columns, List<Problem> problems) {

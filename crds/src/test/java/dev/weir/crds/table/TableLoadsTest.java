@@ -31,6 +31,8 @@ class TableLoadsTest {
         null,
         null,
         null,
+        null,
+        null,
         load);
   }
 

@@ -15,6 +15,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.QueryColumns;
+import dev.weir.engine.write.ResettableOption;
 import dev.weir.engine.write.RowPolicyCheck;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableDefinition;
@@ -24,6 +25,7 @@ import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.engine.write.maintenance.Compaction;
 import dev.weir.engine.write.maintenance.Vacuum;
 import dev.weir.storage.iceberg.RowExpiration;
+import dev.weir.storage.iceberg.StreamOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,11 +199,21 @@ final class CatalogStatements {
       merged.putAll(properties);
       var unused = RowExpiration.of(table.schema(), merged);
     }
+    if (!properties.getOrDefault(StreamOptions.VERSION_COLUMN, "").isEmpty()) {
+      var unused = StreamOptions.versionColumn(table.schema(), properties);
+    }
     IcebergCatalogCalls.run(
         "set the options of " + name,
         () -> {
           UpdateProperties update = table.updateProperties();
-          properties.forEach(update::set);
+          properties.forEach(
+              (property, value) -> {
+                if (ResettableOption.isReset(property, value)) {
+                  update.remove(property);
+                } else {
+                  update.set(property, value);
+                }
+              });
           update.commit();
         });
     return CommandResults.status("options of " + name + " set");

@@ -22,6 +22,8 @@ import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TypeWidening;
 import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.storage.iceberg.RowExpiration;
+import dev.weir.storage.iceberg.StreamOptions;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -106,6 +108,12 @@ final class ColumnStatements {
           "cannot drop column " + field.name() + ": the row retention depends on it",
           "Run ALTER TABLE … SET (row_retention_days = 0) first.");
     }
+    if (field.name().equalsIgnoreCase(table.properties().get(StreamOptions.VERSION_COLUMN))) {
+      throw new WeirException(
+          ErrorCode.IN_USE,
+          "cannot drop column " + field.name() + ": it is the table's version column",
+          "Run ALTER TABLE … SET (version_column = '') first.");
+    }
     IcebergCatalogCalls.run(
         "drop the column " + field.name(),
         () -> {
@@ -132,8 +140,10 @@ final class ColumnStatements {
         () -> {
           Transaction change = table.newTransaction();
           change.updateSchema().renameColumn(old, rename.newName()).commit();
-          if (old.equalsIgnoreCase(table.properties().get(RowExpiration.COLUMN))) {
-            change.updateProperties().set(RowExpiration.COLUMN, rename.newName()).commit();
+          for (String property : List.of(RowExpiration.COLUMN, StreamOptions.VERSION_COLUMN)) {
+            if (old.equalsIgnoreCase(table.properties().get(property))) {
+              change.updateProperties().set(property, rename.newName()).commit();
+            }
           }
           change.commitTransaction();
         });

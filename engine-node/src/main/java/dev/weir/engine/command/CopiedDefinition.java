@@ -14,6 +14,7 @@ import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.IcebergCatalogCalls;
+import dev.weir.engine.write.ResettableOption;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableLayout;
 import java.util.ArrayList;
@@ -121,6 +122,7 @@ final class CopiedDefinition {
   private static Map<String, String> options(Table table, Map<String, String> declared) {
     Map<String, String> options = new LinkedHashMap<>(table.properties());
     options.keySet().removeIf(name -> !COPIED.matcher(name).matches());
+    options.putAll(ResettableOption.describe(table.properties()));
     options.put("row_group_rows", Integer.toString(TableLayout.of(table).rowGroupRows()));
     options.put("format_version", TableUtil.formatVersion(table) < 3 ? "2" : "3");
     // Remove first, so that a declared option is applied after the property that it sets.

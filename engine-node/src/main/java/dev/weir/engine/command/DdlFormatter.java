@@ -2,6 +2,7 @@ package dev.weir.engine.command;
 
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.write.ResettableOption;
 import dev.weir.engine.write.TableOptions;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.RowExpiration;
@@ -124,7 +125,7 @@ final class DdlFormatter {
   }
 
   private static String options(Table table) {
-    Map<String, String> values = new TreeMap<>();
+    Map<String, String> values = new TreeMap<>(ResettableOption.describe(table.properties()));
     OPTIONS.forEach(
         (property, option) -> {
           if (table.properties().containsKey(property)) {
@@ -143,7 +144,7 @@ final class DdlFormatter {
                         + " = "
                         + SqlText.string(option.getValue()))
             .collect(Collectors.joining(", "));
-    return options.isEmpty() ? "" : " WITH (" + options + ")";
+    return " WITH (" + options + ")";
   }
 
   private static String readable(TableIdentifier name) {

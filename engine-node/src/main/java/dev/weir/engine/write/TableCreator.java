@@ -2,6 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.storage.iceberg.StreamOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +87,12 @@ public final class TableCreator {
     Map<String, String> defaults = defaults(table.schema(), definition);
     List<String> stale =
         table.properties().keySet().stream()
-            .filter(name -> name.startsWith(ColumnDefaults.PREFIX) && !defaults.containsKey(name))
+            .filter(
+                name ->
+                    name.startsWith(ColumnDefaults.PREFIX)
+                        || name.equals(StreamOptions.VERSION_COLUMN))
+            .filter(
+                name -> !defaults.containsKey(name) && !definition.properties().containsKey(name))
             .toList();
     if (!stale.isEmpty() || !defaults.isEmpty()) {
       UpdateProperties update = replace.updateProperties();

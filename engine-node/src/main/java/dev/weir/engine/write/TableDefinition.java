@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.storage.iceberg.RowExpiration;
+import dev.weir.storage.iceberg.StreamOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -120,6 +121,7 @@ public record TableDefinition(
     }
     Schema schema = new Schema(fields, keyIds);
     var unused = RowExpiration.of(schema, TableOptions.properties(clauses));
+    var unusedVersion = StreamOptions.versionColumn(schema, TableOptions.properties(clauses));
     return new TableDefinition(
         schema,
         partitioning(schema, clauses, columns),

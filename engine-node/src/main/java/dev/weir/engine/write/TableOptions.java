@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.iceberg.TableProperties;
 
 /** Translates the table options of WITH and SET clauses to Iceberg table properties. */
@@ -30,14 +31,17 @@ public final class TableOptions {
   private static final int RETENTION_DAYS_MAX = 36_500;
 
   private static final List<String> NAMES =
-      List.of(
-          "target_file_size",
-          "row_group_rows",
-          "format_version",
-          RETENTION_DAYS,
-          "row_retention_column",
-          "row_retention_days",
-          "comment");
+      Stream.concat(
+              Stream.of(
+                  "target_file_size",
+                  "row_group_rows",
+                  "format_version",
+                  RETENTION_DAYS,
+                  "row_retention_column",
+                  "row_retention_days",
+                  "comment"),
+              Stream.of(ResettableOption.values()).map(ResettableOption::option))
+          .toList();
 
   /**
    * Prefixes of properties that are passed through unchanged. {@code weir.managed} marks a table
@@ -68,6 +72,7 @@ public final class TableOptions {
     properties.put(
         TableProperties.DEFAULT_WRITE_METRICS_MODE, "truncate(" + BOUND_CHARACTERS + ")");
     clauses.options().forEach((name, value) -> put(properties, name, value));
+    properties.entrySet().removeIf(set -> ResettableOption.isReset(set.getKey(), set.getValue()));
     return properties;
   }
 
@@ -120,6 +125,11 @@ public final class TableOptions {
   }
 
   private static void put(Map<String, String> properties, String name, String value) {
+    Optional<ResettableOption> resettable = ResettableOption.find(name);
+    if (resettable.isPresent()) {
+      resettable.get().put(properties, value);
+      return;
+    }
     switch (name) {
       case "target_file_size" ->
           properties.put(
@@ -200,7 +210,7 @@ public final class TableOptions {
     throw invalidValue("format_version", value, "Specify 2 or 3.");
   }
 
-  private static WeirException invalidValue(String name, String value, String hint) {
+  static WeirException invalidValue(String name, String value, String hint) {
     return new WeirException(ErrorCode.BAD_REQUEST, name + " cannot be " + value, hint);
   }
 }

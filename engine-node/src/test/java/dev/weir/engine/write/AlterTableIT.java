@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Caller;
+import dev.weir.storage.iceberg.StreamOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +52,47 @@ class AlterTableIT {
     db.run("INSERT INTO t SELECT range, md5(range::VARCHAR) FROM range(20000)");
     assertThat(db.table("t").currentSnapshot().summary().get("added-data-files"))
         .satisfies(files -> assertThat(Integer.parseInt(files)).isGreaterThan(1));
+  }
+
+  @Test
+  void shouldSetShowAndResetTheStreamingOptions() throws Exception {
+    assertThat(db.rows("SHOW CREATE TABLE t").getFirst()).contains("replication = '3'");
+    db.run("ALTER TABLE t ADD COLUMN seen TIMESTAMPTZ");
+    db.run(
+        "ALTER TABLE t SET (version_column = 'SEEN', commit_interval = '60s', replication = 2,"
+            + " tombstone_retention = '36 hours', stream_cluster = 'etl')");
+    db.run("ALTER TABLE t RENAME COLUMN seen TO changed");
+    db.run("CREATE TABLE u (LIKE t)");
+
+    assertThat(db.rows("SHOW CREATE TABLE u").getFirst())
+        .contains(
+            "version_column = 'changed'",
+            "commit_interval = '1 minute'",
+            "tombstone_retention = '36 hours'",
+            "stream_cluster = 'etl'",
+            "replication = '2'");
+    WeirExceptionAssert.by(() -> db.run("ALTER TABLE t DROP COLUMN changed")).has(ErrorCode.IN_USE);
+    for (String wrong :
+        List.of(
+            "version_column = 'id'",
+            "version_column = 'name'",
+            "version_column = 'missing'",
+            "commit_interval = '999ms'",
+            "commit_interval = 5",
+            "tombstone_retention = '999999999 days'",
+            "stream_cluster = 'a b'",
+            "replication = 0")) {
+      WeirExceptionAssert.by(() -> db.run("ALTER TABLE t SET (" + wrong + ")"))
+          .has(ErrorCode.BAD_REQUEST);
+    }
+    WeirExceptionAssert.by(() -> db.run("CREATE TABLE v (a INT) WITH (version_column = 'a')"))
+        .has(ErrorCode.BAD_REQUEST);
+
+    db.run("ALTER TABLE t SET (version_column = '', commit_interval = '')");
+    db.run("ALTER TABLE t DROP COLUMN changed");
+    db.run("CREATE OR REPLACE TABLE u (id INT PRIMARY KEY)");
+    assertThat(StreamOptions.commitInterval(db.table("t").properties())).hasSeconds(5);
+    assertThat(db.table("u").properties()).doesNotContainKey(StreamOptions.VERSION_COLUMN);
   }
 
   @Test

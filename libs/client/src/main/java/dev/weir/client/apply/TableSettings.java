@@ -1,10 +1,16 @@
 package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.table.RowRetention;
+import dev.weir.crds.table.Streaming;
 import dev.weir.crds.table.TableSpec;
 import dev.weir.sql.SqlText;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param option the option name in SQL, quoted if necessary
  * @param property the Iceberg table property; null for the description, which the catalog reports
  *     separately
- * @param value the desired value
+ * @param value the desired value of the option
+ * @param propertyValue the same value as the property stores it
  */
-record TableSettings(String option, @Nullable String property, String value) {
+record TableSettings(String option, @Nullable String property, String value, String propertyValue) {
   private static final long DAY_MILLIS = 86_400_000L;
 
   /**
@@ -31,9 +38,57 @@ record TableSettings(String option, @Nullable String property, String value) {
   private static final String ROW_RETENTION_DAYS = "weir.row-retention.days";
   private static final TableSettings NO_ROW_RETENTION = rowRetentionDays(0);
 
+  TableSettings(String option, @Nullable String property, String value) {
+    this(option, property, value, value);
+  }
+
   /** Returns the settings for the WITH clause of a new table. */
   static List<TableSettings> of(TableSpec spec) {
-    return Stream.concat(general(spec).stream(), rowRetention(spec.retention().rows())).toList();
+    return Stream.of(
+            general(spec).stream(),
+            rowRetention(spec.retention().rows()),
+            resettable(spec).stream().filter(setting -> !setting.value().isEmpty()))
+        .flatMap(settings -> settings)
+        .toList();
+  }
+
+  /**
+   * Returns the settings that the empty string resets. An omitted one is sent only to reset a
+   * stored value, because older warehouses reject these options.
+   */
+  private static List<TableSettings> resettable(TableSpec spec) {
+    Streaming streaming =
+        Objects.requireNonNullElse(spec.streaming(), new Streaming(null, null, null, null));
+    ObjectRef cluster = streaming.clusterRef();
+    return List.of(
+        optional("replication", "weir.replication", spec.replication()),
+        optional("version_column", "weir.version-column", streaming.versionColumn()),
+        duration(
+            "commit_interval",
+            "weir.commit-interval-ms",
+            streaming.commitIntervalSeconds(),
+            ChronoUnit.SECONDS),
+        duration(
+            "tombstone_retention",
+            "weir.tombstone-retention-ms",
+            streaming.tombstoneRetentionDays(),
+            ChronoUnit.DAYS),
+        optional("stream_cluster", "weir.stream-cluster", cluster == null ? null : cluster.name()));
+  }
+
+  private static TableSettings optional(String option, String property, @Nullable Object value) {
+    return new TableSettings(option, property, Objects.toString(value, ""));
+  }
+
+  private static TableSettings duration(
+      String option, String property, @Nullable Integer count, ChronoUnit unit) {
+    return count == null
+        ? new TableSettings(option, property, "")
+        : new TableSettings(
+            option,
+            property,
+            count + " " + unit.name().toLowerCase(Locale.ROOT),
+            Long.toString(Duration.of(count, unit).toMillis()));
   }
 
   private static Stream<TableSettings> rowRetention(@Nullable RowRetention rows) {
@@ -76,12 +131,13 @@ record TableSettings(String option, @Nullable String property, String value) {
    */
   static List<TableSettings> changed(TableSpec spec, JsonNode stored) {
     List<TableSettings> changed =
-        of(spec).stream()
+        Stream.concat(of(spec).stream(), resettable(spec).stream())
+            .distinct()
             .filter(
                 setting ->
                     !setting
-                        .value()
-                        .equals(stored.path("properties").path(setting.property()).asText(null)))
+                        .propertyValue()
+                        .equals(stored.path("properties").path(setting.property()).asText("")))
             .collect(Collectors.toList());
     if (spec.retention().rows() == null && expiresRows(stored)) {
       changed.add(NO_ROW_RETENTION);

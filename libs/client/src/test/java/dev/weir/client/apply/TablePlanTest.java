@@ -139,6 +139,35 @@ class TablePlanTest {
   }
 
   @Test
+  void shouldSetAndResetStreamingAndReplication() throws JsonProcessingException {
+    // Given
+    Table streamed =
+        table(
+            BASE.replace(
+                "rowGroupRows: 16384",
+                "rowGroupRows: 16384\n  replication: 2\n"
+                    + "  streaming: { commitIntervalSeconds: 60, clusterRef: { name: etl } }"));
+    String on = "replication = '2', commit_interval = '60 seconds', stream_cluster = 'etl')";
+    JsonNode stored =
+        json(
+            STORED.replace(
+                "\"properties\":{",
+                "\"properties\":{\"weir.replication\":\"2\",\"weir.commit-interval-ms\":\"60000\","
+                    + "\"weir.stream-cluster\":\"etl\","));
+
+    // Then
+    assertThat(TablePlan.of(streamed, null).statements().getLast()).contains(on);
+    assertThat(TablePlan.of(streamed, json(STORED)).statements().getLast()).endsWith("SET (" + on);
+    assertThat(TablePlan.of(streamed, stored).statements()).isEmpty();
+    assertThat(TablePlan.of(table(BASE), stored).statements().getLast())
+        .endsWith("SET (replication = '', commit_interval = '', stream_cluster = '')");
+    assertThatThrownBy(
+            () ->
+                table(BASE.replace("rowGroupRows: 16384", "streaming: { versionColumn: amount }")))
+        .hasMessageContaining("\"amount\" is not a timestamp or integer column");
+  }
+
+  @Test
   void shouldRejectRowRetentionWithoutTemporalColumn() {
     String yaml = BASE.replace("snapshotsMin: 3", "rows: { column: amount, days: 30 }");
 
