@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.e2e.cluster.build.PythonEnvironment;
 import dev.weir.e2e.standalone.RandomDml.Table;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,6 +2,7 @@ package dev.weir.e2e.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.e2e.cluster.build.PythonEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -3,6 +3,7 @@ package dev.weir.e2e.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.component.TestingCertificate;
+import dev.weir.e2e.cluster.build.PythonEnvironment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,0 +1,36 @@
+package dev.weir.e2e.cluster.build;
+
+import dev.weir.e2e.cluster.process.HostCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** A Python virtual environment with pinned packages, in the user's build cache. */
+public final class PythonEnvironment {
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  private PythonEnvironment() {}
+
+  /**
+   * Returns the environment's {@code python}, creating the environment if necessary.
+   *
+   * @param requirements the content of a requirements file
+   */
+  public static Path python(String requirements) {
+    InputHash hash = new InputHash().add(requirements);
+    // Each set of requirements has its own name, so that the cache does not evict one for another.
+    return BuildCache.ofUser()
+        .require("python-" + hash.value(), hash, target -> install(target, requirements))
+        .resolve("bin/python");
+  }
+
+  private static void install(Path target, String requirements) throws IOException {
+    HostCommand.of("python3", "-m", "venv", target.toString()).run("create a Python environment");
+    Path list = Files.writeString(target.resolve("requirements.txt"), requirements);
+    HostCommand.of(target.resolve("bin/python").toString(), "-m", "pip", "install", "--quiet")
+        .and("-r", list.toString())
+        .within(TIMEOUT)
+        .run("install Python packages");
+  }
+}
