@@ -197,6 +197,9 @@
     <subpackage name="write">
       <allow pkg="dev.weir.engine.(analyzer|execution|write|session)" regex="true"/>
       <allow pkg="(org.duckdb|com.google.common.util.concurrent)" regex="true"/>
+      <subpackage name="(segment|apply)" regex="true">
+        <allow pkg="org.apache.arrow"/>
+      </subpackage>
     </subpackage>
     <subpackage name="load">
       <allow pkg="dev.weir.engine.(analyzer|execution|load|write|session)" regex="true"/>

@@ -1,0 +1,66 @@
+package dev.weir.engine.write.segment;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import org.apache.iceberg.types.Type;
+
+/**
+ * A value or row that a table cannot store without loss. Has no stack trace, because every row of a
+ * batch may cause one.
+ */
+final class InvalidValueException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+  private static final int QUOTED_CHARACTERS_MAX = 60;
+
+  private final ErrorCode code;
+
+  InvalidValueException(ErrorCode code, String message) {
+    super(message, null, false, false);
+    this.code = code;
+  }
+
+  static InvalidValueException mismatch(Object value, Type type) {
+    return new InvalidValueException(
+        ErrorCode.TYPE_MISMATCH, describe(value) + " is not a valid " + SqlTypeNames.of(type));
+  }
+
+  static InvalidValueException outOfRange(Object value, Type type) {
+    return new InvalidValueException(
+        ErrorCode.VALUE_ERROR, describe(value) + " is out of range for " + SqlTypeNames.of(type));
+  }
+
+  static InvalidValueException lossy(Object value, Type type) {
+    return new InvalidValueException(
+        ErrorCode.VALUE_ERROR,
+        describe(value) + " cannot be stored in " + SqlTypeNames.of(type) + " without loss");
+  }
+
+  /** Returns a short form of an input value for a message. */
+  static String describe(Object value) {
+    return switch (value) {
+      case String text -> "'" + shortened(text) + "'";
+      case List<?> _ -> "an array";
+      case Map<?, ?> _, MapEntries _ -> "an object";
+      case byte[] _, ByteBuffer _ -> "a binary value";
+      default -> shortened(value.toString());
+    };
+  }
+
+  private static String shortened(String text) {
+    return text.length() <= QUOTED_CHARACTERS_MAX
+        ? text
+        : text.substring(0, QUOTED_CHARACTERS_MAX) + "…";
+  }
+
+  /** Returns this failure with the place where it occurred, such as {@code column id}. */
+  InvalidValueException at(String place) {
+    return new InvalidValueException(code, place + ": " + getMessage());
+  }
+
+  ErrorCode code() {
+    return code;
+  }
+}

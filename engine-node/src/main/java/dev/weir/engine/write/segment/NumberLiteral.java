@@ -1,0 +1,9 @@
+package dev.weir.engine.write.segment;
+
+/** A JSON number as it was written. It is parsed only when the column's type is known. */
+record NumberLiteral(String text) {
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,114 @@
+package dev.weir.engine.write.segment;
+
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.storage.iceberg.StreamOptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.arrow.vector.types.pojo.Field;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.SchemaParser;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+
+/** The columns and constraints that streamed rows of one table must satisfy. Immutable. */
+public final class SegmentSchema {
+  /** The field of an input row that overrides its operation, unless the table has such a column. */
+  static final String OPERATION_FIELD = "_op";
+
+  /**
+   * A top-level column.
+   *
+   * @param index the column's position, from 0
+   */
+  record Column(
+      int index, Types.NestedField field, boolean key, boolean version, boolean hasDefault) {
+    /** Returns whether a row with this operation must have a value. */
+    boolean isRequired(Operation operation) {
+      return key || (operation == Operation.UPSERT && (version || field.isRequired()));
+    }
+  }
+
+  private final Schema schema;
+  private final String json;
+  private final List<Field> fields;
+  private final List<Column> columns;
+  private final Map<String, Column> byName = new HashMap<>();
+  private final boolean hasKey;
+  private final int rowBytes;
+
+  private SegmentSchema(Schema schema, Map<String, String> properties) {
+    this.schema = schema;
+    this.json = SchemaParser.toJson(schema);
+    this.fields = SegmentFormat.fields(schema);
+    this.rowBytes = SegmentBatch.fixedBytes(fields);
+    Optional<Integer> version =
+        StreamOptions.versionColumn(schema, properties).map(Types.NestedField::fieldId);
+    ColumnDefaults defaults = ColumnDefaults.of(schema, properties);
+    List<Column> all = new ArrayList<>();
+    for (Types.NestedField field : schema.columns()) {
+      Column column =
+          new Column(
+              all.size(),
+              field,
+              schema.identifierFieldIds().contains(field.fieldId()),
+              version.equals(Optional.of(field.fieldId())),
+              defaults.describe(field) != null);
+      all.add(column);
+      byName.put(field.name(), column);
+      byName.putIfAbsent(field.name().toLowerCase(Locale.ROOT), column);
+    }
+    this.columns = List.copyOf(all);
+    this.hasKey = all.stream().anyMatch(Column::key);
+  }
+
+  /** See {@link #of(Schema, Map)}. */
+  public static SegmentSchema of(Table table) {
+    return of(table.schema(), table.properties());
+  }
+
+  /**
+   * Reads the constraints from a table's schema and properties.
+   *
+   * @throws WeirException STATEMENT_NOT_SUPPORTED for a type that Weir cannot write, BAD_REQUEST
+   *     for an invalid version column
+   */
+  public static SegmentSchema of(Schema schema, Map<String, String> properties) {
+    return new SegmentSchema(schema, properties);
+  }
+
+  public Schema schema() {
+    return schema;
+  }
+
+  public boolean hasKey() {
+    return hasKey;
+  }
+
+  String json() {
+    return json;
+  }
+
+  List<Field> fields() {
+    return fields;
+  }
+
+  List<Column> columns() {
+    return columns;
+  }
+
+  /** Returns the bytes that every row occupies, whatever its values. */
+  int rowBytes() {
+    return rowBytes;
+  }
+
+  /** Returns the column with this name, falling back to a case-insensitive match. */
+  @Nullable Column find(String name) {
+    Column exact = byName.get(name);
+    return exact != null ? exact : byName.get(name.toLowerCase(Locale.ROOT));
+  }
+}
