@@ -8,6 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.meta.backup.MetaBackupEndpoint;
 import dev.weir.meta.service.MetaServiceEndpoint;
+import dev.weir.meta.stream.MetaStreamEndpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -37,19 +38,28 @@ final class MetaGrpcServers implements AutoCloseable {
   }
 
   static MetaGrpcServers open(
-      MetaConfig config, MetaServiceEndpoint service, MetaBackupEndpoint backups) {
+      MetaConfig config,
+      MetaServiceEndpoint service,
+      MetaStreamEndpoint streams,
+      MetaBackupEndpoint backups) {
     String name = InProcessServerBuilder.generateName();
     try {
       // In-process calls run on the caller's thread, which avoids a thread switch and a pool to
       // size.
       Server local =
-          InProcessServerBuilder.forName(name).directExecutor().addService(service).build().start();
+          InProcessServerBuilder.forName(name)
+              .directExecutor()
+              .addService(service)
+              .addService(streams)
+              .build()
+              .start();
       ManagedChannel channel =
           InProcessChannelBuilder.forName(name)
               .directExecutor()
               .intercept(GrpcTracing.CLIENT)
               .build();
-      return new MetaGrpcServers(local, channel, listen(config.listen(), service, backups));
+      return new MetaGrpcServers(
+          local, channel, listen(config.listen(), service, streams, backups));
     } catch (IOException e) {
       throw new WeirException(
           ErrorCode.PORT_IN_USE,
@@ -60,7 +70,10 @@ final class MetaGrpcServers implements AutoCloseable {
   }
 
   private static @Nullable Server listen(
-      MetaConfig.@Nullable Listen listen, MetaServiceEndpoint service, MetaBackupEndpoint backups)
+      MetaConfig.@Nullable Listen listen,
+      MetaServiceEndpoint service,
+      MetaStreamEndpoint streams,
+      MetaBackupEndpoint backups)
       throws IOException {
     if (listen == null) {
       return null;
@@ -73,6 +86,7 @@ final class MetaGrpcServers implements AutoCloseable {
             .executor(Executors.newVirtualThreadPerTaskExecutor())
             .permitKeepAliveTime(KeepAlive.PING_INTERVAL_MIN.toSeconds(), TimeUnit.SECONDS)
             .addService(service)
+            .addService(streams)
             .addService(backups);
     if (listen.token() != null) {
       server.intercept(listen.token().serverInterceptor());

@@ -32,6 +32,7 @@ import dev.weir.meta.service.StateBackup;
 import dev.weir.meta.service.TenantStore;
 import dev.weir.meta.service.TokenStore;
 import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.meta.stream.MetaStreamEndpoint;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.EncryptionProperties;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
@@ -98,7 +99,10 @@ public final class MetaNode implements AutoCloseable {
         new IcebergRestRouter(raft, directory, this::context, EncryptionProperties.of(store));
     this.servers =
         MetaGrpcServers.open(
-            config, service, new MetaBackupEndpoint(raft, config.bootstrap().tenant()));
+            config,
+            service,
+            new MetaStreamEndpoint(raft, raft.store().watches(), clock),
+            new MetaBackupEndpoint(raft, config.bootstrap().tenant()));
     this.bootstrap = TenantBootstrap.start(tenants, config);
   }
 

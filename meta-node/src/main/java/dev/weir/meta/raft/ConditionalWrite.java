@@ -153,7 +153,25 @@ public final class ConditionalWrite {
    *     used for a different request
    */
   public CommitResult commit(MetaLog log) {
+    return resultOf(log.write(transaction.build()));
+  }
+
+  /**
+   * Commits the transaction unless a write with its request ID has been applied, whatever that
+   * write's fingerprint was. Fails like {@link #commit}.
+   *
+   * @return the fingerprint of the write that was applied
+   */
+  public ByteString commitOnce(MetaLog log) {
     Outcome outcome = log.write(transaction.build());
+    if (outcome.getStatus() == Outcome.Status.REPLAYED) {
+      return outcome.getFingerprint();
+    }
+    resultOf(outcome);
+    return transaction.getFingerprint();
+  }
+
+  private CommitResult resultOf(Outcome outcome) {
     return switch (outcome.getStatus()) {
       case COMMITTED -> new CommitResult(outcome.getIndex(), false);
       case REPLAYED -> {

@@ -269,7 +269,7 @@ public final class StateKeys {
     return new byte[] {0, 'R'};
   }
 
-  private static byte[] join(byte[] first, byte[] second) {
+  static byte[] join(byte[] first, byte[] second) {
     return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
   }
 
@@ -300,14 +300,14 @@ public final class StateKeys {
     return key[0] != 0 || key[1] == APPLIED[1] || key[1] == 'h';
   }
 
-  private static byte[] prefix(String tenant, char kind, String... parts) {
+  static byte[] prefix(String tenant, char kind, String... parts) {
     byte[] key = key(tenant, kind, parts);
     byte[] prefix = Arrays.copyOf(key, key.length + 1);
     prefix[key.length] = SEPARATOR;
     return prefix;
   }
 
-  private static byte[] key(String tenant, char kind, String... parts) {
+  static byte[] key(String tenant, char kind, String... parts) {
     ByteArrayOutputStream key = new ByteArrayOutputStream(64);
     key.writeBytes(tenant.getBytes(StandardCharsets.UTF_8));
     key.write(SEPARATOR);
@@ -319,7 +319,7 @@ public final class StateKeys {
     return key.toByteArray();
   }
 
-  private static List<String> parts(byte[] key) {
+  static List<String> parts(byte[] key) {
     return List.of(new String(key, StandardCharsets.UTF_8).split("\0", -1));
   }
 

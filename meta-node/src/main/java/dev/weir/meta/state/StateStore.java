@@ -41,6 +41,7 @@ public final class StateStore implements AutoCloseable {
   private final Path folder;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final CopyOnWriteArrayList<Runnable> accessListeners = new CopyOnWriteArrayList<>();
+  private final KeyWatches watches = new KeyWatches();
   private final WriteOptions writeOptions = new WriteOptions().setSync(false);
   private @Nullable StateDatabase database;
   private volatile Applied applied;
@@ -71,6 +72,11 @@ public final class StateStore implements AutoCloseable {
    */
   public void onAccessChange(Runnable listener) {
     accessListeners.add(listener);
+  }
+
+  /** Returns the means to wait for changes to keys. */
+  public KeyWatches watches() {
+    return watches;
   }
 
   /** Returns the index of the last applied log entry, or 0 if there is none. */
@@ -117,6 +123,7 @@ public final class StateStore implements AutoCloseable {
     } catch (RocksDBException e) {
       throw new IOException("cannot write Raft log entry " + index + " to " + folder, e);
     }
+    watches.applied(transaction);
     return plan.outcome();
   }
 

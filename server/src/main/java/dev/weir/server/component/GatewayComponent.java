@@ -22,6 +22,7 @@ import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.stream.StreamServices;
 import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
@@ -49,6 +50,7 @@ public final class GatewayComponent implements AutoCloseable {
 
   private final Lifecycle lifecycle = new Lifecycle();
   private final UploadDirectory uploadFolder;
+  private final StreamServices streams;
   private final EngineNode engine;
   private final FlightSqlServer flight;
   private @Nullable DataStatementExecutor writes;
@@ -79,6 +81,8 @@ public final class GatewayComponent implements AutoCloseable {
     FileIO io = new ObjectStoreFileIO(adapters.store());
     Path scratch = settings.data().resolve("scratch");
     List<Path> imports = settings.config().importDirectories().orElse(List.of());
+    this.streams =
+        new StreamServices(adapters.meta(), ProcessComponents.SERVICE, adapters.onlyWriter());
     try {
       adapters.history().importFiles(settings.data().resolve("history"), config.cluster());
       this.uploadFolder =
@@ -100,6 +104,7 @@ public final class GatewayComponent implements AutoCloseable {
                               commands(config, scratch, imports, adapters, sessions, scheduler),
                           adapters.history()::record,
                           metrics)));
+      lifecycle.add(streams).start();
       this.flight =
           lifecycle.add(
               FlightSqlServer.start(
@@ -166,6 +171,10 @@ public final class GatewayComponent implements AutoCloseable {
 
   public EngineNode engine() {
     return engine;
+  }
+
+  public StreamServices streams() {
+    return streams;
   }
 
   public FlightSqlServer flight() {

@@ -1,0 +1,22 @@
+package dev.weir.engine.stream.lease;
+
+import java.util.Set;
+
+/**
+ * A kind of background work that consists of named tasks, each of which should run on one gateway.
+ * Two gateways may briefly run the same task, so its commits must validate what it has read.
+ */
+public interface LeasedWork {
+  /**
+   * Returns the tasks that should be running. Every gateway calls it about once a second. After a
+   * failure, the previous result remains in effect.
+   */
+  Set<String> names();
+
+  /**
+   * Runs a task on a virtual thread. The thread is interrupted when {@link #names} no longer lists
+   * the task, when the lease is lost and when the gateway stops. If the method returns or throws,
+   * it is called again after a pause, which grows with consecutive failures.
+   */
+  void run(String name) throws InterruptedException;
+}

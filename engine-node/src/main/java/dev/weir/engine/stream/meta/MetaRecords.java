@@ -1,0 +1,107 @@
+package dev.weir.engine.stream.meta;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaStreamCalls;
+import dev.weir.contracts.meta.v1.ChangeRecordRequest;
+import dev.weir.contracts.meta.v1.GetInstallationIdRequest;
+import dev.weir.contracts.meta.v1.ListRecordsRequest;
+import dev.weir.contracts.meta.v1.ListRecordsResponse;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.StoredRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Small JSON records in meta, by kind and name, with compare-and-set. A record has at most 64 KiB,
+ * and every change is a Raft entry. Backups include the records.
+ *
+ * <p>Thread-safe. Calls block and fail like {@link MetaStreamCalls#call}.
+ */
+public final class MetaRecords {
+  /** The expected version of a record that must not exist. */
+  public static final long ABSENT = 0;
+
+  /** The expected version that matches every record, and the absence of one. */
+  public static final long ANY = -1;
+
+  private final MetaStreamCalls meta;
+  private final String tenant;
+
+  /**
+   * A stored record.
+   *
+   * @param version changes with every put, and with a restore
+   */
+  public record Entry(String name, String json, long version) {}
+
+  public MetaRecords(MetaServiceBlockingStub meta, String tenant) {
+    this.meta = new MetaStreamCalls(meta);
+    this.tenant = tenant;
+  }
+
+  public Optional<Entry> find(String kind, String name) {
+    return load(listing(kind).setName(name)).getRecordsList().stream()
+        .findFirst()
+        .map(MetaRecords::entryOf);
+  }
+
+  /** Returns the records of a kind, sorted by name. */
+  public List<Entry> list(String kind) {
+    List<Entry> entries = new ArrayList<>();
+    ListRecordsRequest.Builder request = listing(kind);
+    while (true) {
+      ListRecordsResponse page = load(request);
+      page.getRecordsList().forEach(record -> entries.add(entryOf(record)));
+      if (!page.getMore()) {
+        return entries;
+      }
+      request.setAfter(entries.getLast().name());
+    }
+  }
+
+  /**
+   * Creates or replaces a record, and returns its new version.
+   *
+   * @throws WeirException COMMIT_CONFLICT if the record does not have the expected version
+   */
+  public long put(String kind, String name, String json, long expectedVersion) {
+    return change(ChangeRecordRequest.newBuilder().setJson(json), kind, name, expectedVersion);
+  }
+
+  /** Deletes a record. Fails like {@link #put}. */
+  public void delete(String kind, String name, long expectedVersion) {
+    change(ChangeRecordRequest.newBuilder(), kind, name, expectedVersion);
+  }
+
+  /**
+   * Returns a random ID that differs after every restore of a backup. A record that contains
+   * another ID may therefore describe resources that the backup's source still uses.
+   */
+  public String installationId() {
+    return meta.call(stub -> stub.getInstallationId(GetInstallationIdRequest.getDefaultInstance()))
+        .getId();
+  }
+
+  private long change(
+      ChangeRecordRequest.Builder change, String kind, String name, long expectedVersion) {
+    change.setTenant(tenant).setRequestId(UUID.randomUUID().toString()).setKind(kind).setName(name);
+    if (expectedVersion != ANY) {
+      change.setExpectedVersion(expectedVersion);
+    }
+    return meta.call(stub -> stub.changeRecord(change.build())).getVersion();
+  }
+
+  private ListRecordsRequest.Builder listing(String kind) {
+    return ListRecordsRequest.newBuilder().setTenant(tenant).setKind(kind);
+  }
+
+  private ListRecordsResponse load(ListRecordsRequest.Builder request) {
+    return meta.call(stub -> stub.listRecords(request.build()));
+  }
+
+  private static Entry entryOf(StoredRecord record) {
+    return new Entry(record.getName(), record.getJson(), record.getVersion());
+  }
+}

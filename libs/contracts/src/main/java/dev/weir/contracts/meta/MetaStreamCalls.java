@@ -1,0 +1,92 @@
+package dev.weir.contracts.meta;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc;
+import dev.weir.contracts.meta.v1.MetaStreamServiceGrpc.MetaStreamServiceBlockingStub;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+
+/**
+ * Calls MetaStreamService. Its calls are idempotent, so a call that a member does not complete is
+ * repeated, which on a balanced connection reaches another member. Thread-safe.
+ */
+public final class MetaStreamCalls {
+  /** Longer than a read waits for a log, and short enough to get past a member that is gone. */
+  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration PAUSE = Duration.ofMillis(50);
+
+  /** Enough attempts to reach every member of the largest group. */
+  private static final int OLD_MEMBER_ATTEMPTS_MAX = 5;
+
+  private final MetaStreamServiceBlockingStub service;
+  private final Duration timeout;
+
+  /** Uses the connection and the credentials of {@code meta}, and tries for 30 seconds. */
+  public MetaStreamCalls(MetaServiceBlockingStub meta) {
+    this(meta, TIMEOUT);
+  }
+
+  /**
+   * @param timeout no attempt starts after this time, and none takes longer
+   */
+  public MetaStreamCalls(MetaServiceBlockingStub meta, Duration timeout) {
+    Duration attempt = timeout.compareTo(ATTEMPT_TIMEOUT) < 0 ? timeout : ATTEMPT_TIMEOUT;
+    this.service =
+        MetaStreamServiceGrpc.newBlockingStub(meta.getChannel())
+            .withInterceptors(new MetaRetryPolicy(attempt));
+    this.timeout = timeout;
+  }
+
+  /**
+   * Makes a call.
+   *
+   * @throws WeirException CANCELLED if the thread is interrupted, which it remains; otherwise
+   *     COMMIT_STATE_UNKNOWN if any attempt may have had an effect; otherwise the call's error
+   */
+  public <T> T call(Function<MetaStreamServiceBlockingStub, T> call) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    WeirException unknown = null;
+    int oldMembers = 0;
+    while (true) {
+      try {
+        return call.apply(service);
+      } catch (StatusRuntimeException e) {
+        if (Thread.currentThread().isInterrupted()) {
+          throw new WeirException(ErrorCode.CANCELLED, "the call to meta was cancelled", null, e);
+        }
+        boolean old = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+        WeirException failure = old ? notUpgraded(e) : MetaErrors.fromStatus(e);
+        if (failure.code() == ErrorCode.COMMIT_STATE_UNKNOWN) {
+          unknown = failure;
+        }
+        boolean repeats = old ? ++oldMembers < OLD_MEMBER_ATTEMPTS_MAX : isTransient(failure);
+        if (!repeats || System.nanoTime() - deadline >= 0) {
+          throw unknown == null ? failure : unknown;
+        }
+        LockSupport.parkNanos(old ? 0 : PAUSE.toNanos());
+      }
+    }
+  }
+
+  private static boolean isTransient(WeirException failure) {
+    return switch (failure.code()) {
+      case UNAVAILABLE, CANCELLED, COMMIT_STATE_UNKNOWN -> true;
+      default -> false;
+    };
+  }
+
+  private static WeirException notUpgraded(StatusRuntimeException cause) {
+    return new WeirException(
+        ErrorCode.UNAVAILABLE,
+        "the meta nodes run a release that does not support streams and dynamic tables",
+        "Try again when the upgrade of the Warehouse is complete.",
+        cause);
+  }
+}
