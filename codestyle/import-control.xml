@@ -150,7 +150,7 @@
     <!-- For the classes that assemble the node. -->
     <allow pkg="(dev.weir.engine|org.apache.arrow|org.duckdb)" regex="true" local-only="true"/>
     <subpackage name="protocol">
-      <allow pkg="dev.weir.engine.(protocol|gateway|analyzer|execution|load|write|result)" regex="true"/>
+      <allow pkg="dev.weir.engine.(protocol|gateway|stream|analyzer|execution|load|write|result)" regex="true"/>
       <subpackage name="flight">
         <!-- Decides whether a statement begins the transaction of a driver without autocommit. -->
         <allow class="dev.weir.engine.transaction.ScopeRules"/>
@@ -166,6 +166,11 @@
       <subpackage name="remote">
         <allow pkg="dev.weir.engine.(load|write)" regex="true"/>
       </subpackage>
+    </subpackage>
+    <!-- The background work of a gateway. It submits writes like a protocol, and protocols pass rows to it. -->
+    <subpackage name="stream">
+      <allow pkg="dev.weir.engine.(stream|analyzer|command|federation|load|result|session|write)" regex="true"/>
+      <allow pkg="org.apache.arrow"/>
     </subpackage>
     <subpackage name="analyzer">
       <allow pkg="dev.weir.engine.(analyzer|session)" regex="true"/>

@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.ConnectionCommand;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.LogCommand;
 import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.analyzer.command.SetCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
@@ -50,6 +51,7 @@ public final class CommandDispatcher implements CommandRunner {
   private final ShowStatements show;
   private final AccessStatements accessStatements;
   private final ConnectionStatements connectionStatements;
+  private final LogStatements logStatements;
   private final ColumnRefresher columnRefresher;
   private final StatementParameters parameters;
   private final TransactionStatements transactions;
@@ -96,6 +98,7 @@ public final class CommandDispatcher implements CommandRunner {
             dropped);
     this.accessStatements = new AccessStatements(meta, access);
     this.connectionStatements = new ConnectionStatements(catalogs, connections, databases);
+    this.logStatements = new LogStatements(meta, access);
     this.columnRefresher = new ColumnRefresher(catalogs, connections, databases);
     this.parameters = new StatementParameters(catalogs, access, sessions);
     this.transactions = new TransactionStatements(meta, catalogs, data.rebase());
@@ -194,6 +197,7 @@ public final class CommandDispatcher implements CommandRunner {
       case ShowCommand showCommand -> show.run(showCommand, context, progress);
       case AccessCommand change -> accessStatements.run(change, context);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);
+      case LogCommand log -> logStatements.run(log, context);
       case SetCommand set -> CommandResults.status("max_threads = " + set.maxThreads());
       case SessionCommand session -> transactions.run(session, context, progress);
       default -> throw new IllegalArgumentException("unknown command kind: " + command.kind());

@@ -7,6 +7,7 @@ import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.LogCommand;
 import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.analyzer.command.SetCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
@@ -88,6 +89,7 @@ public final class ScopeRules {
       case TableCommand other -> true;
       case DataCommand change -> true;
       case ShowCommand show -> true;
+      case LogCommand log -> !(log instanceof LogCommand.DiscardRecord);
       case SetCommand set -> true;
       case SessionCommand session -> session != SessionCommand.DISCARD_TEMP;
       default -> false;

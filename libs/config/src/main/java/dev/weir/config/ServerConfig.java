@@ -65,6 +65,9 @@ public interface ServerConfig {
    */
   Optional<String> statementTimeout();
 
+  /** The bytes of streamed rows per table that may wait to be applied. Defaults to 1 GiB. */
+  OptionalLong backlogBytesMax();
+
   /**
    * The URL at which browsers reach the web app, for links in reports. Required for web and worker.
    * Defaults to {@code http://127.0.0.1:PORT} in standalone mode.

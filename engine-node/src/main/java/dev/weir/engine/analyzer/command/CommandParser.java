@@ -78,6 +78,9 @@ public final class CommandParser {
   }
 
   private static @Nullable Command parse(TokenReader reader, Token first, String head) {
+    if (LogParser.isNext(reader)) {
+      return LogParser.parse(reader);
+    }
     if (VacuumParser.isNext(reader)) {
       return VacuumParser.vacuum(reader);
     }

@@ -57,7 +57,7 @@ final class ShowParser {
               keyword,
               "SHOW " + TokenReader.upper(keyword.value()) + " is not supported",
               "SHOW supports TABLES, DROPPED TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
-                  + "FROM, FILES FROM, PARTITIONS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
+                  + "FROM, FILES FROM, PARTITIONS FROM, BACKLOG FROM, CHANNELS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
                   + " and CONNECTIONS.");
     };
   }

@@ -65,6 +65,10 @@ public enum ErrorCode {
   DISK_FULL(507),
   /** The cluster's query queue is full. Retry later. */
   QUEUE_FULL(503),
+  /** Too many streamed rows wait to be applied. Nothing was added; retry later. */
+  BACKLOG_FULL(429),
+  /** A batch's offset is below its channel's and was not accepted before. Nothing was added. */
+  OFFSET_OUT_OF_ORDER(409),
   /** The deadline passed while the query was queued or running. */
   DEADLINE_EXCEEDED(504),
   /** The query was cancelled by its owner or an administrator. */
