@@ -52,6 +52,10 @@ import dev.weir.engine.write.UpsertExecutor;
 import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.engine.write.WriteEnginePool;
 import dev.weir.engine.write.WriteResult;
+import dev.weir.engine.write.apply.AppliedChanges;
+import dev.weir.engine.write.apply.ChangeApplier;
+import dev.weir.engine.write.apply.ChangeExecutor;
+import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.engine.write.maintenance.Compaction;
 import dev.weir.engine.write.maintenance.OrphanSweep;
 import dev.weir.engine.write.maintenance.Vacuum;
@@ -61,6 +65,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -80,6 +85,7 @@ public final class DataStatementExecutor implements AutoCloseable {
   private final UpsertExecutor upserts;
   private final TableLoader loader;
   private final Compaction compaction;
+  private final ChangeExecutor changeSets;
   private final TableCreator creation;
   private final TableAccess access;
   private final CatalogProvider catalogs;
@@ -115,6 +121,7 @@ public final class DataStatementExecutor implements AutoCloseable {
     this.changes = new RowChangeExecutor(writer, catalogs, access, sessions);
     this.upserts = new UpsertExecutor(writer.commits(), replacement, catalogs, sessions);
     this.compaction = new Compaction(writer, catalogs, access);
+    this.changeSets = new ChangeExecutor(writer, catalogs, sessions, store);
     this.creation = new TableCreator(catalogs, access);
     this.previews = new FilePreviewer(writer, catalogs, access);
     this.loader = new TableLoader(writer, replacement, catalogs, access, creation, sessions, store);
@@ -223,6 +230,33 @@ public final class DataStatementExecutor implements AutoCloseable {
             WriteOutcome.of(compaction.run(optimize.table(), context, progress));
         default -> throw new IllegalArgumentException("not a write: " + command.kind());
       };
+    }
+  }
+
+  /**
+   * Returns the applier of streamed changes.
+   *
+   * @param service a caller who can write to every table of the tenant
+   */
+  public ChangeApplier applier(Caller service) {
+    return new ScheduledChangeApplier(this, planner, scheduler, service);
+  }
+
+  /**
+   * Executes an admitted change set in this process.
+   *
+   * @param cluster as for {@link #execute}
+   * @param beforeCommit receives the result before each attempt to commit it
+   */
+  public WriteOutcome apply(
+      ChangeSet set,
+      @Nullable ClusterDefinition cluster,
+      QueryContext context,
+      Consumer<AppliedChanges> beforeCommit)
+      throws InterruptedException {
+    try (SessionOpener.Reservation memory = sessions.reserve(context.queryId(), cluster)) {
+      return new WriteOutcome(
+          WriteResult.EMPTY, 0, changeSets.apply(set, context, beforeCommit).orElse(null));
     }
   }
 

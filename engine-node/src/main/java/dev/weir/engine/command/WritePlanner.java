@@ -15,6 +15,7 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.VerifiedCommits;
+import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.engine.write.maintenance.MaintenanceSize;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
@@ -93,6 +94,16 @@ final class WritePlanner {
     String key = existing.map(Relation::getUuid).orElse(target.toString());
     WriteTask task = new WriteTask(command, replace, context, target, key, files, catalogs, access);
     return isSmallMaintenance(task) ? Optional.empty() : Optional.of(task);
+  }
+
+  /** Plans a change set as a task. Returns empty if it changes only properties. */
+  Optional<WriteTask> plan(ChangeSet changes, QueryContext context) {
+    String key = changes.tableUuid().toString();
+    return changes.segments().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new WriteTask(
+                changes, false, context, changes.table(), key, List.of(), catalogs, access));
   }
 
   private List<Upload> uploadsOf(Command command, QueryContext context) {

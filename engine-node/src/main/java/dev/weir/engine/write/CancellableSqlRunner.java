@@ -59,6 +59,16 @@ public final class CancellableSqlRunner {
     run(connection, sql, PreparedStatement::execute, statement -> statement.execute(sql));
   }
 
+  /** Runs a statement that changes rows, and returns their number. */
+  public long update(DuckDBConnection connection, String sql)
+      throws SQLException, InterruptedException {
+    return run(
+        connection,
+        sql,
+        PreparedStatement::executeLargeUpdate,
+        statement -> statement.executeLargeUpdate(sql));
+  }
+
   /** Runs a query and reads its result. */
   public <T> T query(DuckDBConnection connection, String sql, Reader<T> reader)
       throws SQLException, InterruptedException {

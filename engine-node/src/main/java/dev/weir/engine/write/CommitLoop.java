@@ -74,7 +74,7 @@ public final class CommitLoop {
    *
    * @param load loads the table's latest state
    */
-  <T> T untilNoConflict(Supplier<Table> load, QueryContext context, Attempt<T> statement)
+  public <T> T untilNoConflict(Supplier<Table> load, QueryContext context, Attempt<T> statement)
       throws InterruptedException {
     Table table = load.get();
     for (int number = 1; ; number++) {
@@ -115,7 +115,8 @@ public final class CommitLoop {
   }
 
   /** Takes the turn of several tables, in a fixed order so that callers cannot deadlock. */
-  <T> T exclusively(List<UUID> tables, TableCreator.Step<T> step) throws InterruptedException {
+  public <T> T exclusively(List<UUID> tables, TableCreator.Step<T> step)
+      throws InterruptedException {
     List<Lock> held = new ArrayList<>();
     try {
       for (UUID table : tables.stream().sorted().toList()) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lower the minimum in Iceberg's representation, excluding NaN; null if there is none
  * @param upper the maximum; null if there is none
  */
-record FieldStatistics(
+public record FieldStatistics(
     long bytes,
     long values,
     long nulls,

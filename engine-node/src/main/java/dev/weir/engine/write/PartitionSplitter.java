@@ -48,13 +48,25 @@ public final class PartitionSplitter {
       TableLayout layout,
       Path folder)
       throws SQLException, IOException, InterruptedException {
+    return split(run, connection, files, layout, folder, PARTITIONS_MAX);
+  }
+
+  /** Splits files, with another limit on the number of partitions. */
+  public static List<WrittenFile> split(
+      CancellableSqlRunner run,
+      DuckDBConnection connection,
+      List<WrittenFile> files,
+      TableLayout layout,
+      Path folder,
+      int partitionsMax)
+      throws SQLException, IOException, InterruptedException {
     if (files.isEmpty() || layout.partitioning().isUnpartitioned()) {
       return files;
     }
     String written = StoredFiles.writtenRelation(files.stream().map(WrittenFile::path).toList());
     List<String> terms = PartitionSql.terms(layout);
     PartitionSql.registerFunctions(connection, terms);
-    List<Group> groups = groups(run, connection, written, terms, layout);
+    List<Group> groups = groups(run, connection, written, terms, layout, partitionsMax);
     if (groups.size() == 1) {
       PartitionData only = groups.getFirst().partition();
       return files.stream().map(file -> file.withPartition(only)).toList();
@@ -108,7 +120,8 @@ public final class PartitionSplitter {
       DuckDBConnection connection,
       String written,
       List<String> terms,
-      TableLayout layout)
+      TableLayout layout,
+      int partitionsMax)
       throws SQLException, InterruptedException {
     List<PartitionField> fields = layout.partitioning().fields();
     String inner =
@@ -143,7 +156,7 @@ public final class PartitionSplitter {
                 + " ORDER BY "
                 + partition
                 + " LIMIT "
-                + (PARTITIONS_MAX + 1),
+                + (partitionsMax + 1),
             result -> {
               List<Group> found = new ArrayList<>();
               while (result.next()) {
@@ -151,11 +164,11 @@ public final class PartitionSplitter {
               }
               return found;
             });
-    if (groups.size() > PARTITIONS_MAX) {
+    if (groups.size() > partitionsMax) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "the rows belong to more than "
-              + PARTITIONS_MAX
+              + partitionsMax
               + " partitions, which is the limit for one statement",
           "Write the rows in several statements, or use a coarser partitioning, such as"
               + " by month instead of by day.");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     RowLocator#keyName}; null if the write introduces no key
  * @param onNewKey what happens if a concurrent commit adds one of those keys
  */
-record PendingRows(
+public record PendingRows(
     TableLayout layout,
     Expression range,
     TableVersion version,
@@ -28,7 +28,7 @@ record PendingRows(
     @Nullable String newKeys,
     OnNewKey onNewKey) {
   /** The ways to handle a row that another writer committed with a key that this write adds. */
-  enum OnNewKey {
+  public enum OnNewKey {
     /** Fail with PRIMARY_KEY_DUPLICATE. */
     FAIL,
     /** Report a conflict, so that the statement runs again. */

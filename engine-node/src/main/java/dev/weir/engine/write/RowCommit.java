@@ -1,21 +1,24 @@
 package dev.weir.engine.write;
 
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.SnapshotUpdate;
+import org.apache.iceberg.Table;
 
 /**
  * Commits one write. Concurrent commits conflict with it only if they touch the same rows. If it
  * fails, the files that it put in the store are deleted. Not thread-safe.
  */
-final class RowCommit {
+public final class RowCommit {
   private final WriteScope scope;
   private final RowRemover remover;
   private PendingRows pending;
   private List<DataFile> published = List.of();
 
-  RowCommit(WriteScope scope, PendingRows pending) {
+  public RowCommit(WriteScope scope, PendingRows pending) {
     this.scope = scope;
     this.remover = new RowRemover(scope);
     this.pending = pending;
@@ -31,7 +34,36 @@ final class RowCommit {
   boolean commit(List<WrittenFile> files, long rows, LoadRecord record)
       throws InterruptedException {
     // A rewritten file would make COMMIT treat all of its rows as changed by the transaction.
-    boolean deferred = scope.context().caller().inTransaction();
+    return commit(
+        files,
+        !scope.context().caller().inTransaction(),
+        record::isCommitted,
+        (pinned, changes) ->
+            record.commit(
+                pinned,
+                scope.context().queryId(),
+                table -> {
+                  SnapshotUpdate<?> update = changes.toUpdate(table, false);
+                  WriteId.of(scope.context()).recordIn(update, rows);
+                  update.commit();
+                }));
+  }
+
+  /**
+   * Commits the removal together with new rows, through a step that can add other updates.
+   *
+   * @param rewrites whether data files with many deleted rows may be rewritten
+   * @param isObsolete tests whether the write must not be committed to the pinned table
+   * @param commit commits the changes to the pinned table
+   * @return false, having written nothing, if the write is obsolete
+   * @throws RowConflictException if the write must run again
+   */
+  public boolean commit(
+      List<WrittenFile> files,
+      boolean rewrites,
+      Predicate<Table> isObsolete,
+      BiConsumer<Table, FileChanges> commit)
+      throws InterruptedException {
     return scope
         .writer()
         .withdrawOnFailure(
@@ -43,7 +75,7 @@ final class RowCommit {
                   remover.remove(
                       pending.removed(),
                       pending.version(),
-                      deferred ? RowRemover.Rewrites.NONE : RowRemover.Rewrites.ALL);
+                      rewrites ? RowRemover.Rewrites.ALL : RowRemover.Rewrites.NONE);
               FileChanges added = new FileChanges(published, List.of(), List.of(), List.of());
               boolean committed =
                   scope
@@ -53,23 +85,16 @@ final class RowCommit {
                           scope.table(),
                           scope.context(),
                           pinned -> {
-                            if (record.isCommitted(pinned)) {
+                            if (isObsolete.test(pinned)) {
                               return false;
                             }
-                            FileChanges changes =
+                            commit.accept(
+                                pinned,
                                 rebased(
                                     added,
-                                    deferred
-                                        ? RowRemover.Rewrites.NONE
-                                        : RowRemover.Rewrites.SMALL);
-                            record.commit(
-                                pinned,
-                                scope.context().queryId(),
-                                table -> {
-                                  SnapshotUpdate<?> update = changes.toUpdate(table, false);
-                                  WriteId.of(scope.context()).recordIn(update, rows);
-                                  update.commit();
-                                });
+                                    rewrites
+                                        ? RowRemover.Rewrites.SMALL
+                                        : RowRemover.Rewrites.NONE));
                             return true;
                           });
               if (!committed) {

@@ -3,13 +3,13 @@ package dev.weir.engine.write;
 import org.apache.iceberg.exceptions.CommitFailedException;
 
 /** A concurrent commit has invalidated a write, which must be computed again to succeed. */
-final class RowConflictException extends CommitFailedException {
+public final class RowConflictException extends CommitFailedException {
   private static final long serialVersionUID = 1L;
 
   /**
    * @param change completes "a concurrent commit …"
    */
-  RowConflictException(String change) {
+  public RowConflictException(String change) {
     super("a concurrent commit %s", change);
   }
 }

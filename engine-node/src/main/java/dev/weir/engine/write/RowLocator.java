@@ -4,11 +4,13 @@ import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.types.Types;
+import org.duckdb.DuckDBConnection;
 
 /** Finds the positions of rows in data files, reading only the columns that identify them. */
 public final class RowLocator {
@@ -25,19 +27,19 @@ public final class RowLocator {
   }
 
   /** Returns the name of an identifying column in a relation of wanted rows. */
-  static String keyName(int index) {
+  public static String keyName(int index) {
     return "weir_key_" + index;
   }
 
   /** Returns the names of the first {@code count} identifying columns, separated by commas. */
-  static String keyNames(int count) {
+  public static String keyNames(int count) {
     return IntStream.range(0, count)
         .mapToObj(RowLocator::keyName)
         .collect(Collectors.joining(", "));
   }
 
   /** Returns a select list that renames columns to {@link #keyName}. */
-  static String asKeys(List<String> columns) {
+  public static String asKeys(List<String> columns) {
     return IntStream.range(0, columns.size())
         .mapToObj(i -> SqlText.name(columns.get(i)) + " AS " + keyName(i))
         .collect(Collectors.joining(", "));
@@ -55,6 +57,15 @@ public final class RowLocator {
 
   private RowPositions findKeys(List<LiveFile> files, String wanted) throws InterruptedException {
     return locate(files, layout.keyColumns(), match(layout.keyColumns(), wanted)::rows);
+  }
+
+  /**
+   * Returns a relation with the live rows that have one of the wanted primary keys. It has the
+   * columns of {@code stored}, and those that {@link RowPositions#of} needs.
+   */
+  public String rowsWithKeys(DuckDBConnection connection, StoredRows stored, String wanted)
+      throws SQLException, InterruptedException {
+    return match(layout.keyColumns(), wanted).rows(connection, stored);
   }
 
   /** Finds, for each wanted row, a different stored row that is equal in every column. */
@@ -86,11 +97,7 @@ public final class RowLocator {
     return scope.read(
         files,
         fields(columns),
-        (connection, rows) ->
-            RowPositions.stage(
-                scope,
-                connection,
-                "SELECT " + LOCATION_AND_POSITION + " FROM " + relation.run(connection, rows)));
+        (connection, rows) -> RowPositions.of(scope, connection, relation.run(connection, rows)));
   }
 
   private RowMatch match(List<String> columns, String wanted) {

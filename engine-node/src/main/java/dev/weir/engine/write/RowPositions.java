@@ -32,6 +32,17 @@ public record RowPositions(Map<String, Part> files) {
    */
   public record Part(Path path, long rows) {}
 
+  /**
+   * Stores the positions of a relation that has {@link #LOCATION} and {@link FileRows#POSITION}.
+   */
+  public static RowPositions of(WriteScope scope, DuckDBConnection connection, String relation)
+      throws SQLException, InterruptedException {
+    return stage(
+        scope,
+        connection,
+        "SELECT %s, %s FROM %s".formatted(LOCATION, FileRows.POSITION, relation));
+  }
+
   /** Stores the result of a query that returns {@link #LOCATION} and {@link FileRows#POSITION}. */
   static RowPositions stage(WriteScope scope, DuckDBConnection connection, String query)
       throws SQLException, InterruptedException {

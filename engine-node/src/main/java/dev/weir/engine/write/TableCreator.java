@@ -3,6 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.storage.iceberg.StreamOptions;
+import dev.weir.storage.iceberg.StreamStateFiles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,8 @@ public final class TableCreator {
             .filter(
                 name ->
                     name.startsWith(ColumnDefaults.PREFIX)
-                        || name.equals(StreamOptions.VERSION_COLUMN))
+                        || name.equals(StreamOptions.VERSION_COLUMN)
+                        || name.equals(StreamStateFiles.PROPERTY))
             .filter(
                 name -> !defaults.containsKey(name) && !definition.properties().containsKey(name))
             .toList();

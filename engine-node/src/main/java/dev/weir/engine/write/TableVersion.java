@@ -28,7 +28,7 @@ public record TableVersion(@Nullable Snapshot snapshot, Map<String, LiveFile> fi
     return new TableVersion(snapshot, files);
   }
 
-  List<LiveFile> all() {
+  public List<LiveFile> all() {
     return List.copyOf(files.values());
   }
 

@@ -245,7 +245,8 @@ public final class TableWriter {
    * Returns a relation with the primary keys of staged files, which stays readable after the files
    * are published. Returns null if there are no keys.
    */
-  static @Nullable String retainKeys(List<WrittenFile> files, TableLayout layout, StagedWork work) {
+  public static @Nullable String retainKeys(
+      List<WrittenFile> files, TableLayout layout, StagedWork work) {
     if (layout.keyColumns().isEmpty() || files.isEmpty()) {
       return null;
     }

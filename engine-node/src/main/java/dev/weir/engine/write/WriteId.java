@@ -26,7 +26,7 @@ public record WriteId(@Nullable String value) {
    *
    * @param rows the row count that the statement returns
    */
-  void recordIn(SnapshotUpdate<?> update, long rows) {
+  public void recordIn(SnapshotUpdate<?> update, long rows) {
     if (value != null) {
       update.set(ID, value);
     }

@@ -48,7 +48,7 @@ public record WriteScope(
   }
 
   /** Returns the data files of a snapshot that may contain rows in {@code range}. */
-  TableVersion version(@Nullable Snapshot snapshot, Expression range) {
+  public TableVersion version(@Nullable Snapshot snapshot, Expression range) {
     return writer.stored().version(table, snapshot, range);
   }
 
@@ -70,11 +70,20 @@ public record WriteScope(
    */
   public <T> T read(List<LiveFile> files, List<Types.NestedField> columns, Reading<T> reading)
       throws InterruptedException {
-    try (StoredRows rows = writer.stored().open(this, files, columns)) {
+    try (StoredRows rows = open(files, columns)) {
       return sql(connection -> reading.run(connection, rows));
     } catch (IOException failure) {
       throw SqlFailures.of(failure);
     }
+  }
+
+  /**
+   * Makes some columns of data files readable on any connection. The caller must close the result.
+   *
+   * @param files at least one file
+   */
+  public StoredRows open(List<LiveFile> files, List<Types.NestedField> columns) throws IOException {
+    return writer.stored().open(this, files, columns);
   }
 
   /** Writes the result of a query to a temporary Parquet file. */

@@ -17,6 +17,7 @@ import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.testing.TestingEngine;
+import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.storage.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ public final class TestingStatements implements AutoCloseable {
   }
 
   /** Returns a writer for the same tables that shares no locks with this one. */
-  TestingStatements otherProcess(ObjectStore store) throws IOException {
+  public TestingStatements otherProcess(ObjectStore store) throws IOException {
     return new TestingStatements(imports.getParent(), engine, store, false, config -> config);
   }
 
@@ -115,6 +116,10 @@ public final class TestingStatements implements AutoCloseable {
 
   public TestingEngine engine() {
     return engine;
+  }
+
+  public ChangeApplier applier() {
+    return data.applier(ADMIN);
   }
 
   public Path imports() {

@@ -18,12 +18,16 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.StagingArea;
 import dev.weir.engine.write.TableAccess;
+import dev.weir.engine.write.apply.AppliedChanges;
+import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.StorageFailures;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Counter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +96,7 @@ public final class NodeWrites implements AutoCloseable {
       throws InterruptedException {
     QueryContext context = WriteMessages.context(start);
     Command command = CommandParser.parse(context.request().sql()).orElseThrow();
-    ClusterDefinition cluster = start.getTask().hasCluster() ? start.getTask().getCluster() : null;
+    ClusterDefinition cluster = clusterOf(start);
     try (GatewayUploads copies = new GatewayUploads(uploads, link)) {
       start.getUploadsList().forEach(file -> copies.fetch(file, context.caller()));
       WriteOutcome outcome =
@@ -107,6 +111,26 @@ public final class NodeWrites implements AutoCloseable {
           ? StorageFailures.toWeirException(command.kind(), failure)
           : failure;
     }
+  }
+
+  /**
+   * Applies a change set on the calling thread.
+   *
+   * @param beforeCommit receives the result before each attempt to commit it
+   */
+  WriteOutcome apply(WriteStart start, GatewayLink link, Consumer<AppliedChanges> beforeCommit)
+      throws InterruptedException {
+    ChangeSet changes = ApplyMessages.changes(start.getChanges());
+    QueryContext context = WriteMessages.context(start);
+    WriteOutcome outcome =
+        ScopedValue.where(GatewayLink.CURRENT, link)
+            .call(() -> executor.apply(changes, clusterOf(start), context, beforeCommit));
+    writes.inc();
+    return outcome;
+  }
+
+  private static @Nullable ClusterDefinition clusterOf(WriteStart start) {
+    return start.getTask().hasCluster() ? start.getTask().getCluster() : null;
   }
 
   @Override

@@ -18,6 +18,7 @@ import dev.weir.engine.gateway.StatementRunner;
 import dev.weir.engine.gateway.StatementTask;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.apply.ChangeSet;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -96,10 +97,20 @@ final class RemoteRunner implements StatementRunner {
                       .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS),
                   WriteMessages.start(task, limits.definition(), assignment.peer())));
     } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-        return Optional.empty();
+      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        throw failure(e, assignment, false);
       }
-      throw failure(e, assignment, false);
+      if (task.command() instanceof ChangeSet) {
+        // A backlog can be larger than a gateway's memory, so it never runs there instead.
+        throw new WeirException(
+            ErrorCode.UNAVAILABLE,
+            "compute node "
+                + assignment.node()
+                + " is of a release that cannot apply streamed rows",
+            "The rows are applied when the upgrade of the cluster has finished.",
+            e);
+      }
+      return Optional.empty();
     }
   }
 

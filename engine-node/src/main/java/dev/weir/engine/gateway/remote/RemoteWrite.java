@@ -9,6 +9,8 @@ import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteTask;
 import dev.weir.engine.write.WriteResult;
+import dev.weir.engine.write.apply.AppliedChanges;
+import dev.weir.engine.write.apply.ChangeSet;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -29,6 +31,9 @@ final class RemoteWrite {
 
   /** Holds few events, because the node waits for the response to each request. */
   private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
+
+  /** The result of a change set's latest attempt to commit. */
+  private @Nullable AppliedChanges prepared;
 
   /** An event, or else the status with which the call ended. */
   private record Received(@Nullable WriteEvent event, Status status) {}
@@ -63,7 +68,7 @@ final class RemoteWrite {
           "The write was committed, but it was interrupted before the compute node reported its "
               + "result. Notes about the input files and their rejected rows are missing, if there "
               + "were any.");
-      return new WriteOutcome(committed, 0);
+      return new WriteOutcome(committed, 0, prepared);
     } finally {
       call.cancel("the gateway has ended the write", null);
     }
@@ -91,7 +96,8 @@ final class RemoteWrite {
     // The write outlives the gRPC call, if any, that submitted the statement.
     Context before = Context.ROOT.attach();
     try {
-      return (ClientCallStreamObserver<WriteInput>) stub.write(listener);
+      return (ClientCallStreamObserver<WriteInput>)
+          (task.command() instanceof ChangeSet ? stub.apply(listener) : stub.write(listener));
     } finally {
       Context.ROOT.detach(before);
     }
@@ -115,6 +121,7 @@ final class RemoteWrite {
         }
         case WARNING -> progress.warn(event.getWarning());
         case LINEAGE -> WriteMessages.reportLineage(event.getLineage(), progress);
+        case PREPARED -> prepared = ApplyMessages.applied(event.getPrepared());
         case DONE -> {
           return WriteMessages.outcome(event.getDone());
         }

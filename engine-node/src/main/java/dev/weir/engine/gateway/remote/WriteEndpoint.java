@@ -11,6 +11,7 @@ import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.gateway.QueryCanceller;
+import dev.weir.engine.write.apply.AppliedChanges;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -28,6 +29,11 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
   @Override
   public StreamObserver<WriteInput> write(StreamObserver<WriteEvent> observer) {
     return new WriteCall((ServerCallStreamObserver<WriteEvent>) observer);
+  }
+
+  @Override
+  public StreamObserver<WriteInput> apply(StreamObserver<WriteEvent> observer) {
+    return write(observer);
   }
 
   /** One write: receives the gateway's messages and reports the write's progress. */
@@ -58,11 +64,18 @@ final class WriteEndpoint extends WriteServiceGrpc.WriteServiceImplBase {
     private WriteEvent execute(WriteStart start) throws InterruptedException {
       try {
         canceller.enterWait();
-        WriteOutcome outcome = writes.run(start, link, this);
+        WriteOutcome outcome =
+            start.hasChanges()
+                ? writes.apply(start, link, this::prepared)
+                : writes.run(start, link, this);
         return WriteEvent.newBuilder().setDone(WriteMessages.message(outcome)).build();
       } finally {
         canceller.leaveWait();
       }
+    }
+
+    private void prepared(AppliedChanges result) {
+      events.post(WriteEvent.newBuilder().setPrepared(ApplyMessages.message(result)).build());
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CommitFailures;
 import dev.weir.engine.write.WriteResult;
+import dev.weir.engine.write.apply.ChangeSet;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,6 +50,9 @@ final class WriteMessages {
     }
     if (request.parameterRows() != null) {
       start.setParameterRows(request.parameterRows());
+    }
+    if (task.command() instanceof ChangeSet changes) {
+      start.setChanges(ApplyMessages.message(changes));
     }
     for (Upload upload : task.uploads()) {
       start.addUploads(
@@ -91,6 +95,9 @@ final class WriteMessages {
     if (result.rejectReport() != null) {
       done.setRejectReport(result.rejectReport());
     }
+    if (outcome.applied() != null) {
+      done.setApplied(ApplyMessages.message(outcome.applied()));
+    }
     return done.build();
   }
 
@@ -103,7 +110,8 @@ final class WriteMessages {
             done.getRejectedRows(),
             done.hasRejectReport() ? done.getRejectReport() : null,
             List.copyOf(done.getNotesList())),
-        done.getFilesRemoved());
+        done.getFilesRemoved(),
+        done.hasApplied() ? ApplyMessages.applied(done.getApplied()) : null);
   }
 
   static WriteLineage message(Derivation target, List<Derivation> views) {

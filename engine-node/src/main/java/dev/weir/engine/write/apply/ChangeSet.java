@@ -1,0 +1,60 @@
+package dev.weir.engine.write.apply;
+
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.write.segment.SegmentRef;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Segments and property updates to commit to a table together. It is an internal command: no SQL
+ * statement is parsed to it. Immutable.
+ *
+ * @param tableUuid the UUID that the table must have
+ * @param cluster the ComputeCluster that applies the segments; null for the default cluster
+ * @param segments in log order; empty to change only properties
+ * @param expected the values that properties must have; empty for a property that must be unset
+ * @param updates the new values of properties; empty for a property to remove
+ */
+public record ChangeSet(
+    TableIdentifier table,
+    UUID tableUuid,
+    @Nullable String cluster,
+    List<SegmentRef> segments,
+    Map<String, Optional<String>> expected,
+    Map<String, Optional<String>> updates)
+    implements Command {
+  /** Maximum number of segments, so that a set fits in one message to a compute node. */
+  public static final int SEGMENTS_MAX = 10_000;
+
+  public ChangeSet {
+    if (segments.size() > SEGMENTS_MAX) {
+      throw new IllegalArgumentException("too many segments: " + segments.size());
+    }
+    segments = List.copyOf(segments);
+    expected = Map.copyOf(expected);
+    updates = Map.copyOf(updates);
+  }
+
+  @Override
+  public String kind() {
+    return "APPLY CHANGES";
+  }
+
+  /** Returns whether the properties have their expected values. */
+  boolean appliesTo(Map<String, String> properties) {
+    return expected.entrySet().stream()
+        .allMatch(
+            each -> each.getValue().equals(Optional.ofNullable(properties.get(each.getKey()))));
+  }
+
+  /** Returns whether the set is stale once it is committed, so that it cannot commit twice. */
+  public boolean commitsOnce() {
+    return expected.entrySet().stream()
+        .anyMatch(
+            each -> !updates.getOrDefault(each.getKey(), each.getValue()).equals(each.getValue()));
+  }
+}

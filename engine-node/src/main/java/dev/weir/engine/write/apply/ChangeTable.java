@@ -1,0 +1,172 @@
+package dev.weir.engine.write.apply;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.write.segment.Operation;
+import dev.weir.engine.write.segment.SegmentReader;
+import dev.weir.sql.SqlText;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.arrow.c.ArrowArrayStream;
+import org.apache.arrow.c.Data;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.iceberg.types.Types.NestedField;
+
+/**
+ * The temporary table with the rows of a change set. It has the target table's columns and these:
+ *
+ * <ul>
+ *   <li>{@code weir_seq}: the segment's index in the high 32 bits, and the row's in the low bits
+ *   <li>{@code weir_op}: the code of the {@link Operation}
+ *   <li>{@code weir_version}: see {@link ApplyScope#versionSql}
+ *   <li>{@code weir_filter}: the index of the sender's row filter, or {@link #NO_FILTER}
+ *   <li>{@code weir_unchanged}: the field IDs whose values come from the row's previous version
+ *   <li>{@code weir_reason}: NULL unless the row is rejected
+ *   <li>{@code weir_source}, {@code weir_raw}: the position and text of a rejected row, if known
+ * </ul>
+ *
+ * Not thread-safe.
+ */
+final class ChangeTable {
+  static final String NAME = "weir_changes";
+  static final int NO_FILTER = -1;
+  static final String IS_UPSERT = "weir_op = " + Operation.UPSERT.code();
+  static final String IS_DELETE = "weir_op = " + Operation.DELETE.code();
+
+  private final ApplyScope scope;
+  private final SessionOpener sessions;
+  private final List<RowFilter> filters = new ArrayList<>();
+  private final Set<Integer> unchanged = new HashSet<>();
+  private int streams;
+  private boolean mayTruncate;
+  private long truncatedAt = -1;
+
+  private ChangeTable(ApplyScope scope, SessionOpener sessions) {
+    this.scope = scope;
+    this.sessions = sessions;
+  }
+
+  /** Reads all segments, and rejects the rows that no state of the table could accept. */
+  static ChangeTable load(
+      ApplyScope scope,
+      SessionOpener sessions,
+      List<SegmentReader> readers,
+      BufferAllocator allocator)
+      throws SQLException, InterruptedException {
+    ChangeTable table = new ChangeTable(scope, sessions);
+    for (SegmentReader reader : readers) {
+      table.add(reader, allocator);
+    }
+    if (table.mayTruncate) {
+      table.truncatedAt =
+          scope.query(
+              "SELECT coalesce(max(weir_seq), -1) FROM %s WHERE weir_op = %s AND weir_reason IS NULL"
+                  .formatted(NAME, Operation.TRUNCATE.code()),
+              row -> row.next() ? row.getLong(1) : -1);
+    }
+    return table;
+  }
+
+  private void add(SegmentReader reader, BufferAllocator allocator)
+      throws SQLException, InterruptedException {
+    String predicate = reader.rowFilter();
+    int filter = predicate == null || predicate.isEmpty() ? NO_FILTER : filters.size();
+    String name = "weir_segments_" + streams;
+    String rows = new SegmentProjection(scope, reader.tableSchema()).query(name, filter);
+    try (ArrowArrayStream stream = ArrowArrayStream.allocateNew(allocator)) {
+      Data.exportArrayStream(allocator, reader, stream);
+      try {
+        scope.connection().registerArrowStream(name, stream);
+        scope.execute(
+            (streams++ == 0 ? "CREATE TEMP TABLE %s AS %s" : "INSERT INTO %s %s")
+                .formatted(NAME, rows));
+      } catch (SQLException failure) {
+        reader.rethrowFailure();
+        throw failure;
+      } finally {
+        // DuckDB takes over the stream only once the scan has started.
+        if (stream.snapshot().release != 0) {
+          stream.release();
+        }
+      }
+    }
+    mayTruncate |= reader.contains(Operation.TRUNCATE);
+    unchanged.addAll(reader.unchangedFields());
+    if (filter != NO_FILTER) {
+      addFilter(RowFilter.of(predicate, reader.tableSchema()));
+    }
+  }
+
+  private void addFilter(RowFilter filter) throws SQLException, InterruptedException {
+    String sent = "weir_filter = " + filters.size();
+    if (!filter.isUsable(scope, sessions)) {
+      reject(sent, ErrorCode.PERMISSION_DENIED, "the sender's row filter does not fit the table");
+      // No row remains that refers to this index.
+      return;
+    }
+    reject(
+        "%s AND %s AND weir_seq NOT IN (%s)"
+            .formatted(sent, IS_UPSERT, filter.passingChanges(scope.layout().schema())),
+        ErrorCode.PERMISSION_DENIED,
+        "the row does not pass the sender's row filter");
+    filters.add(filter);
+  }
+
+  /** Rejects the rows that match a condition and are not yet rejected. */
+  void reject(String condition, ErrorCode code, String message)
+      throws SQLException, InterruptedException {
+    scope.execute(
+        "UPDATE %s SET weir_reason = %s WHERE weir_reason IS NULL AND %s"
+            .formatted(NAME, reason(code, message), condition));
+  }
+
+  /** Returns the condition for the upserts and deletes that still have to be applied. */
+  String isPending() {
+    return "weir_reason IS NULL" + (truncates() ? " AND weir_seq > " + truncatedAt : "");
+  }
+
+  /** Returns a relation with the rows that match {@link #isPending}. */
+  String pending() {
+    return "(SELECT * FROM %s WHERE %s)".formatted(NAME, isPending());
+  }
+
+  /** Returns whether all stored rows are removed before the pending changes apply. */
+  boolean truncates() {
+    return truncatedAt >= 0;
+  }
+
+  /** Returns the row filters by their index. */
+  List<RowFilter> filters() {
+    return filters;
+  }
+
+  /** Returns the columns that at least one change leaves unchanged. */
+  List<NestedField> unchangedColumns() {
+    return scope.layout().schema().columns().stream()
+        .filter(column -> unchanged.contains(column.fieldId()))
+        .toList();
+  }
+
+  /** Returns the literal for {@code weir_reason}. */
+  static String reason(ErrorCode code, String message) {
+    return SqlText.string(code + ": " + message);
+  }
+
+  /** Returns SQL for a change as a JSON object, in the form that the streaming API accepts. */
+  static String json(
+      String operation, List<NestedField> columns, Function<NestedField, String> value) {
+    return columns.stream()
+        .map(column -> SqlText.string(column.name()) + ", " + value.apply(column))
+        .collect(
+            Collectors.joining(
+                ", ",
+                "json_object('_op', CASE %s WHEN %s THEN 'upsert' WHEN %s THEN 'delete' ELSE 'truncate' END, "
+                    .formatted(operation, Operation.UPSERT.code(), Operation.DELETE.code()),
+                ")::VARCHAR"));
+  }
+}

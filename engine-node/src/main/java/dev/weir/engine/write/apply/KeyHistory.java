@@ -1,0 +1,167 @@
+package dev.weir.engine.write.apply;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of one key while its changes are applied in log order. This class defines the semantics
+ * of a change. It handles sequence numbers only, never column values. Not thread-safe.
+ */
+final class KeyHistory {
+  /**
+   * A change, or a stored row.
+   *
+   * @param seq the position in log order; negative for a stored row
+   * @param filter the index of the sender's row filter, or {@link ChangeTable#NO_FILTER}
+   * @param passes the indexes of the row filters that the row passes
+   * @param unchanged the field IDs whose values come from the previous version of the row
+   */
+  record Row(
+      long seq,
+      boolean delete,
+      @Nullable Long version,
+      int filter,
+      Set<Integer> passes,
+      Set<Integer> unchanged) {
+    boolean isOlderThan(@Nullable Long other) {
+      return version != null && other != null && version < other;
+    }
+
+    boolean isVisibleTo(int rowFilter) {
+      return rowFilter == ChangeTable.NO_FILTER || passes.contains(rowFilter);
+    }
+  }
+
+  /** The decisions about a row. */
+  enum Decision {
+    /** The change's row is added to the table. */
+    WRITE,
+    /** The stored row is removed. */
+    REMOVE,
+    /** A column of the change takes its value from another row. */
+    INHERIT,
+    /** The delete leaves a tombstone. */
+    TOMBSTONE,
+    /** The change is rejected, because the sender's filter hides the key's row. */
+    HIDDEN,
+    /** The change is rejected, because it has unchanged columns and the key has no row. */
+    INCOMPLETE
+  }
+
+  /** Receives the decisions. */
+  @FunctionalInterface
+  interface Decisions {
+    /**
+     * @param field for INHERIT, the column's field ID
+     * @param value for INHERIT, the sequence number of the other row; for TOMBSTONE, its version
+     */
+    void add(Decision decision, long seq, int field, long value) throws SQLException;
+  }
+
+  private record Tombstone(long seq, long version) {}
+
+  private final Decisions decisions;
+  private final List<Row> stored = new ArrayList<>();
+
+  /** The key's rows. There are several only if another engine has stored the key twice. */
+  private List<Row> current = stored;
+
+  /** The row that holds the value of each column that the current row left unchanged. */
+  private Map<Integer, Long> inherited = Map.of();
+
+  /** The newest tombstone of each row filter. */
+  private final Map<Integer, Tombstone> tombstones = new HashMap<>();
+
+  private boolean changed;
+
+  KeyHistory(Decisions decisions) {
+    this.decisions = decisions;
+  }
+
+  /** Adds the next row in the order of sequence numbers. */
+  void add(Row row) throws SQLException {
+    if (row.seq() < 0) {
+      stored.add(row);
+    } else if (row.delete() || !isShadowed(row)) {
+      apply(row);
+    }
+  }
+
+  private boolean isShadowed(Row row) {
+    return tombstones.entrySet().stream()
+        .anyMatch(
+            each -> row.isVisibleTo(each.getKey()) && row.isOlderThan(each.getValue().version()));
+  }
+
+  private void apply(Row change) throws SQLException {
+    Long version = null;
+    for (Row row : current) {
+      if (!row.isVisibleTo(change.filter())) {
+        decisions.add(Decision.HIDDEN, change.seq(), 0, 0);
+        return;
+      }
+      version = newer(row, version);
+    }
+    if (change.isOlderThan(version)) {
+      return;
+    }
+    if (change.delete()) {
+      delete(change, newer(change, version));
+    } else if (current.isEmpty() && !change.unchanged().isEmpty()) {
+      decisions.add(Decision.INCOMPLETE, change.seq(), 0, 0);
+    } else {
+      replace(change);
+    }
+  }
+
+  /** Returns the higher of a row's version and another version; null if both are. */
+  private static @Nullable Long newer(Row row, @Nullable Long version) {
+    return row.version() == null || row.isOlderThan(version) ? version : row.version();
+  }
+
+  private void delete(Row change, @Nullable Long version) {
+    if (version != null) {
+      tombstones.merge(
+          change.filter(),
+          new Tombstone(change.seq(), version),
+          (earlier, later) -> later.version() >= earlier.version() ? later : earlier);
+    }
+    current = List.of();
+    inherited = Map.of();
+    changed = true;
+  }
+
+  private void replace(Row change) {
+    Map<Integer, Long> sources = new HashMap<>();
+    for (int field : change.unchanged()) {
+      sources.put(field, inherited.getOrDefault(field, current.getFirst().seq()));
+    }
+    current = List.of(change);
+    inherited = sources;
+    changed = true;
+  }
+
+  /** Reports the net effect of the key's changes. */
+  void finish() throws SQLException {
+    if (!changed) {
+      return;
+    }
+    for (Row row : stored) {
+      decisions.add(Decision.REMOVE, row.seq(), 0, 0);
+    }
+    for (Row row : current) {
+      decisions.add(Decision.WRITE, row.seq(), 0, 0);
+      for (Map.Entry<Integer, Long> source : inherited.entrySet()) {
+        decisions.add(Decision.INHERIT, row.seq(), source.getKey(), source.getValue());
+      }
+    }
+    for (Tombstone tombstone : tombstones.values()) {
+      decisions.add(Decision.TOMBSTONE, tombstone.seq(), 0, tombstone.version());
+    }
+  }
+}
