@@ -79,7 +79,7 @@ public final class ChangeRow {
 
   /** Sets a field of an input row, which is a column or the operation marker. */
   void setField(String name, @Nullable Object value) {
-    if (!name.equals(SegmentSchema.OPERATION_FIELD) || schema.find(name) != null) {
+    if (!schema.isOperationField(name)) {
       set(name, value);
     } else if (operationSet) {
       fail(ValueConverter.repeated(name));

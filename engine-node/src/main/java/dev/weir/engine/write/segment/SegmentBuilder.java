@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
@@ -28,8 +29,11 @@ public final class SegmentBuilder implements AutoCloseable {
 
   private static final int BATCH_BYTES = 4 << 20;
 
+  private static final int RESERVATION_BYTES = 256 << 10;
+
   private final SegmentSchema schema;
   private final long bytesMax;
+  private final LongConsumer memory;
   private final BufferAllocator allocator = new RootAllocator();
   private final SegmentOutput output;
   private final List<Rejection> rejections = new ArrayList<>();
@@ -37,6 +41,7 @@ public final class SegmentBuilder implements AutoCloseable {
   private @Nullable SegmentBatch batch;
   private int batchRows;
   private int rows;
+  private long reservedBytes;
 
   /**
    * Creates a builder of up to 1 GiB.
@@ -44,11 +49,16 @@ public final class SegmentBuilder implements AutoCloseable {
    * @param source names the sender in the records of rejected rows, such as {@code stream orders}
    */
   public SegmentBuilder(SegmentSchema schema, String source) {
-    this(schema, source, BYTES_MAX);
+    this(schema, source, BYTES_MAX, _ -> {});
   }
 
-  /** Creates a builder that throws BODY_TOO_LARGE when its rows exceed {@code bytesMax}. */
-  public SegmentBuilder(SegmentSchema schema, String source, long bytesMax) {
+  /**
+   * Creates a builder that throws BODY_TOO_LARGE when its rows exceed {@code bytesMax}.
+   *
+   * @param memory reserves additional bytes as the segment grows; may block or throw
+   */
+  public SegmentBuilder(SegmentSchema schema, String source, long bytesMax, LongConsumer memory) {
+    this.memory = memory;
     this.schema = schema;
     this.bytesMax = bytesMax;
     this.output =
@@ -146,8 +156,13 @@ public final class SegmentBuilder implements AutoCloseable {
 
   /** Throws BODY_TOO_LARGE unless the segment can grow by this many bytes. */
   void requireRoom(long additionalBytes) {
-    if (bytes() + additionalBytes > bytesMax) {
+    long needed = bytes() + additionalBytes;
+    if (needed > bytesMax) {
       throw tooLarge(bytesMax);
+    }
+    if (needed > reservedBytes) {
+      memory.accept(needed + RESERVATION_BYTES - reservedBytes);
+      reservedBytes = needed + RESERVATION_BYTES;
     }
   }
 

@@ -106,6 +106,10 @@ public final class SegmentSchema {
     return rowBytes;
   }
 
+  boolean isOperationField(String name) {
+    return name.equals(OPERATION_FIELD) && find(name) == null;
+  }
+
   /** Returns the column with this name, falling back to a case-insensitive match. */
   @Nullable Column find(String name) {
     Column exact = byName.get(name);
