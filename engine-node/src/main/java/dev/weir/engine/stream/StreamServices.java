@@ -3,28 +3,79 @@ package dev.weir.engine.stream;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.stream.lease.LeasedTasks;
+import dev.weir.engine.stream.log.LogAppliers;
+import dev.weir.engine.stream.log.LogLimits;
+import dev.weir.engine.stream.log.LogMetrics;
+import dev.weir.engine.stream.log.StreamLog;
 import dev.weir.engine.stream.meta.MetaRecords;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.apply.ChangeApplier;
+import dev.weir.engine.write.segment.SegmentStore;
+import dev.weir.storage.ObjectStore;
+import io.prometheus.client.CollectorRegistry;
 import java.util.UUID;
 
 /** The services for streams and dynamic tables of one gateway, in both modes. Thread-safe. */
 public final class StreamServices implements AutoCloseable {
-  private final MetaRecords records;
-  private final LeasedTasks tasks;
-
   /**
-   * Creates the services. No task runs before {@link #start}.
+   * The components that the services use. The caller retains ownership of all of them.
    *
+   * @param applier not called before {@link #start}
    * @param service the identity of background work
    * @param onlyGateway whether no other gateway can be running, so that this process may take over
    *     the leases of its predecessor at once
    */
-  public StreamServices(MetaServiceBlockingStub meta, Caller service, boolean onlyGateway) {
+  public record Dependencies(
+      MetaServiceBlockingStub meta,
+      ObjectStore store,
+      CatalogProvider catalogs,
+      ChangeApplier applier,
+      Caller service,
+      boolean onlyGateway,
+      CollectorRegistry metrics) {}
+
+  private final MetaRecords records;
+  private final LeasedTasks tasks;
+  private final SegmentStore segments;
+  private final ChangeApplier applier;
+  private final StreamLog log;
+
+  /** Creates the services. No task runs before {@link #start}. */
+  public StreamServices(Dependencies dependencies, LogLimits limits) {
+    MetaServiceBlockingStub meta = dependencies.meta();
+    Caller service = dependencies.service();
     this.records = new MetaRecords(meta, service.tenant());
     this.tasks =
         new LeasedTasks(
             meta,
-            onlyGateway ? "standalone" : UUID.randomUUID().toString(),
+            dependencies.onlyGateway() ? "standalone" : UUID.randomUUID().toString(),
             LeasedTasks.Timing.DEFAULT);
+    this.segments = new SegmentStore(dependencies.store());
+    this.applier = dependencies.applier();
+    LogMetrics metrics = new LogMetrics(dependencies.metrics());
+    LogAppliers appliers =
+        new LogAppliers(
+            meta,
+            service.tenant(),
+            new LogAppliers.Dependencies(
+                name -> dependencies.catalogs().tables(service).loadTable(name),
+                applier,
+                segments,
+                limits,
+                metrics));
+    tasks.register("log", appliers);
+    this.log =
+        new StreamLog(
+            meta,
+            service.tenant(),
+            segments,
+            limits,
+            metrics,
+            table -> {
+              if (!appliers.isActive(table)) {
+                tasks.wake();
+              }
+            });
   }
 
   /** Starts the background work. Call it once the engine accepts statements. */
@@ -38,6 +89,18 @@ public final class StreamServices implements AutoCloseable {
 
   public LeasedTasks tasks() {
     return tasks;
+  }
+
+  public SegmentStore segments() {
+    return segments;
+  }
+
+  public ChangeApplier applier() {
+    return applier;
+  }
+
+  public StreamLog log() {
+    return log;
   }
 
   /** Stops the background work. Call it before the engine is closed. */

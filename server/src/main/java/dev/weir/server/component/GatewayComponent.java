@@ -23,10 +23,13 @@ import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.StreamServices;
+import dev.weir.engine.stream.log.LogLimits;
 import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
+import dev.weir.engine.write.apply.AppliedChanges;
+import dev.weir.engine.write.apply.ChangeSet;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import io.prometheus.client.CollectorRegistry;
@@ -82,7 +85,17 @@ public final class GatewayComponent implements AutoCloseable {
     Path scratch = settings.data().resolve("scratch");
     List<Path> imports = settings.config().importDirectories().orElse(List.of());
     this.streams =
-        new StreamServices(adapters.meta(), ProcessComponents.SERVICE, adapters.onlyWriter());
+        new StreamServices(
+            new StreamServices.Dependencies(
+                adapters.meta(),
+                adapters.store(),
+                adapters.catalogs(),
+                this::apply,
+                ProcessComponents.SERVICE,
+                adapters.onlyWriter(),
+                metrics),
+            LogLimits.DEFAULT.withBacklogBytesMax(
+                settings.config().backlogBytesMax().orElse(LogLimits.DEFAULT.backlogBytesMax())));
     try {
       adapters.history().importFiles(settings.data().resolve("history"), config.cluster());
       this.uploadFolder =
@@ -171,6 +184,10 @@ public final class GatewayComponent implements AutoCloseable {
 
   public EngineNode engine() {
     return engine;
+  }
+
+  private AppliedChanges apply(ChangeSet changes) throws InterruptedException {
+    return Objects.requireNonNull(writes).applier(ProcessComponents.SERVICE).apply(changes);
   }
 
   public StreamServices streams() {
