@@ -32,6 +32,8 @@ import dev.weir.meta.service.StateBackup;
 import dev.weir.meta.service.TenantStore;
 import dev.weir.meta.service.TokenStore;
 import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.meta.stream.LogBackup;
+import dev.weir.meta.stream.LogPurger;
 import dev.weir.meta.stream.MetaStreamEndpoint;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.EncryptionProperties;
@@ -46,7 +48,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -76,7 +80,8 @@ public final class MetaNode implements AutoCloseable {
     this.io = new ObjectStoreFileIO(store);
     this.raft = raft;
     this.metadata = new MetadataCache(io);
-    this.purges = TablePurger.start(raft, io, clock);
+    this.purges =
+        TablePurger.start(raft, io, clock, new LogPurger(raft, store, config.bootstrap().tenant()));
     this.tenants = new TenantStore(raft, clock);
     AccessDirectory directory = new AccessDirectory(raft, raft.store(), clock);
     this.cleaner = ScopeCleaner.start(raft, store, clock);
@@ -179,17 +184,21 @@ public final class MetaNode implements AutoCloseable {
 
   /** Backs up the catalog. Snapshot expiration may delete files that the backup references. */
   public CatalogBackup backUp() {
-    CatalogIdentity.ensure(raft, config.bootstrap().tenant());
+    String tenant = config.bootstrap().tenant();
+    CatalogIdentity.ensure(raft, tenant);
+    Map<String, List<String>> backlogs = new HashMap<>();
     List<RelationRecord> relations = new ArrayList<>();
     byte[] state =
         metadata
             .retention()
             .hold(
                 () ->
-                    raft.read(
+                    LogBackup.readHeld(
+                        raft,
+                        tenant,
                         view -> {
-                          relations.addAll(
-                              ReferencedFiles.relations(view, config.bootstrap().tenant()));
+                          backlogs.putAll(LogBackup.files(view, tenant));
+                          relations.addAll(ReferencedFiles.relations(view, tenant));
                           return StateBackup.of(view);
                         }),
                 relations);
@@ -198,7 +207,7 @@ public final class MetaNode implements AutoCloseable {
     // A registered table may reference files outside the warehouse. Skip them, since Weir never
     // reads them.
     List<String> keys =
-        ReferencedFiles.of(relations, io, incomplete::add).stream()
+        ReferencedFiles.of(relations, backlogs, io, incomplete::add).stream()
             .filter(location -> TableFolder.contains(folder, location))
             .map(store::keyOf)
             .toList();

@@ -8,10 +8,14 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.service.StateBackup;
 import dev.weir.meta.state.StateKeys;
+import dev.weir.meta.state.StateView;
+import dev.weir.meta.state.StreamKeys;
+import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.Applied;
 import dev.weir.meta.state.v1.Mutation;
 import dev.weir.meta.state.v1.PrincipalRecord;
 import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.meta.stream.LogBackup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -67,6 +71,20 @@ public final class ExportedState {
         .filter(entry -> entry.getKey().startsWith(relationPrefix))
         .map(entry -> relationOf(entry.getValue()))
         .toList();
+  }
+
+  /** Returns the names of the objects with unapplied rows, by table UUID. */
+  public Map<String, List<String>> backlogs() {
+    ByteString prefix = ByteString.copyFrom(StreamKeys.logRecords(bootstrap.tenant()));
+    return LogBackup.files(
+        entries.entrySet().stream()
+            .filter(entry -> entry.getKey().startsWith(prefix))
+            .map(
+                entry ->
+                    new StateView.Entry(
+                        entry.getKey().toByteArray(),
+                        new Versioned<>(0, entry.getValue().toByteArray())))
+            .toList());
   }
 
   /** Returns whether a new group has nothing beyond its administrator and first namespace. */

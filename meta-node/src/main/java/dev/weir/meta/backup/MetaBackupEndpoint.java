@@ -15,6 +15,7 @@ import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.service.StateBackup;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
+import dev.weir.meta.stream.LogBackup;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 
@@ -36,9 +37,9 @@ public final class MetaBackupEndpoint extends MetaBackupServiceGrpc.MetaBackupSe
     respond(
         out,
         () -> {
-          // The only write of this call, and safe to retry on another member.
+          // The writes of this call are safe to retry on another member.
           CatalogIdentity.ensure(log, tenant);
-          byte[] state = log.read(StateBackup::of);
+          byte[] state = LogBackup.readHeld(log, tenant, StateBackup::of);
           for (int at = 0; at < state.length; at += CHUNK_BYTES) {
             ByteString chunk =
                 ByteString.copyFrom(state, at, Math.min(CHUNK_BYTES, state.length - at));

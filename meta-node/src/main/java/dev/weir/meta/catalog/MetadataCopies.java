@@ -86,7 +86,10 @@ public final class MetadataCopies {
    *
    * @param foreign receives the location of a table that references files elsewhere; thread-safe
    */
-  public List<String> listReferencedKeys(List<RelationRecord> relations, Consumer<String> foreign) {
+  public List<String> listReferencedKeys(
+      List<RelationRecord> relations,
+      Map<String, List<String>> backlogs,
+      Consumer<String> foreign) {
     FileIO io = new CopyReader(new ObjectStoreFileIO(store));
     return relations.stream()
         .gather(
@@ -94,7 +97,7 @@ public final class MetadataCopies {
                 CONCURRENCY,
                 relation -> {
                   if (TableFolder.contains(root, relation.getMetadataLocation())) {
-                    return ReferencedFiles.of(List.of(relation), io, foreign);
+                    return ReferencedFiles.of(List.of(relation), backlogs, io, foreign);
                   }
                   foreign.accept(relation.getMetadataLocation());
                   return Set.of();

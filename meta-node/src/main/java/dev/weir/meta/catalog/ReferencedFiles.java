@@ -4,11 +4,14 @@ import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.StreamDirectory;
+import dev.weir.storage.iceberg.StreamStateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.iceberg.DeleteFile;
@@ -51,10 +54,14 @@ public final class ReferencedFiles {
    * Returns the locations of all files of the given tables and views, across all snapshots. A file
    * outside its table's directory is neither read nor returned.
    *
+   * @param backlogs the names of the objects with unapplied rows, by table UUID
    * @param foreign called with the table's location for each such file
    */
   public static Set<String> of(
-      List<RelationRecord> relations, FileIO io, Consumer<String> foreign) {
+      List<RelationRecord> relations,
+      Map<String, List<String>> backlogs,
+      FileIO io,
+      Consumer<String> foreign) {
     Set<String> files = new LinkedHashSet<>();
     for (RelationRecord relation : relations) {
       files.add(relation.getMetadataLocation());
@@ -62,7 +69,12 @@ public final class ReferencedFiles {
         try {
           TableMetadata table = TableMetadataParser.read(io, relation.getMetadataLocation());
           LocationGuard guard = new LocationGuard(table.location(), table.location());
-          addFiles(table, io, new GuardedFiles(guard, files, foreign));
+          GuardedFiles own = new GuardedFiles(guard, files, foreign);
+          for (String name : backlogs.getOrDefault(relation.getUuid(), List.of())) {
+            own.add(StreamDirectory.of(table.location()) + name);
+          }
+          StreamStateFiles.locations(table).forEach(own::add);
+          addFiles(table, io, own);
         } catch (NotFoundException missing) {
           continue;
         }

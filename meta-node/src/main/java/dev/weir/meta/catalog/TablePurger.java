@@ -41,13 +41,15 @@ public final class TablePurger implements AutoCloseable {
   private final MetaLog log;
   private final FileIO io;
   private final Clock clock;
+  private final PurgeExtension extension;
 
   /** Wakes the worker. The initial permit triggers a scan at startup. */
   private final Semaphore wakeups = new Semaphore(1);
 
   private final Thread worker;
 
-  private TablePurger(MetaLog log, FileIO io, Clock clock) {
+  private TablePurger(MetaLog log, FileIO io, Clock clock, PurgeExtension extension) {
+    this.extension = extension;
     this.clock = clock;
     this.log = log;
     this.io = io;
@@ -63,7 +65,12 @@ public final class TablePurger implements AutoCloseable {
    * Like {@link #start(MetaLog, FileIO)}, with a custom clock for the retention of dropped tables.
    */
   public static TablePurger start(MetaLog log, FileIO io, Clock clock) {
-    TablePurger purges = new TablePurger(log, io, clock);
+    return start(log, io, clock, PurgeExtension.NONE);
+  }
+
+  /** Also deletes the parts of tables that {@code extension} knows. */
+  public static TablePurger start(MetaLog log, FileIO io, Clock clock, PurgeExtension extension) {
+    TablePurger purges = new TablePurger(log, io, clock, extension);
     purges.worker.start();
     return purges;
   }
@@ -93,6 +100,7 @@ public final class TablePurger implements AutoCloseable {
         wakeups.drainPermits();
         releaseExpired();
         purgeAll();
+        deleteState();
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
@@ -106,6 +114,15 @@ public final class TablePurger implements AutoCloseable {
       LOG.info(
           "cannot end the retention of dropped tables, will retry: reason={}",
           failure.getMessage());
+    }
+  }
+
+  private void deleteState() {
+    try {
+      extension.deleteState();
+    } catch (WeirException failure) {
+      LOG.info(
+          "cannot delete the state of purged tables, will retry: reason={}", failure.getMessage());
     }
   }
 
@@ -168,6 +185,7 @@ public final class TablePurger implements AutoCloseable {
       }
       throw unreadable;
     }
+    extension.deleteFiles(table);
     GuardedFileIO files = new LocationGuard(location, table.location()).restrictDeletes(io);
     try {
       CatalogUtil.dropTableData(files, table);

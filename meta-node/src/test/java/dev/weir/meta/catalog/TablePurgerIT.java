@@ -20,6 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFiles;
@@ -170,7 +171,10 @@ class TablePurgerIT {
       // When
       Set<String> files =
           ReferencedFiles.of(
-              raft.read(view -> ReferencedFiles.relations(view, "default")), io, incomplete::add);
+              raft.read(view -> ReferencedFiles.relations(view, "default")),
+              Map.of(),
+              io,
+              incomplete::add);
 
       // Then
       assertThat(files).contains(own).doesNotContain(foreign);

@@ -47,7 +47,8 @@ public final class ClusterBackupSource implements BackupSource {
       snapshot.add(Backup.META_STATE, ByteString.copyFrom(state.toChunks()).newInput());
       snapshot.addCatalogId(state.catalogId());
       Set<String> incomplete = new ConcurrentSkipListSet<>();
-      List<String> keys = metadata.listReferencedKeys(state.relations(), incomplete::add);
+      List<String> keys =
+          metadata.listReferencedKeys(state.relations(), state.backlogs(), incomplete::add);
       snapshot.finish(keys, incomplete, key -> metadata.find(key).map(MetadataCopies.Copy::object));
     }
     return new BufferedInputStream(Files.newInputStream(zip));
