@@ -5,6 +5,7 @@ import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.storage.iceberg.CommitBase;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -107,6 +108,9 @@ public final class TableCommitter {
       throw new NoSuchTableException("Table does not exist: %s", change.identifier());
     }
     change.requirements().forEach(requirement -> requirement.validate(base));
+    if (base != null) {
+      CommitBase.validate(base, change.updates());
+    }
     TableMetadata.Builder next = base == null ? emptyFor(change) : TableMetadata.buildFrom(base);
     try {
       change.updates().forEach(update -> update.applyTo(next));

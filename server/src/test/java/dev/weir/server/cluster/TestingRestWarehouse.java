@@ -34,6 +34,7 @@ import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
+import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.meta.MetaNode;
 import dev.weir.meta.rest.RestRequest;
 import dev.weir.meta.rest.RestResponse;
@@ -298,6 +299,10 @@ final class TestingRestWarehouse implements AutoCloseable {
 
     UploadDirectory uploads() {
       return uploads;
+    }
+
+    ChangeApplier applier() {
+      return data.applier(ADMIN);
     }
 
     SqlGateway sql() {
