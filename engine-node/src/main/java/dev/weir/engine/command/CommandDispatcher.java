@@ -95,7 +95,8 @@ public final class CommandDispatcher implements CommandRunner {
             queries,
             new TableDescriptions(catalogs, access),
             new TenantLists(meta, access, clusters, usage),
-            dropped);
+            dropped,
+            new RejectedRowsStatement(data.writer(), catalogs, access));
     this.accessStatements = new AccessStatements(meta, access);
     this.connectionStatements = new ConnectionStatements(catalogs, connections, databases);
     this.logStatements = new LogStatements(meta, access);

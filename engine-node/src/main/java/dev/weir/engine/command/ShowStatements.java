@@ -23,13 +23,16 @@ final class ShowStatements {
   private final TableDescriptions tables;
   private final TenantLists lists;
   private final DroppedTables dropped;
+  private final RejectedRowsStatement rejected;
 
   ShowStatements(
       TableAccess access,
       QueryColumns queries,
       TableDescriptions tables,
       TenantLists lists,
-      DroppedTables dropped) {
+      DroppedTables dropped,
+      RejectedRowsStatement rejected) {
+    this.rejected = rejected;
     this.dropped = dropped;
     this.access = access;
     this.queries = queries;
@@ -47,6 +50,7 @@ final class ShowStatements {
       case ShowCommand.ShowCreateNamespace show ->
           tables.createStatement(show.namespace(), context);
       case ShowCommand.ShowDropped show -> dropped.show(show, context, progress);
+      case ShowCommand.ShowRejectedRows show -> rejected.run(show, context, progress);
       case ShowCommand.ShowSnapshots show -> tables.snapshots(show.table(), context);
       case ShowCommand.ShowFiles show -> tables.files(show.table(), context);
       case ShowCommand.ShowList show -> lists.list(show.subject(), context.caller());

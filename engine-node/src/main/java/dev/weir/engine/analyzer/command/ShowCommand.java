@@ -66,6 +66,14 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
+  /** A parsed {@code SHOW REJECTED ROWS FROM} statement. */
+  record ShowRejectedRows(TableIdentifier table, int limit, int offset) implements ShowCommand {
+    @Override
+    public String kind() {
+      return "SHOW REJECTED ROWS";
+    }
+  }
+
   /** A parsed {@code SHOW SNAPSHOTS FROM} statement. */
   record ShowSnapshots(TableIdentifier table) implements ShowCommand {
     @Override

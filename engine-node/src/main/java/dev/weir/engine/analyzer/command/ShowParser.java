@@ -42,6 +42,7 @@ final class ShowParser {
         reader.expectOneOf("TABLE", "VIEW");
         yield new ShowCommand.ShowCreate(reader.tableName("the name of a table or view"));
       }
+      case "REJECTED" -> RejectedRowsParser.parse(reader);
       case "SNAPSHOTS" -> {
         reader.expectOneOf("FROM", "IN");
         yield new ShowCommand.ShowSnapshots(reader.tableName("the name of a table"));
@@ -57,7 +58,7 @@ final class ShowParser {
               keyword,
               "SHOW " + TokenReader.upper(keyword.value()) + " is not supported",
               "SHOW supports TABLES, DROPPED TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
-                  + "FROM, FILES FROM, PARTITIONS FROM, BACKLOG FROM, CHANNELS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
+                  + "FROM, FILES FROM, PARTITIONS FROM, BACKLOG FROM, CHANNELS FROM, REJECTED ROWS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
                   + " and CONNECTIONS.");
     };
   }
