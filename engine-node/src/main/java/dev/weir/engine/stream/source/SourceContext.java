@@ -1,0 +1,82 @@
+package dev.weir.engine.stream.source;
+
+import dev.weir.engine.federation.ConnectionSettings;
+import dev.weir.engine.federation.ExternalDatabases;
+import dev.weir.engine.write.apply.AppliedChanges;
+import dev.weir.engine.write.segment.SegmentRef;
+import dev.weir.engine.write.segment.SegmentStore;
+import dev.weir.storage.ObjectStore;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.TableIdentifier;
+
+/**
+ * The access of a {@link StreamSource} to its settings and to the warehouse. Every operation on a
+ * table runs with the current privileges of the user who last changed the Stream. Failures are
+ * {@link dev.weir.contracts.error.WeirException}s. Thread-safe.
+ */
+public interface SourceContext {
+  String name();
+
+  /** Returns 16 lowercase letters and digits that change when the Stream is resynchronized. */
+  String id();
+
+  StreamSettings settings();
+
+  /**
+   * Returns the current settings of a PostgreSQL source's connection. While the Stream is being
+   * dropped, falls back to the last settings that worked.
+   */
+  ConnectionSettings connection();
+
+  ExternalDatabases databases();
+
+  /**
+   * Reads a secret of a Kafka source.
+   *
+   * @throws dev.weir.contracts.error.WeirException PERMISSION_DENIED if the secret is restricted to
+   *     other hosts than the bootstrap servers
+   */
+  Optional<String> secret(String name, String key);
+
+  /** Like {@link #secret}, but fails with UNAVAILABLE if the key does not exist. */
+  String requireSecret(String name, String key);
+
+  /** Loads the current state of a table. */
+  Optional<Table> findTable(TableIdentifier name);
+
+  /** Like {@link #findTable}, but fails with TABLE_NOT_FOUND. */
+  Table loadTable(TableIdentifier name);
+
+  /** Runs a statement, such as CREATE TABLE, to completion. */
+  void execute(String sql) throws InterruptedException;
+
+  /** Returns the offsets of this Stream in a table's properties, without their common prefix. */
+  Map<String, String> offsets(Table table);
+
+  ObjectStore store();
+
+  SegmentStore segments();
+
+  /**
+   * Applies segments and updates offsets in one commit, then deletes the segments, even if the
+   * commit failed.
+   *
+   * @param expected all offsets that the table must have; a key of {@code updates} that is absent
+   *     here must be unset
+   * @param updates the offsets to set; an empty value removes the key
+   * @throws dev.weir.engine.write.apply.StaleOffsetsException if another runner committed first
+   */
+  AppliedChanges commit(
+      TableIdentifier name,
+      Table table,
+      List<SegmentRef> segments,
+      Map<String, String> expected,
+      Map<String, String> updates)
+      throws InterruptedException;
+
+  /** Reports the source's position. Does not block. */
+  void report(SourceProgress progress);
+}
