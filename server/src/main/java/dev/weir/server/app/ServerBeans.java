@@ -9,6 +9,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.rows.RowStreams;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.meta.rest.IcebergRestRouter;
@@ -114,6 +115,12 @@ public class ServerBeans {
   @Singleton
   FileUploads uploads(ProcessComponents components) {
     return components.uploads();
+  }
+
+  @Produces
+  @Singleton
+  RowStreams rows(ProcessComponents components) {
+    return components.rows();
   }
 
   @Produces

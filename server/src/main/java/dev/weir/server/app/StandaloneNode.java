@@ -6,6 +6,7 @@ import dev.weir.contracts.config.MetaConfig;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.rows.RowStreams;
 import dev.weir.datadir.DataDirectory;
 import dev.weir.datadir.DataDirectoryLock;
 import dev.weir.datadir.ProcessRecord;
@@ -160,6 +161,11 @@ public final class StandaloneNode implements ProcessComponents {
   @Override
   public FileUploads uploads() {
     return gateway.uploads();
+  }
+
+  @Override
+  public RowStreams rows() {
+    return gateway.rows();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.rows.RowStreams;
 import dev.weir.database.activity.QueryHistory;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
@@ -23,6 +24,7 @@ import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.StreamServices;
+import dev.weir.engine.stream.ingest.RowIngestion;
 import dev.weir.engine.stream.log.LogLimits;
 import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.CatalogProvider;
@@ -55,6 +57,7 @@ public final class GatewayComponent implements AutoCloseable {
   private final UploadDirectory uploadFolder;
   private final StreamServices streams;
   private final EngineNode engine;
+  private final RowIngestion rows;
   private final FlightSqlServer flight;
   private @Nullable DataStatementExecutor writes;
 
@@ -118,6 +121,15 @@ public final class GatewayComponent implements AutoCloseable {
                           adapters.history()::record,
                           metrics)));
       lifecycle.add(streams).start();
+      this.rows =
+          lifecycle.add(
+              new RowIngestion(
+                  new TableAccess(new MetaServiceCalls(adapters.meta())),
+                  io,
+                  engine.sessions(),
+                  streams.log(),
+                  adapters.history()::record,
+                  config.cluster()));
       this.flight =
           lifecycle.add(
               FlightSqlServer.start(
@@ -127,6 +139,7 @@ public final class GatewayComponent implements AutoCloseable {
                       new MetaClient(adapters.meta()),
                       new IcebergMetadataCache(io, config.caches().metadataBytesMax())),
                   uploadFolder,
+                  rows,
                   new MetaAuthenticator(adapters.meta()),
                   engine.allocator(),
                   version));
@@ -192,6 +205,10 @@ public final class GatewayComponent implements AutoCloseable {
 
   public StreamServices streams() {
     return streams;
+  }
+
+  public RowStreams rows() {
+    return rows;
   }
 
   public FlightSqlServer flight() {

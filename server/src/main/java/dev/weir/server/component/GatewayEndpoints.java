@@ -56,6 +56,7 @@ final class GatewayEndpoints implements AutoCloseable {
                 transports.token(),
                 node.gateway(),
                 gateway.uploads(),
+                gateway.rows(),
                 new DemandService(node.watch())));
     lifecycle.add(
         ScalerServer.open(

@@ -11,6 +11,7 @@ import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.rows.RowStreams;
 import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.GatewayNode;
@@ -22,6 +23,7 @@ import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.remote.RemoteGateway;
+import dev.weir.web.remote.RemoteRowStreams;
 import dev.weir.web.remote.RemoteUploads;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
@@ -202,6 +204,13 @@ public final class PodProcess implements ProcessComponents {
     return gateway == null
         ? new RemoteUploads(transports.gateways(), GATEWAY_TIMEOUT)
         : gateway.uploads();
+  }
+
+  @Override
+  public RowStreams rows() {
+    return gateway == null
+        ? new RemoteRowStreams(transports.gateways(), GATEWAY_TIMEOUT)
+        : gateway.rows();
   }
 
   @Override

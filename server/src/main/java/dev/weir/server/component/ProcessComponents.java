@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.rows.RowStreams;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.storage.ObjectStore;
 import dev.weir.web.catalog.CatalogAccess;
@@ -30,6 +31,8 @@ public interface ProcessComponents extends AutoCloseable {
   QueryGateway gateway();
 
   FileUploads uploads();
+
+  RowStreams rows();
 
   /** Returns the router of the Iceberg REST endpoint. */
   IcebergRestRouter icebergRest();

@@ -66,7 +66,7 @@ final class GatewayFailures {
             failure);
   }
 
-  private static boolean isConnectionLost(StatusException failure) {
+  static boolean isConnectionLost(StatusException failure) {
     Metadata trailers = failure.getTrailers();
     return TRANSPORT.contains(failure.getStatus().getCode())
         && (trailers == null || !trailers.containsKey(MetaErrors.CODE))

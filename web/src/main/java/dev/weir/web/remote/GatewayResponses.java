@@ -10,6 +10,8 @@ import dev.weir.contracts.query.FilePreview;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
+import dev.weir.contracts.rows.ChannelStatus;
+import dev.weir.contracts.rows.RowReceipt;
 import java.io.IOException;
 import java.util.List;
 
@@ -36,6 +38,14 @@ final class GatewayResponses {
   }
 
   static List<TableUseLog> uses(ByteString json) {
+    return read(json, new TypeReference<>() {});
+  }
+
+  static RowReceipt receipt(ByteString json) {
+    return read(json, new TypeReference<>() {});
+  }
+
+  static ChannelStatus channel(ByteString json) {
     return read(json, new TypeReference<>() {});
   }
 

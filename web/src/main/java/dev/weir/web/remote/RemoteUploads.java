@@ -11,7 +11,6 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.v1.LoadHead;
 import dev.weir.contracts.query.v1.LoadPart;
 import dev.weir.contracts.query.v1.LoadResponse;
-import dev.weir.contracts.query.v1.QueryDoorGrpc.QueryDoorBlockingV2Stub;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;
@@ -48,16 +47,17 @@ public final class RemoteUploads implements FileUploads {
   private LoadResponse send(LoadHead head, Caller caller, InputStream body) throws IOException {
     LoadPart first = LoadPart.newBuilder().setHead(head).build();
     return send(
-        body, failover.execute(caller, true, gateway -> open(gateway, first)), head.getPreview());
+        body,
+        failover.execute(caller, true, gateway -> open(gateway.load(), first)),
+        head.getPreview());
   }
 
   /**
    * Opens the upload call and waits for the gateway to accept it. The file is not read before that,
    * so a refused upload can be retried on another gateway.
    */
-  private static BlockingClientCall<LoadPart, LoadResponse> open(
-      QueryDoorBlockingV2Stub gateway, LoadPart head) throws StatusException {
-    BlockingClientCall<LoadPart, LoadResponse> call = gateway.load();
+  static <R> BlockingClientCall<LoadPart, R> open(
+      BlockingClientCall<LoadPart, R> call, LoadPart head) throws StatusException {
     try {
       boolean unused = call.write(head);
       if (call.read() == null) {
@@ -71,8 +71,8 @@ public final class RemoteUploads implements FileUploads {
     }
   }
 
-  private static LoadResponse send(
-      InputStream body, BlockingClientCall<LoadPart, LoadResponse> call, boolean preview)
+  /** Sends the body in an open call and returns the response. */
+  static <R> R send(InputStream body, BlockingClientCall<LoadPart, R> call, boolean preview)
       throws IOException {
     boolean ended = false;
     boolean accepting = true;
@@ -86,7 +86,7 @@ public final class RemoteUploads implements FileUploads {
                 LoadPart.newBuilder().setContent(UnsafeByteOperations.unsafeWrap(part)).build());
       }
       call.halfClose();
-      LoadResponse response = call.read();
+      R response = call.read();
       ended = true;
       if (response == null) {
         throw missingResponse();
@@ -112,7 +112,7 @@ public final class RemoteUploads implements FileUploads {
         "Upload the file again.");
   }
 
-  private static LoadHead head(FileUpload upload) {
+  static LoadHead head(FileUpload upload) {
     LoadHead.Builder head =
         LoadHead.newBuilder()
             .setCaller(QueryRequestEncoder.caller(upload.caller()))

@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Caller;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.apache.arrow.flight.CallHeaders;
 import org.apache.arrow.flight.CallInfo;
 import org.apache.arrow.flight.CallStatus;
@@ -31,14 +32,22 @@ final class CallerMiddleware implements FlightServerMiddleware {
   private final Caller caller;
   private final @Nullable String issuedToken;
 
-  private CallerMiddleware(Caller caller, @Nullable String issuedToken) {
-    this.caller = caller;
+  private final Supplier<Caller> authentication;
+
+  private CallerMiddleware(Supplier<Caller> authentication, @Nullable String issuedToken) {
+    this.authentication = authentication;
+    this.caller = authentication.get();
     this.issuedToken = issuedToken;
   }
 
   /** Returns the authenticated caller. */
   static Caller callerOf(CallContext context) {
     return context.getMiddleware(KEY).caller;
+  }
+
+  /** Returns the caller as it is now, or throws if its token is no longer valid. */
+  static Caller authenticateAgain(CallContext context) {
+    return context.getMiddleware(KEY).authentication.get();
   }
 
   @Override
@@ -71,11 +80,11 @@ final class CallerMiddleware implements FlightServerMiddleware {
       String scheme = header == null ? "" : header.toLowerCase(Locale.ROOT);
       if (header != null && scheme.startsWith(BEARER)) {
         String token = header.substring(BEARER.length()).strip();
-        return new CallerMiddleware(authenticator.authenticate(token), null);
+        return new CallerMiddleware(() -> authenticator.authenticate(token), null);
       }
       if (header != null && scheme.startsWith(BASIC)) {
         String token = password(header.substring(BASIC.length()).strip());
-        return new CallerMiddleware(authenticator.authenticate(token), token);
+        return new CallerMiddleware(() -> authenticator.authenticate(token), token);
       }
       throw unauthenticated("The request has no access token.");
     }

@@ -83,6 +83,7 @@ final class FlightErrors {
             case 401 -> CallStatus.UNAUTHENTICATED;
             case 403 -> CallStatus.UNAUTHORIZED;
             case 404 -> CallStatus.NOT_FOUND;
+            case 429 -> CallStatus.RESOURCE_EXHAUSTED;
             case 499 -> CallStatus.CANCELLED;
             case 503 -> CallStatus.UNAVAILABLE;
             case 504 -> CallStatus.TIMED_OUT;

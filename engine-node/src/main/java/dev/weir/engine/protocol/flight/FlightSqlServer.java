@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.stream.ingest.RowIngestion;
 import io.grpc.ServerBuilder;
 import java.io.IOException;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.arrow.flight.FlightServer;
 import org.apache.arrow.memory.BufferAllocator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,7 @@ public final class FlightSqlServer implements AutoCloseable {
   private final ExecutorService streams;
   private final IngestStager sent;
   private final FlightSessions sessions;
+  private final @Nullable RowPuts rowPuts;
   private final BufferAllocator allocator;
 
   private FlightSqlServer(
@@ -40,7 +43,9 @@ public final class FlightSqlServer implements AutoCloseable {
       ExecutorService streams,
       IngestStager sent,
       FlightSessions sessions,
+      @Nullable RowPuts rowPuts,
       BufferAllocator allocator) {
+    this.rowPuts = rowPuts;
     this.sessions = sessions;
     this.server = server;
     this.calls = calls;
@@ -49,11 +54,25 @@ public final class FlightSqlServer implements AutoCloseable {
     this.allocator = allocator;
   }
 
+  /** Starts a server without the streaming API. */
+  public static FlightSqlServer start(
+      FlightConfig config,
+      EngineGateway gateway,
+      RelationCatalog catalog,
+      UploadDirectory uploads,
+      Authenticator authenticator,
+      BufferAllocator parent,
+      String version)
+      throws IOException {
+    return start(config, gateway, catalog, uploads, null, authenticator, parent, version);
+  }
+
   /**
    * Starts the server.
    *
    * @param catalog serves the metadata calls
    * @param uploads stages ingested rows for the gateway's COPY to read
+   * @param rows serves the streaming API; null to omit it
    * @param authenticator authenticates every call
    * @param parent the engine's allocator, so that its batches can be forwarded without copying
    * @param version the Weir version reported to clients
@@ -64,6 +83,7 @@ public final class FlightSqlServer implements AutoCloseable {
       EngineGateway gateway,
       RelationCatalog catalog,
       UploadDirectory uploads,
+      @Nullable RowIngestion rows,
       Authenticator authenticator,
       BufferAllocator parent,
       String version)
@@ -81,8 +101,10 @@ public final class FlightSqlServer implements AutoCloseable {
                 grpc.intercept(GrpcTracing.PUBLIC_SERVER), sessions::disconnected);
     StatementCalls statements =
         new StatementCalls(config, gateway, catalog, sent, sessions, allocator, streams);
+    RowPuts rowPuts = rows == null ? null : new RowPuts(rows);
     SqlProducer producer =
-        new SqlProducer(statements, new FlightMetadataCalls(catalog), sessions, version, allocator);
+        new SqlProducer(
+            statements, new FlightMetadataCalls(catalog), sessions, version, allocator, rowPuts);
     Supplier<FlightServer.Builder> builders =
         () ->
             FlightServer.builder()
@@ -94,7 +116,7 @@ public final class FlightSqlServer implements AutoCloseable {
                 .executor(calls);
     try {
       FlightListeners server = FlightListeners.open(config, builders, trackConnections);
-      return new FlightSqlServer(server, calls, streams, sent, sessions, allocator);
+      return new FlightSqlServer(server, calls, streams, sent, sessions, rowPuts, allocator);
     } catch (IOException | RuntimeException failure) {
       calls.shutdownNow();
       streams.shutdownNow();
@@ -116,6 +138,9 @@ public final class FlightSqlServer implements AutoCloseable {
   /** Stops accepting calls but lets active streams finish. Clients reconnect to another server. */
   public void startDraining() {
     sessions.startDraining();
+    if (rowPuts != null) {
+      rowPuts.startDraining();
+    }
     server.shutdown();
   }
 

@@ -69,18 +69,30 @@ final class SqlProducer implements FlightSqlProducer {
   private final FlightSessions sessions;
   private final String version;
   private final BufferAllocator allocator;
+  private final @Nullable RowPuts rowPuts;
 
   SqlProducer(
       StatementCalls statements,
       FlightMetadataCalls catalog,
       FlightSessions sessions,
       String version,
-      BufferAllocator allocator) {
+      BufferAllocator allocator,
+      @Nullable RowPuts rowPuts) {
+    this.rowPuts = rowPuts;
     this.statements = statements;
     this.catalog = catalog;
     this.sessions = sessions;
     this.version = version;
     this.allocator = allocator;
+  }
+
+  @Override
+  public Runnable acceptPut(
+      CallContext context, FlightStream rows, StreamListener<PutResult> response) {
+    RowPuts puts = rowPuts;
+    return puts == null || rows.getDescriptor().isCommand()
+        ? FlightSqlProducer.super.acceptPut(context, rows, response)
+        : () -> puts.serve(context, rows, response, allocator);
   }
 
   // Statements

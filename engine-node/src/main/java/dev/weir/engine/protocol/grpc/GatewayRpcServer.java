@@ -8,6 +8,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.rows.RowStreams;
 import dev.weir.contracts.tracing.GrpcTracing;
 import io.grpc.BindableService;
 import io.grpc.Server;
@@ -15,6 +16,8 @@ import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -52,7 +55,28 @@ public final class GatewayRpcServer implements AutoCloseable {
       QueryGateway gateway,
       FileUploads uploads,
       BindableService... others) {
+    return listen(listen, token, new GatewayRpcService(gateway, uploads), List.of(others));
+  }
+
+  /** Starts a server that also serves the streaming API. */
+  public static GatewayRpcServer open(
+      MetaConfig.Listen listen,
+      ComponentToken token,
+      QueryGateway gateway,
+      FileUploads uploads,
+      RowStreams rows,
+      BindableService... others) {
     GatewayRpcService queries = new GatewayRpcService(gateway, uploads);
+    List<BindableService> services = new ArrayList<>(List.of(others));
+    services.add(new RowRpcService(rows, queries));
+    return listen(listen, token, queries, services);
+  }
+
+  private static GatewayRpcServer listen(
+      MetaConfig.Listen listen,
+      ComponentToken token,
+      GatewayRpcService queries,
+      List<BindableService> others) {
     NettyServerBuilder server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress(listen.host(), listen.port()),

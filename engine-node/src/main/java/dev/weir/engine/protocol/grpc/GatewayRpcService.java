@@ -193,7 +193,21 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
 
   @Override
   public StreamObserver<LoadPart> load(StreamObserver<LoadResponse> client) {
-    ServerCallStreamObserver<LoadResponse> call = (ServerCallStreamObserver<LoadResponse>) client;
+    return receive(client, LoadResponse.getDefaultInstance(), this::accept);
+  }
+
+  /** Consumes the body of a call that sends a header and chunks. */
+  interface BodyHandler<R> {
+    R handle(LoadHead head, InputStream body) throws IOException;
+  }
+
+  /**
+   * Receives a body, or rejects the call if the gateway is draining.
+   *
+   * @param ready the response that signals the client to send the body
+   */
+  <R> StreamObserver<LoadPart> receive(StreamObserver<R> client, R ready, BodyHandler<R> handler) {
+    ServerCallStreamObserver<R> call = (ServerCallStreamObserver<R>) client;
     LoadReceiver file = new LoadReceiver(call);
     if (draining) {
       client.onError(GatewayDraining.rejection());
@@ -209,8 +223,8 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
                 "the first message of an upload must be its header",
                 "Upload the file with a Weir client.");
           }
-          client.onNext(LoadResponse.getDefaultInstance());
-          client.onNext(accept(first.getHead(), file));
+          client.onNext(ready);
+          client.onNext(handler.handle(first.getHead(), file));
           client.onCompleted();
           lastRequestNanos = System.nanoTime();
         });
@@ -227,7 +241,7 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
     return LoadResponse.newBuilder().setQuery(document(uploads.load(upload(head), file))).build();
   }
 
-  private static FileUpload upload(LoadHead head) {
+  static FileUpload upload(LoadHead head) {
     Map<String, List<String>> options =
         head.getOptionsList().stream()
             .collect(
@@ -264,7 +278,7 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
    * Handles a call that starts a query, or rejects it if the gateway is draining. The call also
    * postpones shutdown, because the client will request the rows next.
    */
-  private <A> void accept(StreamObserver<A> client, Supplier<A> work) {
+  <A> void accept(StreamObserver<A> client, Supplier<A> work) {
     if (draining) {
       client.onError(GatewayDraining.rejection());
       return;
@@ -344,7 +358,7 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
     return QueryDocument.newBuilder().setJson(json(status)).build();
   }
 
-  private static ByteString json(Object value) {
+  static ByteString json(Object value) {
     try {
       return ByteString.copyFrom(JSON.writeValueAsBytes(value));
     } catch (JsonProcessingException e) {

@@ -1,0 +1,5 @@
+/** The streaming API, through which clients send upserts and deletes. */
+@NullMarked
+package dev.weir.contracts.rows;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,402 @@
+package dev.weir.server.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.component.ComponentToken;
+import dev.weir.contracts.config.MetaConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.rows.ChannelStatus;
+import dev.weir.contracts.rows.RowBatch;
+import dev.weir.contracts.rows.RowReceipt;
+import dev.weir.contracts.rows.RowStreams;
+import dev.weir.database.AuditRepository;
+import dev.weir.engine.protocol.grpc.GatewayRpcServer;
+import dev.weir.web.remote.GatewayPods;
+import dev.weir.web.remote.RemoteRowStreams;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.arrow.flight.FlightClient;
+import org.apache.arrow.flight.FlightClient.ClientStreamListener;
+import org.apache.arrow.flight.FlightDescriptor;
+import org.apache.arrow.flight.Location;
+import org.apache.arrow.flight.PutResult;
+import org.apache.arrow.flight.SyncPutListener;
+import org.apache.arrow.flight.auth2.BearerCredentialWriter;
+import org.apache.arrow.flight.grpc.CredentialCallOption;
+import org.apache.arrow.memory.ArrowBuf;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.RootAllocator;
+import org.apache.arrow.vector.BigIntVector;
+import org.apache.arrow.vector.VectorSchemaRoot;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the streaming API of a gateway through a web server's client and through Flight. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RowStreamsIT {
+  private static final ComponentToken SECRET =
+      ComponentToken.of("0123456789abcdef0123456789abcdef");
+  private static final Caller ADMIN = TestingLocal.ADMIN;
+
+  private TestingLocal local;
+  private GatewayRpcServer server;
+  private GatewayPods pods;
+  private RowStreams rows;
+
+  @BeforeAll
+  void start(@TempDir Path temp) throws Exception {
+    local = new TestingLocal(temp.resolve("data"));
+    StandaloneNode node = local.node();
+    server =
+        GatewayRpcServer.open(
+            new MetaConfig.Listen("127.0.0.1", 0),
+            SECRET,
+            node.gateway(),
+            node.uploads(),
+            node.rows());
+    pods = pods(server);
+    rows = new RemoteRowStreams(pods, Duration.ofMinutes(1));
+    createTable("unused");
+    local.run("CREATE TABLE keyless (id BIGINT)");
+    local.run("CREATE VIEW a_view AS FROM unused");
+  }
+
+  @AfterAll
+  void stop() {
+    pods.close();
+    server.close();
+    local.close();
+  }
+
+  @Test
+  void shouldApplyEachOffsetOnceAndReportRejectedRows() throws IOException {
+    createTable("once");
+    String batch =
+        """
+        {"id": 1, "region": "EU"}
+        {"id": "two"}
+        {"id": 3, "region": "EU"}
+        """;
+
+    RowReceipt first = send(ADMIN, "default.once", "channel=c&offset=0", batch);
+    send(ADMIN, "ONCE", "channel=c&offset=5&operation=delete", "{\"id\": 1}");
+    local.run("ALTER TABLE once ADD COLUMN note VARCHAR");
+    send(ADMIN, "once", "", "{\"id\": 4, \"note\": \"new\"}");
+    RowReceipt repeated = send(ADMIN, "once", "channel=c&offset=0", batch);
+    RowReceipt barrier = send(ADMIN, "once", "wait=visible", "");
+
+    assertThat(first.accepted()).isEqualTo(2);
+    assertThat(first.rejections())
+        .containsExactly(
+            new RowReceipt.RejectedRow(2, "TYPE_MISMATCH: column id: 'two' is not a valid BIGINT"));
+    assertThat(repeated).isEqualTo(new RowReceipt(0, 0, List.of(), true, false, null));
+    assertThat(barrier).isEqualTo(new RowReceipt(0, 0, List.of(), false, true, null));
+    assertThat(local.run("FROM once ORDER BY id"))
+        .isEqualTo("[[3,\"EU\",null],[4,\"none\",\"new\"]]");
+    assertThat(rows.findChannel(ADMIN, "once", "c")).isEqualTo(new ChannelStatus("c", 5L, true));
+    assertThat(rows.findChannel(ADMIN, "once", "d").offset()).isNull();
+    assertFails(
+        ErrorCode.OFFSET_OUT_OF_ORDER, "3", () -> send(ADMIN, "once", "channel=c&offset=3", batch));
+    assertThat(local.node().metadata().history().list(ADMIN, 1_000))
+        .extracting(QueryStatus::sql)
+        .filteredOn(sql -> sql.contains("Streamed to default.once"))
+        .containsExactly("-- Streamed to default.once: batches=1 accepted=2 rejected=1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "unused,  chanel=c,                BAD_REQUEST,             unknown parameter chanel",
+    "unused,  offset=1,                BAD_REQUEST,             require each other",
+    "unused,  channel=c&offset=-1,     BAD_REQUEST,             offset cannot be -1",
+    "unused,  channel=c&offset=9223372036854775808, BAD_REQUEST, offset cannot be",
+    "unused,  wait=true,               BAD_REQUEST,             wait cannot be true",
+    "unused,  timeoutMillis=5,         BAD_REQUEST,             requires wait",
+    "unused,  operation=merge,         BAD_REQUEST,             operation cannot be merge",
+    "default., '',                     BAD_REQUEST,             not a table name",
+    "missing, '',                      TABLE_NOT_FOUND,         default.missing",
+    "keyless, '',                      PRIMARY_KEY_MISSING,     no primary key",
+    "a_view,  '',                      STATEMENT_NOT_SUPPORTED, is a view"
+  })
+  void shouldRefuseAnInvalidRequest(String table, String query, ErrorCode code, String message) {
+    assertFails(code, message, () -> send(ADMIN, table, query, "{\"id\": 1}"));
+  }
+
+  @Test
+  void shouldRefuseAnOversizedOrUntypedBody() {
+    assertFails(
+        ErrorCode.BODY_TOO_LARGE,
+        "32 MiB",
+        () -> send(ADMIN, "unused", "", "\n".repeat((32 << 20) + 1)));
+    assertFails(
+        ErrorCode.BAD_REQUEST,
+        "text/csv",
+        () ->
+            rows.send(
+                new RowBatch(ADMIN, "unused", "text/csv", Map.of()),
+                InputStream.nullInputStream()));
+  }
+
+  @Test
+  void shouldRequireThePrivilegeOfEachOperation() throws IOException {
+    createTable("guarded");
+    Caller user = authenticate(createUser("writer"));
+    String upsert = "{\"id\": 1}\n";
+    String delete = "{\"id\": 1, \"_op\": \"delete\"}\n";
+
+    assertFails(ErrorCode.TABLE_NOT_FOUND, "guarded", () -> send(user, "guarded", "", upsert));
+    local.run("GRANT INSERT ON guarded TO ROLE writer");
+    assertFails(ErrorCode.PERMISSION_DENIED, "UPDATE", () -> send(user, "guarded", "", upsert));
+    local.run("GRANT UPDATE ON guarded TO ROLE writer");
+    assertThat(send(user, "guarded", "", upsert).accepted()).isEqualTo(1);
+    assertFails(
+        ErrorCode.PERMISSION_DENIED, "DELETE", () -> send(user, "guarded", "", upsert + delete));
+    local.run("GRANT DELETE ON guarded TO ROLE writer");
+    local.run("REVOKE INSERT ON guarded FROM ROLE writer");
+    assertThat(send(user, "guarded", "", delete).accepted()).isEqualTo(1);
+    assertFails(ErrorCode.PERMISSION_DENIED, "INSERT", () -> send(user, "guarded", "", upsert));
+    grantAll("writer", "guarded", Grant.newBuilder().putColumnMasks("region", "'?'"));
+    assertFails(ErrorCode.PERMISSION_DENIED, "mask", () -> send(user, "guarded", "", upsert));
+
+    assertThat(
+            local
+                .node()
+                .metadata()
+                .audit()
+                .list("default", new AuditRepository.Page("writer", null, 100)))
+        .map(AuditRepository.StoredEntry::entry)
+        .extracting(entry -> entry.action() + " " + entry.outcome())
+        .containsExactlyInAnyOrder("stream OK", "stream PERMISSION_DENIED");
+  }
+
+  @Test
+  void shouldEnforceARowFilterAndSeparateTheChannelsOfUsers() throws IOException {
+    createTable("filtered");
+    Caller user = authenticate(createUser("european"));
+    grantAll("european", "filtered", Grant.newBuilder().setRowFilter("region = 'EU'"));
+    send(user, "filtered", "channel=c&offset=9", "");
+    send(
+        ADMIN,
+        "filtered",
+        "channel=c&offset=9",
+        "{\"id\": 1, \"region\": \"US\"}\n{\"id\": 2, \"region\": \"US\"}");
+
+    RowReceipt receipt =
+        send(
+            user,
+            "filtered",
+            "wait=visible",
+            """
+            {"id": 1, "region": "EU"}
+            {"id": 2, "_op": "delete"}
+            {"id": 3, "region": "US"}
+            {"id": 4, "region": "EU"}
+            {"id": null}
+            """);
+
+    assertThat(receipt.accepted()).isEqualTo(1);
+    assertThat(receipt.rejected()).isEqualTo(4);
+    assertThat(receipt.rejections())
+        .extracting(
+            each -> each.row() + " " + each.reason().substring(0, each.reason().indexOf(':')))
+        .containsExactly(
+            "1 PERMISSION_DENIED",
+            "2 PERMISSION_DENIED",
+            "3 PERMISSION_DENIED",
+            "5 PRIMARY_KEY_NULL");
+    assertThat(local.run("FROM filtered ORDER BY id"))
+        .isEqualTo("[[1,\"US\"],[2,\"US\"],[4,\"EU\"]]");
+  }
+
+  @Test
+  void shouldAcknowledgeEachFlightBatchUntilTheUserIsDropped() throws Exception {
+    createTable("flown");
+    String token = createUser("pilot");
+    local.run("GRANT ALL ON flown TO ROLE pilot");
+
+    try (Put put = new Put(local, token, "default.flown")) {
+      assertThat(put.send("{\"channel\": \"c\", \"offset\": 1}", 1, 2, 3))
+          .contains("\"accepted\":3");
+      assertThat(put.send("{\"channel\": \"c\", \"offset\": 1}", 9)).contains("\"duplicate\":true");
+      assertThat(put.send("{\"operation\": \"delete\", \"wait\": \"visible\"}", 2))
+          .contains("\"visible\":true");
+      assertThat(local.run("SELECT id FROM flown ORDER BY id")).isEqualTo("[[1],[3]]");
+
+      local.run("DROP USER pilot");
+      assertThatThrownBy(() -> put.send("", 4)).hasMessageContaining("UNAUTHENTICATED");
+    }
+    try (Put put = new Put(local, local.node().adminToken(), "flown")) {
+      assertThatThrownBy(() -> put.send("[1]", 4)).hasMessageContaining("not a JSON object");
+    }
+  }
+
+  @Test
+  @Tag("long") // starts a second node
+  void shouldEndAnIdleFlightCallWhenTheGatewayStops(@TempDir Path temp) throws Exception {
+    TestingLocal stopping = new TestingLocal(temp);
+    stopping.run("CREATE TABLE t (id BIGINT PRIMARY KEY)");
+    try (Put put = new Put(stopping, stopping.node().adminToken(), "t")) {
+      try (stopping) {
+        assertThat(put.send("", 1)).contains("\"accepted\":1");
+      }
+
+      assertThatThrownBy(put.receipts::read).hasMessageContaining("the gateway is shutting down");
+    }
+    try (TestingLocal restarted = new TestingLocal(temp)) {
+      TestingAccess.await("the acknowledged row", () -> restarted.run("FROM t").equals("[[1]]"));
+    }
+  }
+
+  @Test
+  void shouldReportAGatewayOfAnEarlierRelease() {
+    StandaloneNode node = local.node();
+    try (GatewayRpcServer earlier =
+            GatewayRpcServer.open(
+                new MetaConfig.Listen("127.0.0.1", 0), SECRET, node.gateway(), node.uploads());
+        GatewayPods earlierPods = pods(earlier)) {
+      RowStreams client = new RemoteRowStreams(earlierPods, Duration.ofMinutes(1));
+      RowBatch batch = new RowBatch(ADMIN, "unused", RowBatch.NDJSON, Map.of());
+
+      assertFails(
+          ErrorCode.UNAVAILABLE,
+          "without the streaming API",
+          () -> client.send(batch, InputStream.nullInputStream()));
+    }
+  }
+
+  private static GatewayPods pods(GatewayRpcServer gateway) {
+    return new GatewayPods(
+        () -> List.of("127.0.0.1:" + gateway.port()),
+        List::of,
+        address -> Grpc.newChannelBuilder(address, InsecureChannelCredentials.create()).build(),
+        SECRET);
+  }
+
+  private void createTable(String name) {
+    local.run(
+        "CREATE TABLE "
+            + name
+            + " (id BIGINT PRIMARY KEY, region VARCHAR DEFAULT 'none') WITH (commit_interval = '1s')");
+  }
+
+  /** Creates a user with a role of the same name, and returns a token. */
+  private String createUser(String name) {
+    List.of("CREATE USER #", "CREATE ROLE #", "GRANT ROLE # TO USER #")
+        .forEach(sql -> local.run(sql.replace("#", name)));
+    return TestingApi.newToken(name, local.node().meta()).getToken();
+  }
+
+  private Caller authenticate(String token) {
+    return local.node().authenticator().authenticate(token);
+  }
+
+  private void grantAll(String role, String table, Grant.Builder policy) {
+    policy
+        .setObject("default." + table)
+        .addAllPrivileges(
+            List.of(Privilege.SELECT, Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE));
+    var unused =
+        local
+            .node()
+            .meta()
+            .putRole(
+                Role.newBuilder()
+                    .setTenant("default")
+                    .setName(role)
+                    .addMembers(role)
+                    .addGrants(policy)
+                    .build());
+  }
+
+  private RowReceipt send(Caller caller, String table, String query, String lines)
+      throws IOException {
+    Map<String, List<String>> parameters =
+        Arrays.stream(query.split("&", -1))
+            .filter(pair -> !pair.isEmpty())
+            .map(pair -> pair.split("=", 2))
+            .collect(Collectors.toMap(pair -> pair[0], pair -> List.of(pair[1])));
+    return rows.send(
+        new RowBatch(caller, table, RowBatch.NDJSON, parameters),
+        new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static void assertFails(ErrorCode code, String message, ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .hasMessageContaining(message)
+        .isInstanceOfSatisfying(
+            WeirException.class, failure -> assertThat(failure.code()).isEqualTo(code));
+  }
+
+  /** A DoPut call that sends batches of IDs. */
+  private static final class Put implements AutoCloseable {
+    private final BufferAllocator allocator = new RootAllocator();
+    private final BigIntVector ids = new BigIntVector("id", allocator);
+    private final VectorSchemaRoot root = VectorSchemaRoot.of(ids);
+    private final SyncPutListener receipts = new SyncPutListener();
+    private final FlightClient client;
+    private final ClientStreamListener stream;
+
+    Put(TestingLocal server, String token, String table) throws URISyntaxException {
+      client =
+          FlightClient.builder(allocator, new Location(server.node().flightUrls().getFirst()))
+              .build();
+      stream =
+          client.startPut(
+              FlightDescriptor.path("rows", table),
+              root,
+              receipts,
+              new CredentialCallOption(new BearerCredentialWriter(token)));
+    }
+
+    String send(String parameters, long... values) throws InterruptedException, ExecutionException {
+      ids.allocateNew(values.length);
+      for (int i = 0; i < values.length; i++) {
+        ids.set(i, values[i]);
+      }
+      root.setRowCount(values.length);
+      ArrowBuf metadata = allocator.buffer(parameters.length());
+      metadata.writeBytes(parameters.getBytes(StandardCharsets.UTF_8));
+      stream.putNext(metadata);
+      try (PutResult receipt = receipts.read()) {
+        return StandardCharsets.UTF_8
+            .decode(receipt.getApplicationMetadata().nioBuffer())
+            .toString();
+      }
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+      stream.completed();
+      receipts.close();
+      client.close();
+      root.close();
+      allocator.close();
+    }
+  }
+}
