@@ -28,6 +28,7 @@ import picocli.CommandLine.ParameterException;
       DeleteCommand.class,
       SqlCommand.class,
       LoadCommand.class,
+      SendCommand.class,
       LineageCommand.class,
       LoginCommand.class,
       LogoutCommand.class,

@@ -43,6 +43,8 @@ final class PooledTransport implements HttpTransport {
     headers.forEach(request::header);
     return switch (body) {
       case null -> send(request.timeout(timeout).method(method, BodyPublishers.noBody()));
+      case RequestBody.Bytes bytes ->
+          send(request.method(method, BodyPublishers.ofByteArray(bytes.content().array())));
       case RequestBody.Text text ->
           send(request.timeout(timeout).method(method, BodyPublishers.ofString(text.text())));
       case RequestBody.File file ->

@@ -2,6 +2,7 @@ package dev.weir.client;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,9 @@ sealed interface RequestBody {
 
   /** A document in memory. */
   record Text(String contentType, String text) implements RequestBody {}
+
+  /** Binary content in memory. */
+  record Bytes(String contentType, ByteBuffer content) implements RequestBody {}
 
   /** The raw content of a file. */
   record File(Path path) implements RequestBody {

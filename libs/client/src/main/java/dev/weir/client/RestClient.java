@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,6 +119,10 @@ public final class RestClient implements AutoCloseable {
 
   public JsonNode post(String path, JsonNode body) {
     return json("POST", path, new RequestBody.Text(JSON_TYPE, body.toString()));
+  }
+
+  public JsonNode post(String path, String contentType, byte[] body) {
+    return json("POST", path, new RequestBody.Bytes(contentType, ByteBuffer.wrap(body)));
   }
 
   public JsonNode put(String path, JsonNode body) {

@@ -42,6 +42,11 @@ final class UrlConnectionTransport implements HttpTransport {
           out.write(text.text().getBytes(StandardCharsets.UTF_8));
         }
       }
+      case RequestBody.Bytes bytes -> {
+        try (OutputStream out = connection.getOutputStream()) {
+          out.write(bytes.content().array());
+        }
+      }
       case RequestBody.File file -> {
         connection.setFixedLengthStreamingMode(Files.size(file.path()));
         try (OutputStream out = connection.getOutputStream()) {
