@@ -22,6 +22,8 @@ import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.storage.ObjectStore;
 import io.prometheus.client.CollectorRegistry;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -141,6 +143,17 @@ public final class EngineNode implements AutoCloseable {
   /** Returns the state of every cluster, for SHOW CLUSTERS. */
   public List<ClusterDirectory.Cluster> clusters() {
     return gateway.clusters();
+  }
+
+  /** Returns the nodes of a cluster that own a table, for SHOW PARTITIONS. */
+  public ClusterDirectory.Owners owners(
+      @Nullable String cluster, String tableUuid, int replication) {
+    return gateway.owners(cluster, tableUuid, replication);
+  }
+
+  /** Returns when the running statements of at least an age selected their snapshots. */
+  public List<Instant> snapshotTimes(Duration ageMin) {
+    return gateway.snapshotTimes(ageMin);
   }
 
   SqlGateway sqlGateway() {

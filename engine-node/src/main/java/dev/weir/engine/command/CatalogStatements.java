@@ -255,7 +255,7 @@ final class CatalogStatements {
   private CommandResult optimize(
       TableCommand.Optimize optimize, QueryContext context, Progress progress)
       throws InterruptedException {
-    Compaction.Outcome outcome = data.compact(optimize.table(), context, progress);
+    Compaction.Outcome outcome = data.compact(optimize, context, progress);
     return CommandResults.table(
             "files_removed", "BIGINT", "files_added", "BIGINT", "rows", "BIGINT", "bytes", "BIGINT")
         .add(outcome.removed(), outcome.added(), outcome.rows(), outcome.bytes())

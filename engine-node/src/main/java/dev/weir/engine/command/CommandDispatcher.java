@@ -93,7 +93,7 @@ public final class CommandDispatcher implements CommandRunner {
         new ShowStatements(
             access,
             queries,
-            new TableDescriptions(catalogs, access),
+            new TableDescriptions(catalogs, access, clusters),
             new TenantLists(meta, access, clusters, usage),
             dropped,
             new RejectedRowsStatement(data.writer(), catalogs, access));

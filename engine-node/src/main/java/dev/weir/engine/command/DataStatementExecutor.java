@@ -227,7 +227,7 @@ public final class DataStatementExecutor implements AutoCloseable {
         case TableCommand.CreateTableAs create ->
             WriteOutcome.of(create(create, replace, context, progress));
         case TableCommand.Optimize optimize ->
-            WriteOutcome.of(compaction.run(optimize.table(), context, progress));
+            WriteOutcome.of(compaction.run(optimize, context, progress));
         default -> throw new IllegalArgumentException("not a write: " + command.kind());
       };
     }
@@ -315,10 +315,10 @@ public final class DataStatementExecutor implements AutoCloseable {
    * @throws WeirException if it fails; earlier commits are not rolled back
    * @throws InterruptedException if it was cancelled; earlier commits are not rolled back
    */
-  public Compaction.Outcome compact(TableIdentifier table, QueryContext context, Progress progress)
+  public Compaction.Outcome compact(
+      TableCommand.Optimize optimize, QueryContext context, Progress progress)
       throws InterruptedException {
-    return schedule(new TableCommand.Optimize(table), table, false, context, progress)
-        .toCompaction();
+    return schedule(optimize, optimize.table(), false, context, progress).toCompaction();
   }
 
   private WriteResult insert(

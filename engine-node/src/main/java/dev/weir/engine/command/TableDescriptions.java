@@ -1,10 +1,10 @@
 package dev.weir.engine.command;
 
-import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
@@ -12,34 +12,26 @@ import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.storage.iceberg.LiveRows;
-import dev.weir.storage.iceberg.LocationGuard;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
+import dev.weir.storage.iceberg.Replication;
 import java.time.Instant;
 import java.util.Map;
-import org.apache.iceberg.DataFile;
-import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
-import org.apache.iceberg.io.CloseableIterable;
-import org.apache.iceberg.transforms.Transforms;
-import org.apache.iceberg.types.Conversions;
-import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.view.View;
-import org.jspecify.annotations.Nullable;
 
 /** Describes a table or view: its columns, CREATE statement, snapshots and files. Thread-safe. */
 final class TableDescriptions {
   private final CatalogProvider catalogs;
   private final TableAccess access;
+  private final ClusterDirectory clusters;
 
-  TableDescriptions(CatalogProvider catalogs, TableAccess access) {
+  TableDescriptions(CatalogProvider catalogs, TableAccess access, ClusterDirectory clusters) {
+    this.clusters = clusters;
     this.catalogs = catalogs;
     this.access = access;
   }
@@ -147,77 +139,17 @@ final class TableDescriptions {
     return Long.parseLong(summary.getOrDefault(key, "0"));
   }
 
-  CommandResult files(TableIdentifier name, QueryContext context) {
-    Relation relation = access.require(name, RelationKind.TABLE, Privilege.SELECT, context);
+  CommandResult files(ShowCommand.ShowFiles show, QueryContext context) {
+    Relation relation = access.require(show.table(), RelationKind.TABLE, Privilege.SELECT, context);
     Table table = table(relation, context);
-    boolean filtered = relation.getPolicy().getRowFiltersCount() > 0;
-    boolean unrestricted = context.caller().admin() || isUnrestricted(relation.getPolicy());
-    CommandResults.Table result =
-        CommandResults.table(
-            "file",
-            "VARCHAR",
-            "rows",
-            "BIGINT",
-            "bytes",
-            "BIGINT",
-            "row_groups",
-            "BIGINT",
-            "key_min",
-            "VARCHAR",
-            "key_max",
-            "VARCHAR",
-            "partition",
-            "VARCHAR");
-    if (table.currentSnapshot() == null) {
-      return result.result();
-    }
-    try (CloseableIterable<FileScanTask> files =
-        LocationGuard.listEntries(table.newScan().includeColumnStats())) {
-      for (FileScanTask task : files) {
-        DataFile file = task.file();
-        result.add(
-            file.location().substring(file.location().lastIndexOf('/') + 1),
-            filtered ? null : LiveRows.of(file, task.deletes()),
-            file.fileSizeInBytes(),
-            filtered || file.splitOffsets() == null
-                ? null
-                : (Object) (long) file.splitOffsets().size(),
-            unrestricted ? key(table.schema(), file.lowerBounds()) : null,
-            unrestricted ? key(table.schema(), file.upperBounds()) : null,
-            unrestricted && task.spec().isPartitioned()
-                ? task.spec().partitionToPath(file.partition())
-                : null);
-      }
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
-    }
-    return result.result();
-  }
-
-  // The minimum and maximum keys of data files are shown only to unrestricted users, because they
-  // would reveal values that a row filter or column mask hides.
-  private static boolean isUnrestricted(Policy policy) {
-    return policy.getRowFiltersCount() == 0 && policy.getColumnMasksCount() == 0;
-  }
-
-  private static @Nullable String key(Schema schema, @Nullable Map<Integer, ByteBuffer> bounds) {
-    StringBuilder text = new StringBuilder();
-    for (Types.NestedField field : schema.columns()) {
-      if (bounds != null
-          && schema.identifierFieldIds().contains(field.fieldId())
-          && bounds.containsKey(field.fieldId())) {
-        text.append(text.isEmpty() ? "" : ", ")
-            .append(field.name())
-            .append(" = ")
-            .append(formatBound(field.type(), bounds.get(field.fieldId())));
-      }
-    }
-    return text.isEmpty() ? null : text.toString();
-  }
-
-  private static String formatBound(Type type, ByteBuffer bound) {
-    Object value = Conversions.fromByteBuffer(type, bound);
-    return Transforms.identity().toHumanString(type, value);
+    FileListing listing = new FileListing(table, relation.getPolicy(), context.caller());
+    return show.partitions()
+        ? listing.partitions(
+            clusters.owners(
+                context.request().cluster(),
+                relation.getUuid(),
+                Replication.of(table.properties())))
+        : listing.files();
   }
 
   private Table table(Relation relation, QueryContext context) {

@@ -195,6 +195,10 @@ final class WritePlanner {
   }
 
   private boolean isSmallMaintenance(WriteTask task) {
+    if (task.command() instanceof TableCommand.Optimize optimize && optimize.tier() != null) {
+      // Runs on the node that applies the table's streams, where the two take turns to commit.
+      return false;
+    }
     boolean expiresRows = task.isMaintenance() && task.command() instanceof DataCommand.Delete;
     if (!task.isCompaction() && !expiresRows) {
       return false;

@@ -25,6 +25,8 @@ import dev.weir.engine.result.SharedResultCache;
 import dev.weir.engine.session.QueryContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -326,6 +328,29 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
                     demand.running(),
                     demand.queued()))
         .toList();
+  }
+
+  /**
+   * Returns the times at which the running statements of at least an age selected their snapshots:
+   * a query does so when it is submitted, and a write when it leaves the queue.
+   */
+  public List<Instant> snapshotTimes(Duration ageMin) {
+    Instant latest = Instant.now().minus(ageMin);
+    List<Instant> times = new ArrayList<>();
+    for (TrackedQuery query : registry.running()) {
+      Instant submitted = query.context().submitted();
+      if (!submitted.isAfter(latest)) {
+        times.add(submitted);
+        times.add(submitted.plus(query.meter().stats().queuedMicros(), ChronoUnit.MICROS));
+      }
+    }
+    return times;
+  }
+
+  /** Returns the nodes of a cluster that own a table. May call the meta service. */
+  public ClusterDirectory.Owners owners(
+      @Nullable String cluster, String tableUuid, int replication) {
+    return clusters.find(cluster).runner().owners(tableUuid, replication);
   }
 
   /** Returns the number of accepted statements that have not finished, including commands. */

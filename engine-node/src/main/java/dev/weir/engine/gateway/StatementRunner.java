@@ -1,6 +1,7 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.command.WriteTask;
@@ -57,6 +58,11 @@ public interface StatementRunner extends AutoCloseable {
       WriteScheduler.LocalWrite local)
       throws NodeLostException, InterruptedException {
     return Optional.of(local.run(limits.definition()));
+  }
+
+  /** Returns the nodes that own a table. By default that is this process. */
+  default ClusterDirectory.Owners owners(String tableUuid, int replication) {
+    return ClusterDirectory.Owners.LOCAL;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.weir.engine.transaction;
 
 import dev.weir.engine.write.LoadRecord;
+import dev.weir.storage.iceberg.ThinnedHistory;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.iceberg.DataOperations;
@@ -23,15 +24,13 @@ final class TableChanges {
    */
   static boolean continues(TableMetadata base, TableMetadata later) {
     Snapshot before = base.currentSnapshot();
-    Snapshot after = later.currentSnapshot();
     return base.formatVersion() == later.formatVersion()
         && base.currentSchemaId() == later.currentSchemaId()
         && base.defaultSpecId() == later.defaultSpecId()
         && base.defaultSortOrderId() == later.defaultSortOrderId()
         && (before == null
-            || (after != null
-                && SnapshotUtil.isAncestorOf(
-                    after.snapshotId(), before.snapshotId(), later::snapshot)));
+            || ThinnedHistory.ancestors(later).stream()
+                .anyMatch(ancestor -> ancestor.snapshotId() == before.snapshotId()));
   }
 
   /** Returns whether only maintenance, such as compaction, has changed the table. */
@@ -46,7 +45,10 @@ final class TableChanges {
             && base.currentSnapshot().snapshotId() == snapshot.snapshotId()) {
           break;
         }
-        if (!DataOperations.REPLACE.equals(snapshot.operation())) {
+        // A removed snapshot may have changed rows.
+        boolean afterGap =
+            snapshot.parentId() != null && later.snapshot(snapshot.parentId()) == null;
+        if (afterGap || !DataOperations.REPLACE.equals(snapshot.operation())) {
           return false;
         }
       }

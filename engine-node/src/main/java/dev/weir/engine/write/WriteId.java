@@ -33,6 +33,11 @@ public record WriteId(@Nullable String value) {
     update.set(ROWS, Long.toString(rows));
   }
 
+  /** Returns whether a snapshot records a write ID. */
+  public static boolean isIn(Snapshot snapshot) {
+    return snapshot.summary() != null && snapshot.summary().containsKey(ID);
+  }
+
   /** Returns the row count of the statement that created a snapshot; 0 for a compaction. */
   public static long rowsOf(Snapshot snapshot) {
     Map<String, String> summary = snapshot.summary();

@@ -4,6 +4,8 @@ import dev.weir.contracts.meta.v1.DropRelationsRequest;
 import dev.weir.contracts.meta.v1.DropRelationsResponse;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import dev.weir.contracts.meta.v1.ListTransactionSnapshotsRequest;
+import dev.weir.contracts.meta.v1.ListTransactionSnapshotsResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Policy;
@@ -74,6 +76,15 @@ public final class TestingMetaService extends MetaServiceGrpc.MetaServiceImplBas
   /** Returns the number of resolve calls. */
   public long resolveCalls() {
     return resolveCalls.get();
+  }
+
+  /** This service has no transactions. */
+  @Override
+  public void listTransactionSnapshots(
+      ListTransactionSnapshotsRequest request,
+      StreamObserver<ListTransactionSnapshotsResponse> out) {
+    out.onNext(ListTransactionSnapshotsResponse.getDefaultInstance());
+    out.onCompleted();
   }
 
   @Override

@@ -56,7 +56,7 @@ class AlterTableIT {
 
   @Test
   void shouldSetShowAndResetTheStreamingOptions() throws Exception {
-    assertThat(db.rows("SHOW CREATE TABLE t").getFirst()).contains("replication = '3'");
+    assertThat(db.run("SHOW CREATE TABLE t").rows().toString()).contains("replication = '3'");
     db.run("ALTER TABLE t ADD COLUMN seen TIMESTAMPTZ");
     db.run(
         "ALTER TABLE t SET (version_column = 'SEEN', commit_interval = '60s', replication = 2,"
@@ -64,7 +64,7 @@ class AlterTableIT {
     db.run("ALTER TABLE t RENAME COLUMN seen TO changed");
     db.run("CREATE TABLE u (LIKE t)");
 
-    assertThat(db.rows("SHOW CREATE TABLE u").getFirst())
+    assertThat(db.run("SHOW CREATE TABLE u").rows().toString())
         .contains(
             "version_column = 'changed'",
             "commit_interval = '1 minute'",

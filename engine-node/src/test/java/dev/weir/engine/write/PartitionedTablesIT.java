@@ -226,7 +226,7 @@ class PartitionedTablesIT {
     db.table("moved").updateSpec().addField("region").commit();
     db.run("INSERT INTO moved VALUES (4, 'west'), (5, 'north')");
     assertThat(partitions("moved")).containsExactly("", "region=north", "region=west");
-    assertThat(db.run("SHOW PARTITIONS FROM moved").rows().stream().map(List::getLast))
+    assertThat(db.run("SHOW PARTITIONS FROM moved").rows().stream().map(row -> row.get(6)))
         .containsExactlyInAnyOrder(null, "region=north", "region=west");
 
     db.run("DELETE FROM moved WHERE id = 1");

@@ -8,8 +8,10 @@ import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.storage.iceberg.CommitBase;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -110,6 +112,7 @@ public final class TableCommitter {
     change.requirements().forEach(requirement -> requirement.validate(base));
     if (base != null) {
       CommitBase.validate(base, change.updates());
+      requireUnreferenced(base, change.updates());
     }
     TableMetadata.Builder next = base == null ? emptyFor(change) : TableMetadata.buildFrom(base);
     try {
@@ -120,6 +123,30 @@ public final class TableCommitter {
       throw new CommitFailedException(e, "Commit is stale: %s", e.getMessage());
     }
     return new Change(change.identifier(), table, base, next.build());
+  }
+
+  /**
+   * Refuses to remove a snapshot that has been tagged or made current since the client selected it.
+   * The protocol has no requirement for this, and Iceberg would remove the reference as well.
+   */
+  private static void requireUnreferenced(TableMetadata base, List<MetadataUpdate> updates) {
+    Map<String, Long> references = new HashMap<>();
+    base.refs().forEach((name, ref) -> references.put(name, ref.snapshotId()));
+    Set<Long> removed = new HashSet<>();
+    for (MetadataUpdate update : updates) {
+      switch (update) {
+        case MetadataUpdate.SetSnapshotRef set -> references.put(set.name(), set.snapshotId());
+        case MetadataUpdate.RemoveSnapshotRef remove -> references.remove(remove.name());
+        case MetadataUpdate.RemoveSnapshots remove -> removed.addAll(remove.snapshotIds());
+        default -> {}
+      }
+    }
+    references.forEach(
+        (name, id) -> {
+          if (removed.contains(id)) {
+            throw new CommitFailedException("Cannot remove snapshot %s: %s refers to it", id, name);
+          }
+        });
   }
 
   private static boolean creates(UpdateTableRequest change) {

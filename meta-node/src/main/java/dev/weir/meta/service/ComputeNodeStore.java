@@ -155,6 +155,7 @@ public final class ComputeNodeStore {
         .setPort(port)
         .setRunning(node.getRunning())
         .setAccepting(node.getAccepting())
+        .setPreloads(node.getPreloads())
         .setRenewedMillis(now)
         .setExpiresMillis(expires)
         .build();
@@ -231,6 +232,7 @@ public final class ComputeNodeStore {
         .setRenewedEpochMillis(record.getRenewedMillis())
         .setExpiresEpochMillis(record.getExpiresMillis())
         .setSeat(record.getSeat())
+        .setPreloads(record.getPreloads())
         .build();
   }
 }

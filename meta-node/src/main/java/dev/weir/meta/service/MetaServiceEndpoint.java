@@ -40,6 +40,8 @@ import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.ListRolesResponse;
 import dev.weir.contracts.meta.v1.ListTokensRequest;
 import dev.weir.contracts.meta.v1.ListTokensResponse;
+import dev.weir.contracts.meta.v1.ListTransactionSnapshotsRequest;
+import dev.weir.contracts.meta.v1.ListTransactionSnapshotsResponse;
 import dev.weir.contracts.meta.v1.LoadPointerRequest;
 import dev.weir.contracts.meta.v1.LoadPointerResponse;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
@@ -226,6 +228,13 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   @Override
   public void prepareTransaction(Scope request, StreamObserver<PreparedTransaction> out) {
     respond(out, () -> transactions.prepare(request));
+  }
+
+  @Override
+  public void listTransactionSnapshots(
+      ListTransactionSnapshotsRequest request,
+      StreamObserver<ListTransactionSnapshotsResponse> out) {
+    respond(out, () -> transactions.listSnapshots(request.getTableUuid()));
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.AddTransactionNoteRequest;
 import dev.weir.contracts.meta.v1.CommitTransactionRequest;
+import dev.weir.contracts.meta.v1.ListTransactionSnapshotsResponse;
 import dev.weir.contracts.meta.v1.PreparedTransaction;
 import dev.weir.contracts.meta.v1.RollbackTransactionResponse;
 import dev.weir.contracts.meta.v1.RollbackTransactionResponse.Outcome;
@@ -73,6 +74,24 @@ public final class SqlTransactionStore {
           "a user can have at most " + OPEN_MAX + " open transactions",
           "End other transactions with COMMIT or ROLLBACK, or wait until they time out.");
     }
+  }
+
+  /** Returns the snapshots of a table that open transactions read. */
+  ListTransactionSnapshotsResponse listSnapshots(String tableUuid) {
+    ListTransactionSnapshotsResponse.Builder response =
+        ListTransactionSnapshotsResponse.newBuilder();
+    List<StateView.Entry> page = List.of();
+    do {
+      byte[] after = page.isEmpty() ? FROM_FIRST : page.getLast().key();
+      page = log.read(view -> view.scan(StateKeys.sqlTransactions(), after, OPEN_MAX));
+      page.stream()
+          .map(entry -> RecordParser.parse(entry, SqlTransactionRecord.parser()))
+          .flatMap(transaction -> transaction.getRelationsList().stream())
+          .map(SqlTransactionRecord.Relation::getBase)
+          .filter(base -> base.getUuid().equals(tableUuid) && base.hasSnapshotId())
+          .forEach(base -> response.addSnapshotIds(base.getSnapshotId()));
+    } while (page.size() == OPEN_MAX);
+    return response.build();
   }
 
   /** Stores a note and returns whether its lineage was omitted because of the size limit. */

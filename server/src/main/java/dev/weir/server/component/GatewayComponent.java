@@ -26,6 +26,8 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.StreamServices;
 import dev.weir.engine.stream.ingest.RowIngestion;
 import dev.weir.engine.stream.log.LogLimits;
+import dev.weir.engine.stream.maintenance.MaintenanceConfig;
+import dev.weir.engine.stream.maintenance.StreamMaintenance;
 import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
@@ -55,6 +57,7 @@ public final class GatewayComponent implements AutoCloseable {
 
   private final Lifecycle lifecycle = new Lifecycle();
   private final UploadDirectory uploadFolder;
+  private final StreamMaintenance maintenance;
   private final StreamServices streams;
   private final EngineNode engine;
   private final RowIngestion rows;
@@ -87,13 +90,21 @@ public final class GatewayComponent implements AutoCloseable {
     FileIO io = new ObjectStoreFileIO(adapters.store());
     Path scratch = settings.data().resolve("scratch");
     List<Path> imports = settings.config().importDirectories().orElse(List.of());
+    this.maintenance =
+        new StreamMaintenance(
+            MaintenanceConfig.DEFAULT,
+            () -> Objects.requireNonNull(writes),
+            adapters.catalogs(),
+            new MetaServiceCalls(adapters.meta()),
+            adapters.store(),
+            ProcessComponents.SERVICE);
     this.streams =
         new StreamServices(
             new StreamServices.Dependencies(
                 adapters.meta(),
                 adapters.store(),
                 adapters.catalogs(),
-                this::apply,
+                maintenance.around(this::apply),
                 ProcessComponents.SERVICE,
                 adapters.onlyWriter(),
                 metrics),
@@ -120,6 +131,7 @@ public final class GatewayComponent implements AutoCloseable {
                               commands(config, scratch, imports, adapters, sessions, scheduler),
                           adapters.history()::record,
                           metrics)));
+      lifecycle.add(maintenance).start(engine::snapshotTimes);
       lifecycle.add(streams).start();
       this.rows =
           lifecycle.add(
@@ -185,7 +197,7 @@ public final class GatewayComponent implements AutoCloseable {
         catalogs,
         calls,
         sessions,
-        this::clusters,
+        ClusterDirectory.of(this::clusters, this::owners),
         adapters.history()::listUsage,
         new ConnectionStore(adapters.store()),
         new ExternalDatabases(config.secretsFolder()));
@@ -193,6 +205,10 @@ public final class GatewayComponent implements AutoCloseable {
 
   private List<ClusterDirectory.Cluster> clusters() {
     return engine.clusters();
+  }
+
+  private ClusterDirectory.Owners owners(@Nullable String cluster, String table, int replication) {
+    return engine.owners(cluster, table, replication);
   }
 
   public EngineNode engine() {

@@ -224,6 +224,9 @@ class PrivilegesIT {
     JsonNode files = user.rows("SHOW FILES FROM partly.orders");
     assertThat(files.get(0).get(4).isNull()).isTrue();
     assertThat(files.get(0).get(5).isNull()).isTrue();
+    JsonNode range = user.rows("SHOW PARTITIONS partly.orders").get(0);
+    assertThat(List.of(1, 4, 5, 6, 7)).allMatch(column -> range.get(column).isNull());
+    assertThat(range.get(8).asText()).isEqualTo("local");
     for (JsonNode column :
         TestingApi.json(user.get("/api/v1/catalog/partly/orders")).path("columns")) {
       assertThat(column.path("min").isNull()).as(column.toString()).isTrue();

@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,11 +106,11 @@ class ClusterLoadIT {
   private Map<String, String> owners() {
     Map<String, String> owners = new HashMap<>();
     for (ComputeNode node : nodes()) {
-      Predicate<String> own =
+      BiPredicate<String, Integer> own =
           new TableAffinity(cluster.meta(), "default", node.getHost() + ":" + node.getPort()).get();
       IntStream.range(0, 1_000)
           .mapToObj(number -> "table-" + number)
-          .filter(own)
+          .filter(table -> own.test(table, 1))
           .forEach(table -> owners.put(table, node.getId()));
     }
     return owners;

@@ -21,6 +21,7 @@ import dev.weir.engine.ComputeNode;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.GatewayNode;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.CommandDispatcher;
 import dev.weir.engine.command.DataStatementExecutor;
 import dev.weir.engine.command.WriteScheduler;
@@ -29,6 +30,8 @@ import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.gateway.remote.NodeAccess;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.stream.maintenance.MaintenanceConfig;
+import dev.weir.engine.stream.maintenance.StreamMaintenance;
 import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
@@ -57,6 +60,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.apache.iceberg.io.FileIO;
 import org.duckdb.DuckDBDriver;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +94,8 @@ final class TestingCluster implements AutoCloseable {
   private final CollectorRegistry metrics = new CollectorRegistry();
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
+  private final Map<String, Function<MaintenanceConfig, StreamMaintenance>> maintenance =
+      new HashMap<>();
   private volatile StoreHook hook = key -> {};
   private final Map<String, UploadDirectory> uploads = new HashMap<>();
 
@@ -210,18 +216,32 @@ final class TestingCluster implements AutoCloseable {
                   sessions,
                   uploads.get(name),
                   writes));
+      maintenance.put(
+          name, config -> new StreamMaintenance(config, () -> data, catalogs, calls, store, ADMIN));
       return new CommandDispatcher(
           data,
           catalogs,
           calls,
           sessions,
-          List::of,
+          ClusterDirectory.of(
+              List::of, (cluster, table, factor) -> engineOf(name).owners(cluster, table, factor)),
           caller -> List.of(),
           new ConnectionStore(store),
           new ExternalDatabases(root.resolve("secrets")));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private EngineNode engineOf(String name) {
+    return name.equals("gateway") ? gateway.engine() : single();
+  }
+
+  /** Starts the maintenance of streamed tables on the gateway. */
+  StreamMaintenance maintenance(MaintenanceConfig config) {
+    StreamMaintenance started = register(maintenance.get("gateway").apply(config));
+    started.start(gateway.engine()::snapshotTimes);
+    return started;
   }
 
   MetaServiceBlockingStub meta() {

@@ -13,10 +13,17 @@ import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
+import dev.weir.storage.iceberg.KeyRanges;
+import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.RangeMerges;
 import dev.weir.storage.iceberg.RowExpiration;
+import dev.weir.storage.iceberg.ThinnedHistory;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.Table;
@@ -34,6 +42,7 @@ import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.exceptions.NotFoundException;
+import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.util.PropertyUtil;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +55,7 @@ public final class MaintenancePlanner {
   private static final String ADMINISTRATOR = "admin";
   private static final long HOUR_MILLIS = 3_600_000;
   private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
+  private static final long STREAM_IDLE_MILLIS = 600_000;
   private static final long FILE_BYTES_DEFAULT = 500_000_000;
 
   /**
@@ -182,7 +192,7 @@ public final class MaintenancePlanner {
 
   /**
    * Returns the largest of the counts of surplus files, delete files and expired snapshots, or 0 if
-   * it is below the threshold.
+   * it is below the threshold. Overlapping key ranges reach the threshold.
    */
   static long need(Table table, boolean compacted, Instant now) {
     Snapshot snapshot = table.currentSnapshot();
@@ -195,10 +205,41 @@ public final class MaintenancePlanner {
     long target =
         PropertyUtil.propertyAsLong(
             table.properties(), TableProperties.WRITE_TARGET_FILE_SIZE_BYTES, FILE_BYTES_DEFAULT);
-    long surplus = compacted ? 0 : files - bytes / Math.max(1, target) - 1;
-    long deletes = compacted ? 0 : deletesNeed(summary);
-    long need = Math.max(Math.max(surplus, deletes), SnapshotExpiration.count(table, now));
+    long need = SnapshotExpiration.count(table, now);
+    if (need > 0 && table.refs().containsKey(ThinnedHistory.TAG)) {
+      // Each old snapshot of a thinned history may retain a whole copy of the table.
+      need = Math.max(need, SURPLUS_MIN);
+    }
+    if (!compacted && !isStreamed(table, now)) {
+      long surplus = files - bytes / Math.max(1, target) - 1;
+      need = Math.max(need, Math.max(surplus, deletesNeed(summary)));
+      if (need < SURPLUS_MIN && bytes > target && hasOverlappingRanges(table)) {
+        need = SURPLUS_MIN;
+      }
+    }
     return need < SURPLUS_MIN ? 0 : need;
+  }
+
+  /** Returns whether a gateway is compacting the table in tiers as its rows arrive. */
+  static boolean isStreamed(Table table, Instant now) {
+    Snapshot current = table.currentSnapshot();
+    return current != null
+        && table.refs().containsKey(ThinnedHistory.TAG)
+        && now.toEpochMilli() - current.timestampMillis() < STREAM_IDLE_MILLIS;
+  }
+
+  private static boolean hasOverlappingRanges(Table table) {
+    List<FileScanTask> files = new ArrayList<>();
+    try (CloseableIterable<FileScanTask> planned =
+        LocationGuard.planFiles(table.newScan().includeColumnStats())) {
+      planned.forEach(files::add);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (WeirException foreignFiles) {
+      return false;
+    }
+    return KeyRanges.byPartition(table, files).stream()
+        .anyMatch(partition -> !RangeMerges.toDisjoint(partition).isEmpty());
   }
 
   /**

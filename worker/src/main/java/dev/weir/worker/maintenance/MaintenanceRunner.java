@@ -67,14 +67,24 @@ public final class MaintenanceRunner implements JobHandler {
       // An invalid row retention fails the job, but must not keep the table from being compacted.
       notDeleted = failure;
     }
-    run.progress(-1, "compacting small files");
-    execute("OPTIMIZE TABLE " + quoted, run);
+    if (!isStreamed(name)) {
+      run.progress(-1, "compacting small files");
+      execute("OPTIMIZE TABLE " + quoted, run);
+    }
     run.progress(-1, "expiring old snapshots");
     long snapshots = expire(name);
     if (notDeleted != null) {
       throw notDeleted;
     }
     return "{\"snapshots\":" + snapshots + "}";
+  }
+
+  private boolean isStreamed(TableIdentifier name) {
+    try {
+      return MaintenancePlanner.isStreamed(catalog.get().loadTable(name), Instant.now());
+    } catch (NoSuchTableException dropped) {
+      return false;
+    }
   }
 
   private void deleteExpiredRows(TableIdentifier name, String quoted, JobRun run)

@@ -1,8 +1,10 @@
 package dev.weir.worker.maintenance;
 
 import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.ThinnedHistory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -51,7 +53,29 @@ final class SnapshotExpiration {
     if (!gcEnabled || !table.properties().containsKey(TableProperties.MAX_SNAPSHOT_AGE_MS)) {
       return 0;
     }
-    return table.expireSnapshots().expireOlderThan(cutoffMillis(table, now)).apply().size();
+    long cutoff = cutoffMillis(table, now);
+    return table.expireSnapshots().expireOlderThan(cutoff).apply().size()
+        + (isThinningStartBefore(table, cutoff) ? 1 : 0);
+  }
+
+  private static boolean isThinningStartBefore(Table table, long cutoffMillis) {
+    Snapshot start = table.snapshot(ThinnedHistory.TAG);
+    return start != null && start.timestampMillis() < cutoffMillis;
+  }
+
+  /**
+   * Moves the tag of a thinned history to the oldest snapshot that stays, so that it retains none.
+   */
+  private static void moveThinningStart(Table table, long cutoffMillis) {
+    if (isThinningStartBefore(table, cutoffMillis)) {
+      long oldest =
+          snapshots(table).stream()
+              .filter(snapshot -> snapshot.timestampMillis() >= cutoffMillis)
+              .min(Comparator.comparingLong(Snapshot::sequenceNumber))
+              .orElseThrow()
+              .snapshotId();
+      table.manageSnapshots().replaceTag(ThinnedHistory.TAG, oldest).commit();
+    }
   }
 
   /**
@@ -59,6 +83,7 @@ final class SnapshotExpiration {
    * files that belong to this table are deleted.
    */
   static void expire(Table table, Instant now) {
+    moveThinningStart(table, cutoffMillis(table, now));
     Queue<String> unreferenced = new ConcurrentLinkedQueue<>();
     table
         .expireSnapshots()

@@ -2,12 +2,14 @@ package dev.weir.worker.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.storage.iceberg.ThinnedHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.Namespace;
@@ -97,6 +99,44 @@ class SnapshotExpirationTest {
     assertThat(table.snapshots()).hasSize(1);
     assertThat(io.fileExists(own)).isFalse();
     assertThat(foreign).allMatch(io::fileExists);
+  }
+
+  @Test
+  void shouldExpireAThinnedHistoryAndRetainTheLiveFiles() {
+    // Given a file that was added before a gap, and whose manifest was replaced
+    Table table = table(Map.of(TableProperties.MAX_SNAPSHOT_AGE_MS, "1"));
+    table
+        .manageSnapshots()
+        .createTag(ThinnedHistory.TAG, table.history().getFirst().snapshotId())
+        .commit();
+    InMemoryFileIO io = (InMemoryFileIO) table.io();
+    String live = table.location() + "/data/live.parquet";
+    io.addFile(live, new byte[1]);
+    table
+        .newAppend()
+        .appendFile(
+            DataFiles.builder(table.spec())
+                .withPath(live)
+                .withFileSizeInBytes(1)
+                .withRecordCount(1)
+                .build())
+        .commit();
+    table.rewriteManifests().clusterBy(file -> "all").commit();
+    Snapshot gap = table.currentSnapshot();
+    while (System.currentTimeMillis() <= gap.timestampMillis()) {
+      Thread.onSpinWait();
+    }
+    table.newAppend().commit();
+    table.expireSnapshots().expireOlderThan(0).expireSnapshotId(gap.snapshotId()).commit();
+    assertThat(MaintenancePlanner.need(table, true, NEXT_MONTH)).isPositive();
+
+    // When
+    SnapshotExpiration.expire(table, NEXT_MONTH);
+
+    // Then
+    assertThat(table.snapshots()).containsExactly(table.snapshot(ThinnedHistory.TAG));
+    assertThat(io.fileExists(live)).isTrue();
+    assertThat(MaintenancePlanner.need(table, true, NEXT_MONTH)).isZero();
   }
 
   @Test

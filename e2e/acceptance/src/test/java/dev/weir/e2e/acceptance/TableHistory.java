@@ -29,6 +29,13 @@ final class TableHistory {
         .hasToString("[[1000]]");
     assertThat(admin.sql("SHOW FILES FROM tickets").at("/0/1").asInt()).isEqualTo(993);
 
+    admin.sql("ALTER TABLE tickets SET (replication = 1)");
+    admin.sql("OPTIMIZE TABLE tickets");
+    JsonNode ranges = admin.sql("SHOW PARTITIONS tickets");
+    assertThat(ranges).hasSize(1);
+    assertThat(ranges.at("/0/4").asText()).startsWith("id = ");
+    assertThat(ranges.at("/0/8").asText()).as("one owner").isNotEmpty().doesNotContain(",");
+
     admin.sql("DROP TABLE tickets");
   }
 }

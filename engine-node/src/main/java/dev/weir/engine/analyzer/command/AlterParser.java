@@ -39,7 +39,16 @@ final class AlterParser {
   static Command optimize(TokenReader reader) {
     reader.expect("OPTIMIZE");
     reader.accept("TABLE");
-    return new TableCommand.Optimize(reader.tableName("the name of the table"));
+    TableIdentifier table = reader.tableName("the name of the table");
+    if (!reader.accept("TIER")) {
+      return new TableCommand.Optimize(table, null);
+    }
+    for (CompactionTier tier : CompactionTier.values()) {
+      if (reader.accept(tier.name())) {
+        return new TableCommand.Optimize(table, tier);
+      }
+    }
+    throw reader.unexpected("SMALL, MEDIUM, LARGE or FINAL");
   }
 
   private static Dependents dependents(TokenReader reader) {

@@ -48,7 +48,11 @@ final class ShowParser {
         yield new ShowCommand.ShowSnapshots(reader.tableName("the name of a table"));
       }
       case "FILES", "PARTITIONS" -> {
-        reader.expectOneOf("FROM", "IN");
+        if (keyword.isWord("FILES")) {
+          reader.expectOneOf("FROM", "IN");
+        } else {
+          boolean unused = reader.accept("FROM") || reader.accept("IN");
+        }
         yield new ShowCommand.ShowFiles(
             reader.tableName("the name of a table"), keyword.isWord("PARTITIONS"));
       }

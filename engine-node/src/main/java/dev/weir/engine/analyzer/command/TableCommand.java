@@ -292,8 +292,12 @@ public sealed interface TableCommand extends Command {
     }
   }
 
-  /** A parsed {@code OPTIMIZE TABLE} statement, which compacts small data files into large ones. */
-  record Optimize(TableIdentifier table) implements TableCommand {
+  /**
+   * A parsed {@code OPTIMIZE TABLE} statement, which compacts small data files into large ones.
+   *
+   * @param tier limits the statement to the merges that are due in one tier; null for all files
+   */
+  record Optimize(TableIdentifier table, @Nullable CompactionTier tier) implements TableCommand {
     @Override
     public String kind() {
       return "OPTIMIZE TABLE";

@@ -4,7 +4,9 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.storage.iceberg.ThinnedHistory;
 import java.time.Instant;
+import java.util.Objects;
 import org.apache.iceberg.HistoryEntry;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
@@ -19,7 +21,8 @@ final class SnapshotResolver {
     if (pin.equals(Pin.NOW)) {
       return new ResolvedTable(name, policy, pin, table, table.schema(), table.currentSnapshot());
     }
-    Long id = pin.snapshotId() != null ? pin.snapshotId() : snapshotAt(table, pin.epochMillis());
+    Long id =
+        pin.snapshotId() != null ? pin.snapshotId() : snapshotAt(name, table, pin.epochMillis());
     Snapshot snapshot = id == null ? null : table.snapshot(id);
     if (snapshot == null) {
       throw new WeirException(
@@ -35,17 +38,64 @@ final class SnapshotResolver {
         name, policy, pin, table, schema == null ? table.schema() : schema, snapshot);
   }
 
-  private static @Nullable Long snapshotAt(TableMetadata table, @Nullable Long epochMillis) {
+  private static @Nullable Long snapshotAt(
+      RelationName name, TableMetadata table, @Nullable Long epochMillis) {
     Long found = null;
     for (HistoryEntry entry : table.snapshotLog()) {
       if (epochMillis != null && entry.timestampMillis() <= epochMillis) {
         found = entry.snapshotId();
       }
     }
-    return found;
+    return found == null && epochMillis != null && ThinnedHistory.start(table).isPresent()
+        ? thinnedSnapshotAt(name, table, epochMillis)
+        : found;
+  }
+
+  /**
+   * Finds a snapshot before the snapshot log, which Iceberg cuts off at the last gap. Returns null
+   * if the time precedes all snapshots.
+   *
+   * @throws WeirException VALUE_ERROR if the snapshot of that time may have been removed
+   */
+  private static @Nullable Long thinnedSnapshotAt(
+      RelationName name, TableMetadata table, long epochMillis) {
+    Snapshot next = null;
+    for (Snapshot snapshot : ThinnedHistory.bySequence(table).descendingMap().values()) {
+      if (snapshot.timestampMillis() <= epochMillis) {
+        if (next == null
+            || snapshot.timestampMillis() == epochMillis
+            || (Objects.equals(next.parentId(), snapshot.snapshotId())
+                && next.sequenceNumber() == snapshot.sequenceNumber() + 1)) {
+          return snapshot.snapshotId();
+        }
+        throw new WeirException(
+            ErrorCode.VALUE_ERROR,
+            "the history of table "
+                + name
+                + " is thinned and has no snapshot for "
+                + Instant.ofEpochMilli(epochMillis),
+            "Use the nearest retained snapshots: "
+                + describe(snapshot)
+                + " or "
+                + describe(next)
+                + ".");
+      }
+      next = snapshot;
+    }
+    return null;
+  }
+
+  private static String describe(Snapshot snapshot) {
+    return "version "
+        + snapshot.snapshotId()
+        + " of "
+        + Instant.ofEpochMilli(snapshot.timestampMillis());
   }
 
   private static String earliest(TableMetadata table) {
+    if (ThinnedHistory.start(table).isPresent()) {
+      return "The table's history is thinned. Run SHOW SNAPSHOTS to list the retained snapshots.";
+    }
     return table.snapshotLog().isEmpty()
         ? "The table has no snapshots yet."
         : "The table's earliest snapshot is "

@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.execution.duckdb.DataFileLocator;
 import dev.weir.engine.planner.FilePlanner;
 import dev.weir.engine.planner.FileRead;
+import dev.weir.storage.iceberg.Replication;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.Counter;
 import java.time.Duration;
@@ -53,6 +54,11 @@ public final class TablePrefetcher {
                 "Number of tables prefetched to the node before a query read them; a "
                     + "table counts again after each change.")
             .register(registry);
+  }
+
+  /** Returns a table's replication factor. */
+  int loadReplication(Relation relation) {
+    return Replication.of(metadata.table(relation.getMetadataLocation()).properties());
   }
 
   /**

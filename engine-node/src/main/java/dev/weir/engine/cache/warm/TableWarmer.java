@@ -1,6 +1,7 @@
 package dev.weir.engine.cache.warm;
 
 import dev.weir.contracts.config.FileCacheStrategy;
+import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
@@ -15,14 +16,14 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the catalog for new and changed tables, and prefetches those whose queries are routed to
- * this node. Runs until closed.
+ * Polls the catalog for new and changed tables, and prefetches those that this node owns. Runs
+ * until closed.
  */
 public final class TableWarmer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TableWarmer.class);
@@ -35,13 +36,19 @@ public final class TableWarmer implements AutoCloseable {
   private final MetaServiceBlockingStub meta;
   private final TablePrefetcher prefetcher;
   private final FileCacheStrategy strategy;
-  private final Supplier<Predicate<String>> affinity;
+  private final Supplier<BiPredicate<String, Integer>> affinity;
 
   /**
    * The metadata location of each prefetched table, by table UUID. Accessed only by the timer
    * thread.
    */
   private Map<String, String> prefetched = new HashMap<>();
+
+  /**
+   * The replication factor at each current metadata location; 0 if the file is unreadable. Accessed
+   * only by the timer thread.
+   */
+  private Map<String, Integer> replications = new HashMap<>();
 
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -51,7 +58,7 @@ public final class TableWarmer implements AutoCloseable {
       MetaServiceBlockingStub meta,
       TablePrefetcher prefetcher,
       FileCacheStrategy strategy,
-      Supplier<Predicate<String>> affinity) {
+      Supplier<BiPredicate<String, Integer>> affinity) {
     this.meta = meta;
     this.prefetcher = prefetcher;
     this.strategy = strategy;
@@ -62,14 +69,14 @@ public final class TableWarmer implements AutoCloseable {
    * Starts polling the catalog.
    *
    * @param strategy what to prefetch; must not be LOAD_ON_DEMAND
-   * @param affinity supplies a predicate that tests, for a table UUID, whether queries on that
-   *     table are currently routed to this node
+   * @param affinity supplies a predicate that tests, for a table's UUID and replication factor,
+   *     whether this node currently owns the table
    */
   public static TableWarmer start(
       MetaServiceBlockingStub meta,
       TablePrefetcher prefetcher,
       FileCacheStrategy strategy,
-      Supplier<Predicate<String>> affinity) {
+      Supplier<BiPredicate<String, Integer>> affinity) {
     TableWarmer warmer = new TableWarmer(meta, prefetcher, strategy, affinity);
     var unused =
         warmer.timer.scheduleWithFixedDelay(warmer::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -78,15 +85,31 @@ public final class TableWarmer implements AutoCloseable {
 
   private void poll() {
     try {
-      Predicate<String> routedHere = affinity.get();
+      BiPredicate<String, Integer> owned = affinity.get();
       Map<String, String> now = new HashMap<>();
+      Map<String, Integer> factors = new HashMap<>();
       for (Relation table : tables()) {
-        if (routedHere.test(table.getUuid())) {
-          prefetch(table);
-          now.put(table.getUuid(), table.getMetadataLocation());
+        String location = table.getMetadataLocation();
+        try {
+          Integer known = replications.get(location);
+          int replication = known == null ? prefetcher.loadReplication(table) : known;
+          factors.put(location, replication);
+          if (owned.test(table.getUuid(), replication)) {
+            now.put(table.getUuid(), location);
+            prefetch(table);
+          }
+        } catch (WeirException e) {
+          // Queries will hit the same failure and report it with more context.
+          LOG.warn("cannot prefetch a table: uuid=" + table.getUuid(), e);
+          if (e.code() == ErrorCode.UNAVAILABLE) {
+            now.remove(table.getUuid());
+          } else {
+            factors.putIfAbsent(location, 0);
+          }
         }
       }
       prefetched = now;
+      replications = factors;
     } catch (StatusRuntimeException e) {
       LOG.warn("cannot list the tables to prefetch: status=" + e.getStatus());
     } catch (RuntimeException e) {
@@ -98,15 +121,13 @@ public final class TableWarmer implements AutoCloseable {
     if (table.getMetadataLocation().equals(prefetched.get(table.getUuid()))) {
       return;
     }
-    try {
-      boolean complete = prefetcher.prefetch(table, strategy == FileCacheStrategy.LOAD_ALL);
+    boolean complete = prefetcher.prefetch(table, strategy == FileCacheStrategy.LOAD_ALL);
+    // A streamed table changes between any two polls.
+    if (!complete || !prefetched.containsKey(table.getUuid())) {
       LOG.info(
           "prefetched a table: uuid="
               + table.getUuid()
               + (complete ? "" : " (incomplete: the cache is full)"));
-    } catch (WeirException e) {
-      // Queries will hit the same failure and report it with more context.
-      LOG.warn("cannot prefetch a table: uuid=" + table.getUuid(), e);
     }
   }
 

@@ -213,6 +213,30 @@ final class ComputeNodePool implements AutoCloseable {
   }
 
   /**
+   * Assigns a query to an owner of a table. Returns null if no node accepts queries.
+   *
+   * @param slots the number of tasks that a node runs concurrently
+   */
+  @Nullable Assignment chooseOwner(String tableUuid, int replication, int slots) {
+    return assign(
+        tableUuid, running -> Placement.chooseOwner(tableUuid, replication, running, slots));
+  }
+
+  /** Returns whether the nodes prefetch the tables that they own. */
+  synchronized boolean preloads() {
+    List<ComputeNode> accepting = registrations(NodeState::isAccepting);
+    return !accepting.isEmpty() && accepting.stream().allMatch(ComputeNode::getPreloads);
+  }
+
+  /** Returns the IDs of the nodes that own a table, in order of preference. */
+  synchronized List<String> owners(String tableUuid, int replication) {
+    Map<String, ComputeNode> accepting = Placement.bySlot(registrations(NodeState::isAccepting));
+    return Placement.owners(tableUuid, replication, accepting.keySet()).stream()
+        .map(name -> accepting.get(name).getId())
+        .toList();
+  }
+
+  /**
    * Assigns a write to a node. Returns null if no node accepts tasks.
    *
    * @param slots the number of tasks that a node runs concurrently

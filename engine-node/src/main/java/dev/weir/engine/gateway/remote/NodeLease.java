@@ -1,6 +1,7 @@
 package dev.weir.engine.gateway.remote;
 
 import dev.weir.contracts.config.ComputeConfig;
+import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
@@ -111,6 +112,7 @@ final class NodeLease implements AutoCloseable {
             .setPort(port)
             .setRunning(running.getAsInt())
             .setAccepting(accepting)
+            .setPreloads(config.cache() != FileCacheStrategy.LOAD_ON_DEMAND)
             .build();
     try {
       var unused =

@@ -4,6 +4,8 @@ import dev.weir.contracts.meta.v1.ComputeNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -63,6 +65,23 @@ final class Placement {
     return order(key, running.keySet())
         .filter(node -> running.getOrDefault(node, 0) < loadMax)
         .findFirst();
+  }
+
+  /** Returns the nodes that own a table, in order of preference: at most {@code replication}. */
+  static List<String> owners(String tableUuid, int replication, Collection<String> nodes) {
+    return order(tableUuid, nodes).limit(replication).toList();
+  }
+
+  /**
+   * Chooses the node for a query among the owners of a table, with bounded load. Another node is
+   * chosen only if no owner has a free slot.
+   */
+  static Optional<String> chooseOwner(
+      String tableUuid, int replication, Map<String, Integer> running, int slots) {
+    Map<String, Integer> free = new HashMap<>(running);
+    free.keySet().retainAll(owners(tableUuid, replication, running.keySet()));
+    free.values().removeIf(load -> load >= slots);
+    return choose(tableUuid, free).or(() -> chooseForWrite(tableUuid, running, slots));
   }
 
   /**

@@ -86,7 +86,13 @@ public final class RemoteClusters implements Clusters {
     ComputeNodePool nodes = new ComputeNodePool(meta, name, access);
     AdmissionController admission =
         new AdmissionController(() -> definitions.limits(name), nodes::accepting);
-    RemoteRunner runner = new RemoteRunner(nodes, sessions, admission::capacityChanged, allocator);
+    RemoteRunner runner =
+        new RemoteRunner(
+            nodes,
+            () -> definitions.limits(name).concurrentQueriesMax(),
+            sessions,
+            admission::capacityChanged,
+            allocator);
     return new Remote(new Cluster(name, admission, runner, nodes::accepting), nodes);
   }
 

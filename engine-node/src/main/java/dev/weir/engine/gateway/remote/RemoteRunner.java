@@ -6,6 +6,8 @@ import dev.weir.contracts.engine.v1.RunEvent;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.WriteOutcome;
 import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.command.WriteTask;
@@ -19,17 +21,26 @@ import dev.weir.engine.gateway.StatementTask;
 import dev.weir.engine.result.BatchSink;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.apply.ChangeSet;
+import dev.weir.storage.iceberg.Replication;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.apache.arrow.memory.BufferAllocator;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotSummary;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.util.PropertyUtil;
+import org.jspecify.annotations.Nullable;
 
 /** Runs queries and writes on the compute nodes of a cluster. Thread-safe. */
 final class RemoteRunner implements StatementRunner {
@@ -40,6 +51,7 @@ final class RemoteRunner implements StatementRunner {
   private static final long GRACE_MILLIS = 5_000;
 
   private final ComputeNodePool nodes;
+  private final IntSupplier slots;
   private final DuckSessions sessions;
   private final Runnable onNodeLost;
   private final BufferAllocator allocator;
@@ -48,16 +60,19 @@ final class RemoteRunner implements StatementRunner {
    * Creates the runner.
    *
    * @param nodes closed with this runner
+   * @param slots supplies the number of tasks that a node runs concurrently
    * @param sessions resolves names for the nodes that run writes
    * @param onNodeLost invoked when a node is lost
    * @param allocator allocates result batches
    */
   RemoteRunner(
       ComputeNodePool nodes,
+      IntSupplier slots,
       DuckSessions sessions,
       Runnable onNodeLost,
       BufferAllocator allocator) {
     this.nodes = nodes;
+    this.slots = slots;
     this.sessions = sessions;
     this.onNodeLost = onNodeLost;
     this.allocator = allocator;
@@ -66,7 +81,7 @@ final class RemoteRunner implements StatementRunner {
   @Override
   public void run(StatementTask task, Watcher watcher, BatchSink sink)
       throws IOException, NodeLostException {
-    ComputeNodePool.Assignment assignment = nodes.choose(key(task));
+    ComputeNodePool.Assignment assignment = assign(task);
     if (assignment == null) {
       throw NodeLostException.none();
     }
@@ -112,6 +127,35 @@ final class RemoteRunner implements StatementRunner {
       }
       return Optional.empty();
     }
+  }
+
+  @Override
+  public ClusterDirectory.Owners owners(String tableUuid, int replication) {
+    return new ClusterDirectory.Owners(nodes.owners(tableUuid, replication), nodes.preloads());
+  }
+
+  /**
+   * Where nodes prefetch their tables, a query goes to an owner of the largest table that it reads.
+   */
+  private ComputeNodePool.@Nullable Assignment assign(StatementTask task) {
+    if (!nodes.preloads() || task.resolution().tables().isEmpty()) {
+      return nodes.choose(key(task));
+    }
+    TableMetadata largest =
+        Collections.max(
+                task.resolution().tables(),
+                Comparator.comparingLong(RemoteRunner::bytes)
+                    .thenComparing(table -> table.metadata().uuid()))
+            .metadata();
+    return nodes.chooseOwner(
+        largest.uuid(), Replication.of(largest.properties()), slots.getAsInt());
+  }
+
+  private static long bytes(ResolvedTable table) {
+    Snapshot snapshot = table.snapshot();
+    return snapshot == null || snapshot.summary() == null
+        ? 0
+        : PropertyUtil.propertyAsLong(snapshot.summary(), SnapshotSummary.TOTAL_FILE_SIZE_PROP, 0);
   }
 
   private static long callMillis(QueryContext context) {

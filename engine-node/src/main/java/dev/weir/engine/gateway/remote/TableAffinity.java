@@ -3,25 +3,23 @@ package dev.weir.engine.gateway.remote;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
- * Determines which tables' queries are routed to a given compute node. Supplies a predicate on
- * table UUIDs. Uses the gateways' placement rule, assuming the current set of nodes and an idle
- * cluster.
+ * Determines which tables a compute node owns. Supplies a predicate on a table's UUID and
+ * replication factor. Uses the gateways' placement rule with the current set of nodes.
  *
  * @param address the node's {@code host:port}
  */
 public record TableAffinity(MetaServiceBlockingStub meta, String cluster, String address)
-    implements Supplier<Predicate<String>> {
+    implements Supplier<BiPredicate<String, Integer>> {
   private static final long META_MILLIS = 2_000;
 
   @Override
-  public Predicate<String> get() {
+  public BiPredicate<String, Integer> get() {
     Map<String, ComputeNode> nodes =
         Placement.bySlot(
             meta
@@ -31,12 +29,9 @@ public record TableAffinity(MetaServiceBlockingStub meta, String cluster, String
                 .stream()
                 .filter(ComputeNode::getAccepting)
                 .toList());
-    Map<String, Integer> idle = new HashMap<>();
-    nodes.keySet().forEach(name -> idle.put(name, 0));
-    return table ->
-        Placement.choose(table, idle)
+    return (table, replication) ->
+        Placement.owners(table, replication, nodes.keySet()).stream()
             .map(name -> Placement.address(nodes.get(name)))
-            .filter(address::equals)
-            .isPresent();
+            .anyMatch(address::equals);
   }
 }

@@ -6,6 +6,8 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.CompactionTier;
+import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CancellableSqlRunner;
 import dev.weir.engine.write.CatalogProvider;
@@ -22,24 +24,29 @@ import dev.weir.engine.write.TableWriter;
 import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.engine.write.WriteScope;
 import dev.weir.engine.write.WrittenFile;
+import dev.weir.storage.iceberg.FileKeyRange;
+import dev.weir.storage.iceberg.KeyRanges;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
-import org.apache.iceberg.catalog.TableIdentifier;
 
 /**
- * Rewrites small data files and files with deletes as large sorted files. Each group of files is
- * one commit that changes no rows, so groups completed before a failure or cancellation stay
- * committed. Rows that are deleted while a group is rewritten are deleted from the new files too,
- * so concurrent writers do not starve the compaction. Thread-safe.
+ * Rewrites small data files and files with deletes as large sorted files with disjoint key ranges.
+ * Each group of files is one commit that changes no rows, so groups completed before a failure or
+ * cancellation stay committed. Rows that are deleted while a group is rewritten are deleted from
+ * the new files too, so concurrent writers do not starve the compaction. Thread-safe.
  */
 public final class Compaction {
+  /** Maximum number of merges of small files in one statement; each partition needs its own. */
+  private static final int SMALL_MERGES_MAX = 32;
+
   private final TableWriter writer;
   private final CatalogProvider catalogs;
   private final TableAccess access;
@@ -67,35 +74,92 @@ public final class Compaction {
     }
   }
 
-  public Outcome run(TableIdentifier requested, QueryContext context, Progress progress)
+  /** Compacts a table, or runs the merges that are due in one tier. */
+  public Outcome run(TableCommand.Optimize command, QueryContext context, Progress progress)
       throws InterruptedException {
-    Relation relation = access.require(requested, RelationKind.TABLE, Privilege.INSERT, context);
+    Relation relation =
+        access.require(command.table(), RelationKind.TABLE, Privilege.INSERT, context);
     RowPolicyCheck.requireUnrestricted(relation);
-    TableIdentifier name = TableAccess.identifier(relation);
-    Table table = VerifiedCommits.load(catalogs, name, context);
+    Table table = VerifiedCommits.load(catalogs, TableAccess.identifier(relation), context);
     CancellableSqlRunner run = new CancellableSqlRunner(context, progress);
-    Outcome done = Outcome.EMPTY;
+    TableLayout layout = TableLayout.of(table);
+    CompactionTier tier = command.tier();
+    if (tier != null) {
+      return repeat(
+          table,
+          context,
+          run,
+          tier == CompactionTier.SMALL ? SMALL_MERGES_MAX : 1,
+          files ->
+              tasksOf(
+                  TieredPlanner.next(tier, KeyRanges.byPartition(table, files), layout.fileBytes()),
+                  files));
+    }
     // Files that arrive later are left for the next run, so that the loop terminates.
     Set<String> remaining = new HashSet<>();
     files(table).forEach(file -> remaining.add(file.file().location()));
-    while (true) {
-      List<FileScanTask> candidates =
-          files(table).stream().filter(file -> remaining.contains(file.file().location())).toList();
-      Optional<List<FileScanTask>> group =
-          CompactionPlanner.groups(candidates, TableLayout.of(table)).stream().findFirst();
+    int count = remaining.size();
+    Outcome merged =
+        repeat(
+            table,
+            context,
+            run,
+            count,
+            files -> {
+              Set<String> deltas = CompactionPlanner.deltas(table, files);
+              List<FileScanTask> candidates =
+                  files.stream()
+                      .filter(file -> remaining.contains(file.file().location()))
+                      .toList();
+              List<FileScanTask> group =
+                  CompactionPlanner.groups(candidates, deltas, layout).stream()
+                      .findFirst()
+                      .orElse(List.of());
+              group.forEach(file -> remaining.remove(file.file().location()));
+              return group;
+            });
+    return merged.plus(
+        repeat(
+            table,
+            context,
+            run,
+            count + merged.added(),
+            files -> tasksOf(CompactionPlanner.overlapping(table, files), files)));
+  }
+
+  /**
+   * Rewrites groups of files, each in a commit of its own.
+   *
+   * @param planner selects the next group from the table's current files; empty to stop
+   */
+  private Outcome repeat(
+      Table table,
+      QueryContext context,
+      CancellableSqlRunner run,
+      int groupsMax,
+      UnaryOperator<List<FileScanTask>> planner)
+      throws InterruptedException {
+    Outcome done = Outcome.EMPTY;
+    for (int i = 0; i < groupsMax; i++) {
+      List<FileScanTask> group = planner.apply(files(table));
       if (group.isEmpty()) {
-        return done;
+        break;
       }
-      group.get().forEach(file -> remaining.remove(file.file().location()));
       try (StagedWork work = writer.begin(context)) {
-        done = done.plus(rewrite(new WriteScope(writer, table, context, work, run), group.get()));
+        done = done.plus(rewrite(new WriteScope(writer, table, context, work, run), group));
       } catch (RuntimeException failure) {
         throw CommitFailures.of(failure, "commit to " + table.name());
       }
     }
+    return done;
   }
 
-  private static List<FileScanTask> files(Table table) {
+  private static List<FileScanTask> tasksOf(List<FileKeyRange> group, List<FileScanTask> files) {
+    Set<String> locations = group.stream().map(FileKeyRange::location).collect(Collectors.toSet());
+    return files.stream().filter(file -> locations.contains(file.file().location())).toList();
+  }
+
+  static List<FileScanTask> files(Table table) {
     Snapshot current = table.currentSnapshot();
     return current == null ? List.of() : StoredFiles.all(table, current);
   }

@@ -1,14 +1,20 @@
 package dev.weir.engine.write.maintenance;
 
 import dev.weir.engine.write.TableLayout;
+import dev.weir.storage.iceberg.FileKeyRange;
+import dev.weir.storage.iceberg.KeyRanges;
+import dev.weir.storage.iceberg.RangeMerges;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.types.Comparators;
 import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types;
@@ -34,8 +40,10 @@ final class CompactionPlanner {
    * grouped only within their partition.
    *
    * @param files scan tasks that include column bounds
+   * @param deltas the result of {@link #deltas}
    */
-  static List<List<FileScanTask>> groups(List<FileScanTask> files, TableLayout layout) {
+  static List<List<FileScanTask>> groups(
+      List<FileScanTask> files, Set<String> deltas, TableLayout layout) {
     StructLikeWrapper partitions = StructLikeWrapper.forType(layout.partitioning().partitionType());
     Map<Object, List<FileScanTask>> byPartition = new LinkedHashMap<>();
     files.stream()
@@ -50,7 +58,9 @@ final class CompactionPlanner {
                     .computeIfAbsent(
                         hasOldSpec(file, layout)
                             ? OLD_SPEC
-                            : partitions.copyFor(file.file().partition()),
+                            : List.of(
+                                partitions.copyFor(file.file().partition()),
+                                deltas.contains(file.file().location())),
                         unseen -> new ArrayList<>())
                     .add(file));
     return byPartition.values().stream()
@@ -58,6 +68,33 @@ final class CompactionPlanner {
         .filter(
             group -> group.size() > 1 || group.stream().anyMatch(file -> mustRewrite(file, layout)))
         .toList();
+  }
+
+  /**
+   * Returns the locations of the small files that span several large files. They are grouped only
+   * with each other: a large file that absorbed one would overlap the others.
+   */
+  static Set<String> deltas(Table table, List<FileScanTask> files) {
+    long targetBytes = TableLayout.of(table).fileBytes();
+    Set<String> deltas = new HashSet<>();
+    for (List<FileKeyRange> partition : KeyRanges.byPartition(table, files)) {
+      List<FileKeyRange> large =
+          partition.stream().filter(file -> file.isLarge(targetBytes)).toList();
+      partition.stream()
+          .filter(file -> !file.isLarge(targetBytes))
+          .filter(file -> large.stream().filter(file::overlaps).limit(2).count() == 2)
+          .forEach(file -> deltas.add(file.location()));
+    }
+    return deltas;
+  }
+
+  /** Returns the next files to merge because their key ranges overlap; empty if there are none. */
+  static List<FileKeyRange> overlapping(Table table, List<FileScanTask> files) {
+    return KeyRanges.byPartition(table, files).stream()
+        .map(RangeMerges::toDisjoint)
+        .filter(group -> !group.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   private static List<List<FileScanTask>> groupsOf(List<FileScanTask> files, TableLayout layout) {

@@ -4,6 +4,7 @@ import dev.weir.contracts.meta.Scopes;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import dev.weir.storage.iceberg.StreamStateFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -60,7 +61,8 @@ final class OrphanSearch {
   }
 
   /**
-   * Returns the orphan files and the superseded metadata files in a table's folder.
+   * Returns the orphan files and the superseded metadata and stream state files in a table's
+   * folder.
    *
    * <p>A file is retained if any metadata file in the folder references it, not only the current
    * one. There are three reasons: running queries read older versions; a restored catalog may point
@@ -87,6 +89,7 @@ final class OrphanSearch {
     }
     List<ObjectInfo> versions = metadataFiles(folder + "metadata/").limit(BATCH_MAX).toList();
     orphans.addAll(SupersededMetadata.find(store, current, versions, cutoff));
+    orphans.addAll(StreamStateFiles.findObsolete(store, current, cutoff));
     return orphans;
   }
 

@@ -88,7 +88,7 @@ class CompactionIT {
       query(
           "INSERT INTO t SELECT range * 8 + "
               + batch
-              + ", 1, md5(range::VARCHAR) FROM range(2000)");
+              + ", 1, md5(random()::VARCHAR) FROM range(2000)");
     }
     int before = files();
     String response = query(RESPONSE);
@@ -97,6 +97,33 @@ class CompactionIT {
 
     assertThat(files()).isBetween(2, before - 1);
     assertThat(query(RESPONSE)).isEqualTo(response);
+  }
+
+  @Test
+  void shouldMergeOverlappingFilesIntoDisjointRanges() {
+    // The bounds of the second key are truncated, so merging cannot make them look disjoint.
+    for (String key :
+        List.of("md5((range * 3 + %d)::VARCHAR)::UUID", "repeat('k', 70) || (range * 3 + %d)")) {
+      query(
+          "CREATE OR REPLACE TABLE r PRIMARY KEY (id) WITH (target_file_size = '200KB', row_group_rows = 2048)"
+              + " AS SELECT "
+              + key.formatted(0)
+              + " AS id, md5(random()::VARCHAR) AS s FROM range(9000)");
+      for (int batch = 1; batch < 3; batch++) {
+        query(
+            "INSERT INTO r SELECT "
+                + key.formatted(batch)
+                + ", md5(random()::VARCHAR) FROM range(9000)");
+      }
+
+      query("OPTIMIZE r");
+
+      assertThat(query("SHOW PARTITIONS r"))
+          .contains(",0,\"local\"")
+          .doesNotContainPattern("[1-9],\"local\"");
+      assertThat(query("OPTIMIZE r")).isEqualTo("[[0,0,0,0]]");
+      assertThat(query("SELECT count(DISTINCT id), count(*) FROM r")).isEqualTo("[[27000,27000]]");
+    }
   }
 
   private DataFile file() throws IOException {

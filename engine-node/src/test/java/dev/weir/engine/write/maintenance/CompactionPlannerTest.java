@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.engine.write.TableLayout;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.iceberg.BaseFileScanTask;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
@@ -69,7 +70,7 @@ class CompactionPlannerTest {
   }
 
   private static List<List<String>> groups(FileScanTask... files) {
-    return CompactionPlanner.groups(List.of(files), LAYOUT).stream()
+    return CompactionPlanner.groups(List.of(files), Set.of(), LAYOUT).stream()
         .map(group -> group.stream().map(file -> file.file().location().substring(0, 1)).toList())
         .toList();
   }
