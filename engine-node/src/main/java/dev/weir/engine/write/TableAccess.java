@@ -2,6 +2,7 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
@@ -232,5 +233,10 @@ public final class TableAccess {
         .addAllNamespace(Arrays.asList(name.namespace().levels()))
         .setName(name.name())
         .build();
+  }
+
+  /** Returns the client of the service that stores table logs, on the same connection to meta. */
+  public MetaStreamCalls streamService() {
+    return meta.call(MetaStreamCalls::new);
   }
 }

@@ -60,6 +60,10 @@ final class OrphanSearch {
     this.cutoff = cutoff;
   }
 
+  Instant cutoff() {
+    return cutoff;
+  }
+
   /**
    * Returns the orphan files and the superseded metadata and stream state files in a table's
    * folder.

@@ -148,7 +148,11 @@ public final class Vacuum {
         return skipped(table, "it was replaced or moved while VACUUM was running");
       }
       LocationGuard guard = new LocationGuard(table.table().toString(), folder);
-      return Finding.within(guard, search.inTable(folder, current), quota);
+      List<ObjectInfo> orphans = new ArrayList<>(search.inTable(folder, current));
+      orphans.addAll(
+          new OrphanSegments(store, access.streamService())
+              .find(caller.tenant(), table.table(), table.uuid(), folder, search.cutoff()));
+      return Finding.within(guard, orphans, quota);
     } catch (RuntimeException failure) {
       if (failure instanceof WeirException || StorageFailures.isUnavailable(failure)) {
         throw failure;
