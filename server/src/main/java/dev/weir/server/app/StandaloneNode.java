@@ -13,6 +13,7 @@ import dev.weir.datadir.ProcessRecord;
 import dev.weir.datadir.StandaloneObjectStore;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.stream.StreamServices;
 import dev.weir.engine.write.maintenance.MovedPositionDeletes;
 import dev.weir.meta.MetaNode;
 import dev.weir.meta.rest.IcebergRestRouter;
@@ -129,6 +130,10 @@ public final class StandaloneNode implements ProcessComponents {
 
   EngineNode engine() {
     return gateway.engine();
+  }
+
+  StreamServices streams() {
+    return gateway.streams();
   }
 
   UploadDirectory uploadFolder() {

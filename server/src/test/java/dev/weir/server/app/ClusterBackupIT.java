@@ -25,6 +25,9 @@ import dev.weir.datadir.backup.BackupRun;
 import dev.weir.datadir.backup.BackupSource;
 import dev.weir.datadir.backup.ObjectListing;
 import dev.weir.datadir.backup.RestoreRun;
+import dev.weir.engine.stream.StreamServices;
+import dev.weir.engine.stream.log.StreamLog;
+import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.s3.S3ObjectStore;
@@ -42,7 +45,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -133,6 +138,76 @@ class ClusterBackupIT {
       assertThat(authenticate(local.node().meta(), adaToken).getName()).isEqualTo("ada");
       assertThat(authenticate(local.node().meta(), local.node().adminToken()).getAdmin()).isTrue();
       assertThat(auditIds(local.node().metadata().database())).containsAll(audit);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void shouldRestoreStreamedRowsThatWereNotApplied() throws Exception {
+    // Given a tombstone, a rejected row, and a backlog
+    StorageConfig.S3 backups = s3.createBucket("streams", "");
+    String installation;
+    try (TestingLocal local = new TestingLocal(temp.resolve("first"))) {
+      local.run(
+          "CREATE TABLE events (id BIGINT PRIMARY KEY, v BIGINT)"
+              + " WITH (version_column = 'v', commit_interval = '1 second')");
+      StreamServices streams = local.node().streams();
+      TestingLog log = TestingLog.of(streams, local.node().metaNode().catalog("default"), "events");
+      log.awaitVisible(log.append("c", 1, "{'id':1,'v':5,'_op':'delete'}", "{'id':'x'}"));
+      streams.tasks().close();
+      log.append("c", 2, "{'id':1,'v':4}", "{'id':2,'v':1}");
+      streams.records().put("test", "a", "{}", MetaRecords.ABSENT);
+      installation = streams.records().installationId();
+      assertSuccess(backUp(local, backups, false));
+    }
+
+    String id;
+    AtomicLong acknowledged = new AtomicLong(2);
+    long beforeBackup;
+    try (TestingClusterStores cluster = cluster("streaming", 3)) {
+      // When it is restored into a bucket
+      assertSuccess(cluster.runJob(ROLE_RESTORE, backups));
+
+      // Then the backlog is applied, and the channel and the tombstone still hold
+      StreamServices streams = cluster.gateway().streams();
+      TestingLog log = TestingLog.of(streams, cluster.catalog(), "events");
+      StreamLog.Receipt repeated = log.append("c", 2, "{'id':0,'v':1}");
+      assertThat(repeated.duplicate()).isTrue();
+      log.awaitVisible(repeated);
+      assertThat(cluster.run("FROM events")).isEqualTo("[[2,1]]");
+      assertThat(streams.records().list("test")).hasSize(1);
+      assertThat(streams.records().installationId()).isNotEqualTo(installation);
+
+      // When the cluster is backed up while rows arrive and the applier trims
+      AtomicBoolean stopped = new AtomicBoolean();
+      FutureTask<Void> sender =
+          new FutureTask<>(
+              () -> {
+                for (long next = 3; !stopped.get(); next++) {
+                  log.append("c", next, "{'id':" + next + ",'v':1}");
+                  acknowledged.set(next);
+                }
+                return null;
+              });
+      Thread.ofVirtual().start(sender);
+      TestingLog.await(() -> acknowledged.get() > 100 || sender.isDone());
+      beforeBackup = acknowledged.get();
+      id = assertSuccess(cluster.runJob(ROLE_BACKUP, backups)).id();
+      stopped.set(true);
+      sender.get();
+    }
+
+    // Then its restore has exactly the rows up to the channel's offset
+    try (TestingLocal local = restoreLocally(backups, id)) {
+      TestingLog log =
+          TestingLog.of(
+              local.node().streams(), local.node().metaNode().catalog("default"), "events");
+      StreamLog.Receipt repeated = log.append("c", 2, "{'id':0,'v':1}");
+      log.awaitVisible(repeated);
+      long last = repeated.channelOffset();
+      assertThat(last).isBetween(beforeBackup, acknowledged.get());
+      assertThat(local.run("SELECT count(*), min(id), max(id) FROM events"))
+          .isEqualTo("[[%d,2,%d]]".formatted(last - 1, last));
     }
   }
 

@@ -156,6 +156,10 @@ final class TestingClusterStores implements AutoCloseable {
 
   /** Runs a statement as the administrator and returns its rows as JSON. */
   String run(String sql) throws IOException {
+    return TestingLocal.json(gateway().engine().gateway().run(TestingLocal.request(sql)));
+  }
+
+  GatewayComponent gateway() throws IOException {
     if (gateway == null) {
       gateway =
           lifecycle.add(
@@ -172,7 +176,7 @@ final class TestingClusterStores implements AutoCloseable {
                   new CollectorRegistry(),
                   "test"));
     }
-    return TestingLocal.json(gateway.engine().gateway().run(TestingLocal.request(sql)));
+    return gateway;
   }
 
   /** Runs a Job in this process. {@code settings} alternates variable names and values. */
