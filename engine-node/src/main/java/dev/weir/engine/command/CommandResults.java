@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Factory methods for {@link CommandResult}. Stateless. */
-final class CommandResults {
+public final class CommandResults {
 
   private CommandResults() {}
 
   /** Returns a single-row result with a status message. */
-  static CommandResult status(String status) {
+  public static CommandResult status(String status) {
     return new CommandResult(
         List.of(new ResultColumn("status", "VARCHAR", false)), List.of(List.of(status)), -1);
   }
@@ -24,7 +24,7 @@ final class CommandResults {
   }
 
   /** Starts a tabular result. {@code columns} alternates column names and types. */
-  static Table table(String... columns) {
+  public static Table table(String... columns) {
     List<ResultColumn> typed = new ArrayList<>();
     for (int i = 0; i < columns.length; i += 2) {
       typed.add(new ResultColumn(columns[i], columns[i + 1], true));
@@ -33,9 +33,9 @@ final class CommandResults {
   }
 
   /** A builder of a tabular result. Not thread-safe. */
-  record Table(List<ResultColumn> columns, List<List<@Nullable Object>> rows) {
+  public record Table(List<ResultColumn> columns, List<List<@Nullable Object>> rows) {
 
-    Table add(@Nullable Object... values) {
+    public Table add(@Nullable Object... values) {
       List<@Nullable Object> row = new ArrayList<>();
       for (Object value : values) {
         row.add(value instanceof Integer number ? (Object) number.longValue() : value);
@@ -44,7 +44,7 @@ final class CommandResults {
       return this;
     }
 
-    CommandResult result() {
+    public CommandResult result() {
       return result(-1);
     }
 

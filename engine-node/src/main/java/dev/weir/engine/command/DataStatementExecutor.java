@@ -15,7 +15,9 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.refresh.RefreshTask;
 import dev.weir.engine.load.BucketObjects;
 import dev.weir.engine.load.CopyFiles;
 import dev.weir.engine.load.FilePreviewer;
@@ -46,6 +48,7 @@ import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableCreator;
 import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TableLayout;
+import dev.weir.engine.write.TableRefresher;
 import dev.weir.engine.write.TableWriter;
 import dev.weir.engine.write.TransactionRebase;
 import dev.weir.engine.write.UpsertExecutor;
@@ -194,6 +197,13 @@ public final class DataStatementExecutor implements AutoCloseable {
     return schedule(command, command.table(), false, context, progress).result();
   }
 
+  /** Refreshes a dynamic table. The context's statement must be the text of the task's command. */
+  public WriteResult refresh(RefreshTask task, QueryContext context, Progress progress)
+      throws InterruptedException {
+    TableIdentifier table = RefreshTask.tableOf(task.definition());
+    return schedule(task.toCommand(), table, false, context, progress).result();
+  }
+
   private WriteOutcome schedule(
       Command command,
       TableIdentifier table,
@@ -226,6 +236,10 @@ public final class DataStatementExecutor implements AutoCloseable {
         case DataCommand change -> WriteOutcome.of(change(change, context, progress));
         case TableCommand.CreateTableAs create ->
             WriteOutcome.of(create(create, replace, context, progress));
+        case DynamicTableCommand.RunRefresh refresh ->
+            WriteOutcome.of(
+                new TableRefresher(writer, creation, catalogs, sessions)
+                    .run(RefreshTask.of(refresh), context, progress));
         case TableCommand.Optimize optimize ->
             WriteOutcome.of(compaction.run(optimize, context, progress));
         default -> throw new IllegalArgumentException("not a write: " + command.kind());

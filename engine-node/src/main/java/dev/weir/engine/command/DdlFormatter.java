@@ -25,7 +25,7 @@ import org.apache.iceberg.view.View;
 import org.jspecify.annotations.Nullable;
 
 /** Generates the CREATE statement of a table or view, for SHOW CREATE. Stateless. */
-final class DdlFormatter {
+public final class DdlFormatter {
   private static final Map<String, String> OPTIONS =
       Map.of(
           TableProperties.WRITE_TARGET_FILE_SIZE_BYTES,
@@ -70,13 +70,9 @@ final class DdlFormatter {
       lines.add(column(field, defaults.describe(field)));
     }
     List<String> key = new ArrayList<>();
-    List<String> order = new ArrayList<>();
     for (SortField field : table.sortOrder().fields()) {
-      String column = SqlText.readable(table.schema().findColumnName(field.sourceId()));
       if (table.schema().identifierFieldIds().contains(field.sourceId())) {
-        key.add(column);
-      } else {
-        order.add(column + (field.direction() == SortDirection.DESC ? " DESC" : ""));
+        key.add(SqlText.readable(table.schema().findColumnName(field.sourceId())));
       }
     }
     if (key.isEmpty()) {
@@ -85,8 +81,35 @@ final class DdlFormatter {
     if (!key.isEmpty()) {
       lines.add("  PRIMARY KEY (" + String.join(", ", key) + ")");
     }
-    StringBuilder text = new StringBuilder("CREATE TABLE ").append(readable(name)).append(" (\n");
-    text.append(String.join(",\n", lines)).append("\n)");
+    return "CREATE TABLE "
+        + readable(name)
+        + " (\n"
+        + String.join(",\n", lines)
+        + "\n)"
+        + clauses(table);
+  }
+
+  /** Returns the CREATE statement of a dynamic table, given its TARGET_LAG and CLUSTER clauses. */
+  public static String dynamicTable(
+      TableIdentifier name, Table table, String schedule, String query) {
+    return "CREATE DYNAMIC TABLE "
+        + readable(name)
+        + " "
+        + schedule
+        + clauses(table)
+        + " AS\n"
+        + query;
+  }
+
+  private static String clauses(Table table) {
+    List<String> order = new ArrayList<>();
+    for (SortField field : table.sortOrder().fields()) {
+      if (!table.schema().identifierFieldIds().contains(field.sourceId())) {
+        String column = SqlText.readable(table.schema().findColumnName(field.sourceId()));
+        order.add(column + (field.direction() == SortDirection.DESC ? " DESC" : ""));
+      }
+    }
+    StringBuilder text = new StringBuilder();
     if (table.spec().isPartitioned()) {
       text.append(" PARTITION BY (").append(partitioning(table)).append(')');
     }

@@ -8,6 +8,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.load.upload.UploadDirectory;
@@ -175,7 +176,8 @@ final class WritePlanner {
   }
 
   private boolean mayCreate(Command command, TableIdentifier target, QueryContext context) {
-    if (command instanceof TableCommand.CreateTableAs) {
+    if (command instanceof TableCommand.CreateTableAs
+        || command instanceof DynamicTableCommand.RunRefresh) {
       // Throw here, because the executor would read the source before this check.
       access.requireCreate(target.namespace(), context);
       return true;

@@ -4,6 +4,7 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
 import java.util.Optional;
@@ -40,6 +41,7 @@ public interface WriteScheduler {
   /** Returns whether a command writes data files, and is therefore admitted by a scheduler. */
   static boolean schedules(Command command) {
     return command instanceof DataCommand
+        || command instanceof DynamicTableCommand.Write
         || command instanceof TableCommand.CreateTableAs
         || command instanceof TableCommand.Optimize;
   }

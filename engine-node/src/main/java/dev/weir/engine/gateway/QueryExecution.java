@@ -11,6 +11,7 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.command.DynamicTableCommand;
 import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.analyzer.command.SetCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
@@ -497,7 +498,7 @@ final class QueryExecution implements AutoCloseable {
    * because they only read the catalog.
    */
   private List<ResultColumn> columns(Command command, QueryContext context) {
-    if (!(command instanceof ShowCommand)) {
+    if (!(command instanceof ShowCommand || command instanceof DynamicTableCommand.Show)) {
       return List.of();
     }
     try {

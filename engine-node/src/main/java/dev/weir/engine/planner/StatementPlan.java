@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.expressions.Expressions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record StatementPlan(
     Resolution resolution, Map<RelationKey, PlannedTable> tables, Map<RelationKey, HotScan> hot) {
+
+  /** Returns the plan that reads all rows of the given files as the statement's only table. */
+  public static StatementPlan ofFiles(Resolution resolution, List<DataFile> files) {
+    ResolvedTable table = resolution.tables().getFirst();
+    long rows = files.stream().mapToLong(DataFile::recordCount).sum();
+    long bytes = files.stream().mapToLong(DataFile::fileSizeInBytes).sum();
+    PlannedTable planned =
+        new PlannedTable(files, Expressions.alwaysTrue(), files.size(), rows, bytes, Map.of());
+    return new StatementPlan(
+        resolution, Map.of(new RelationKey(table.name(), table.pin()), planned), Map.of());
+  }
 
   /**
    * Returns the data file reads. A file shared by two snapshots of a table appears twice.

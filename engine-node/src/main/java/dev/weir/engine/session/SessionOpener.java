@@ -2,6 +2,8 @@ package dev.weir.engine.session;
 
 import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.meta.v1.Policy;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -31,6 +33,24 @@ public interface SessionOpener {
    *     FUNCTION_NOT_ALLOWED, PERMISSION_DENIED, CYCLIC_VIEW and others
    */
   SqlSession open(QueryContext context, String selectSql);
+
+  /**
+   * Opens a session for a query that is already resolved.
+   *
+   * @param files the data files to read instead of the snapshot of the query's only table, without
+   *     deletes; null to read the snapshots
+   */
+  SqlSession open(
+      QueryContext context,
+      ParsedStatement statement,
+      Resolution resolution,
+      @Nullable List<DataFile> files);
+
+  /** Parses and checks a query. */
+  ParsedStatement parse(String selectSql);
+
+  /** Resolves a query's names against the current catalog, as the caller of {@code context}. */
+  Resolution resolve(QueryContext context, ParsedStatement statement);
 
   /**
    * Like {@link #open}, but the tables have no rows. This suffices to bind and describe the query,

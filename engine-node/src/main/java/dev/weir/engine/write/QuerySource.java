@@ -140,7 +140,7 @@ public final class QuerySource {
     return describe(session, query, run);
   }
 
-  private static OpenQuery describe(SqlSession session, ComposedSql query, CancellableSqlRunner run)
+  static OpenQuery describe(SqlSession session, ComposedSql query, CancellableSqlRunner run)
       throws InterruptedException {
     try {
       // Let DuckDB bind the user's query on its own first. Errors found in the DESCRIBE statement

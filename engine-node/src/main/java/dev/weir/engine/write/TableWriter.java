@@ -86,6 +86,7 @@ public final class TableWriter {
       QueryContext context,
       Progress progress)
       throws InterruptedException {
+    DynamicTableGuard.check(table);
     TableLayout layout = TableLayout.of(table);
     try (StagedWork work = begin(context)) {
       List<WrittenFile> files = write(source, layout, work, context, progress);

@@ -108,6 +108,7 @@ public final class VerifiedCommits implements TableOperations {
           "another execution of this statement has already committed",
           "Do not run the statement again.");
     }
+    DynamicTableGuard.check(base, next);
     if (base != null && loaded != null) {
       ConstraintGuard.check(loaded, base, next, io());
     }

@@ -24,6 +24,7 @@ import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.StreamServices;
+import dev.weir.engine.stream.dynamic.DynamicTables;
 import dev.weir.engine.stream.ingest.RowIngestion;
 import dev.weir.engine.stream.log.LogLimits;
 import dev.weir.engine.stream.maintenance.MaintenanceConfig;
@@ -128,7 +129,11 @@ public final class GatewayComponent implements AutoCloseable {
                           io,
                           adapters.meta(),
                           (sessions, scheduler) ->
-                              commands(config, scratch, imports, adapters, sessions, scheduler),
+                              withDynamicTables(
+                                  commands(config, scratch, imports, adapters, sessions, scheduler),
+                                  adapters,
+                                  sessions,
+                                  metrics),
                           adapters.history()::record,
                           metrics)));
       lifecycle.add(maintenance).start(engine::snapshotTimes);
@@ -225,6 +230,25 @@ public final class GatewayComponent implements AutoCloseable {
 
   public RowStreams rows() {
     return rows;
+  }
+
+  private CommandRunner withDynamicTables(
+      CommandRunner commands,
+      Adapters adapters,
+      SessionOpener sessions,
+      CollectorRegistry metrics) {
+    DynamicTables tables =
+        new DynamicTables(
+            new MetaServiceCalls(adapters.meta()),
+            streams.records(),
+            ProcessComponents.SERVICE,
+            new ObjectStoreFileIO(adapters.store()),
+            sessions,
+            Objects.requireNonNull(writes),
+            (table, cluster) -> {},
+            metrics);
+    streams.tasks().register("dynamic-tables", tables.scheduler());
+    return tables.around(commands);
   }
 
   public FlightSqlServer flight() {

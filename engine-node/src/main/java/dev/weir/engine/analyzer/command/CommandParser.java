@@ -81,6 +81,9 @@ public final class CommandParser {
     if (LogParser.isNext(reader)) {
       return LogParser.parse(reader);
     }
+    if (DynamicTableParser.isNext(reader)) {
+      return DynamicTableParser.parse(reader);
+    }
     if (VacuumParser.isNext(reader)) {
       return VacuumParser.vacuum(reader);
     }

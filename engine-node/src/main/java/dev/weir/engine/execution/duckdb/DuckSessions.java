@@ -110,9 +110,32 @@ public final class DuckSessions implements SessionOpener {
   @Override
   public SqlSession open(QueryContext context, String selectSql) {
     ParsedStatement statement = parser.apply(selectSql);
-    DuckSession session = open(context, statement, resolve(context, statement));
+    return open(context, statement, resolve(context, statement), null);
+  }
+
+  @Override
+  public SqlSession open(
+      QueryContext context,
+      ParsedStatement statement,
+      Resolution resolution,
+      @Nullable List<DataFile> files) {
+    DuckSession session;
+    if (files == null) {
+      session = open(context, statement, resolution);
+    } else {
+      StatementPlan plan = StatementPlan.ofFiles(resolution, files);
+      Map<RelationKey, Set<Integer>> columns =
+          StatementColumns.of(
+              statement, context.defaultNamespace(), resolution, Map.of(), policies::find);
+      session = open(context, statement, plan, Map.of(), plan.reads(columns), List.of());
+    }
     session.claim(engine.budget().claimWithin(context.queryId()));
     return session;
+  }
+
+  @Override
+  public ParsedStatement parse(String selectSql) {
+    return parser.apply(selectSql);
   }
 
   @Override
@@ -157,10 +180,7 @@ public final class DuckSessions implements SessionOpener {
     return policies.predicate(RelationName.parse(table.toString(), ""), policy);
   }
 
-  /**
-   * Resolves the statement's table and view names against the current catalog, as the caller of
-   * {@code context}.
-   */
+  @Override
   public Resolution resolve(QueryContext context, ParsedStatement statement) {
     Pin pin = Pin.at(context.request().asOf());
     Resolution resolution =
