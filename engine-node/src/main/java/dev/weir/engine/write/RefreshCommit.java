@@ -1,7 +1,7 @@
 package dev.weir.engine.write;
 
 import dev.weir.contracts.dynamic.DynamicTableDefinition;
-import dev.weir.contracts.dynamic.DynamicTableStatus.Mode;
+import dev.weir.contracts.dynamic.DynamicTableStatus.RefreshMode;
 import dev.weir.engine.analyzer.refresh.RefreshState;
 import dev.weir.engine.analyzer.refresh.RefreshTask;
 import dev.weir.engine.analyzer.refresh.RowHistory;
@@ -29,7 +29,7 @@ import org.apache.iceberg.types.TypeUtil;
  * @param append whether the files are added to the present rows instead of replacing them
  * @param reason why the refresh has this mode
  */
-record RefreshCommit(RefreshTask task, Mode mode, boolean append, String reason) {
+record RefreshCommit(RefreshTask task, RefreshMode mode, boolean append, String reason) {
   /** How often a replacement is staged again after a refresh of the old definition overtook it. */
   private static final int REPLACE_ATTEMPTS_MAX = 10;
 

@@ -1,6 +1,6 @@
 package dev.weir.engine.write;
 
-import dev.weir.contracts.dynamic.DynamicTableStatus.Mode;
+import dev.weir.contracts.dynamic.DynamicTableStatus.RefreshMode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
@@ -141,7 +141,7 @@ public final class TableRefresher {
         files = write(source, draft.table());
       }
       RefreshCommit commit =
-          new RefreshCommit(task, Mode.FULL, true, reason(open, task.fullReason()));
+          new RefreshCommit(task, RefreshMode.FULL, true, reason(open, task.fullReason()));
       Supplier<Transaction> replacement = () -> creator.beginReplace(name, definition, context);
       return publish(
           draft.table(), files, (added, rows) -> commit.create(draft, replacement, added, rows));
@@ -192,7 +192,8 @@ public final class TableRefresher {
       }
       boolean append = plan.merges().isEmpty() || files.isEmpty();
       RefreshCommit commit =
-          new RefreshCommit(task, Mode.INCREMENTAL, append, "the source only received new rows");
+          new RefreshCommit(
+              task, RefreshMode.INCREMENTAL, append, "the source only received new rows");
       if (!append) {
         files =
             GroupMerge.write(new WriteScope(writer, table, context, work), plan, files, progress);
@@ -209,7 +210,7 @@ public final class TableRefresher {
         RefreshedColumns.align(draft, columns(open));
         files = write(source, draft.table());
       }
-      RefreshCommit commit = new RefreshCommit(task, Mode.FULL, false, reason(open, why));
+      RefreshCommit commit = new RefreshCommit(task, RefreshMode.FULL, false, reason(open, why));
       return commit(commit, table, draft.table(), files, columns(open));
     }
 

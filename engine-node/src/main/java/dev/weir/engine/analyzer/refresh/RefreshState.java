@@ -1,7 +1,7 @@
 package dev.weir.engine.analyzer.refresh;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.weir.contracts.dynamic.DynamicTableStatus.Mode;
+import dev.weir.contracts.dynamic.DynamicTableStatus.RefreshMode;
 import dev.weir.contracts.json.JsonMappers;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param reason why the refresh had this mode
  */
 public record RefreshState(
-    String fingerprint, Map<String, Long> sources, long snapshot, Mode mode, String reason) {
+    String fingerprint, Map<String, Long> sources, long snapshot, RefreshMode mode, String reason) {
   /** The table property. */
   public static final String PROPERTY = "weir.dynamic.state";
 

@@ -108,13 +108,14 @@ final class DynamicTableListing {
 
   private static void add(
       CommandResults.Table result, TableIdentifier name, DynamicTableInfo info) {
+    Long refreshed = info.lastRefreshEpochMillis();
     result.add(
         name.namespace().toString(),
         name.name(),
         info.state().name(),
         IntervalText.format(Duration.ofSeconds(info.targetLagSeconds())),
         info.lagSeconds(),
-        Objects.toString(info.lastRefresh(), null),
+        refreshed == null ? null : Instant.ofEpochMilli(refreshed).toString(),
         Objects.toString(info.refreshMode(), null),
         info.refreshReason(),
         info.refreshMillis(),

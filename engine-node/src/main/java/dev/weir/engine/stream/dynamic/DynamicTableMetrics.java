@@ -36,7 +36,7 @@ final class DynamicTableMetrics {
     return Gauge.build("weir_dynamic_table_" + suffix, help).labelNames("table").register(registry);
   }
 
-  void refreshed(DynamicTableStatus.Mode mode) {
+  void refreshed(DynamicTableStatus.RefreshMode mode) {
     refreshes.labels(mode.name().toLowerCase(Locale.ROOT)).inc();
   }
 

@@ -2,8 +2,8 @@ package dev.weir.contracts.dynamic;
 
 import dev.weir.contracts.dynamic.DynamicTableStatus.Cause;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Failure;
-import dev.weir.contracts.dynamic.DynamicTableStatus.Mode;
 import dev.weir.contracts.dynamic.DynamicTableStatus.Refresh;
+import dev.weir.contracts.dynamic.DynamicTableStatus.RefreshMode;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
 import java.time.Duration;
@@ -20,20 +20,20 @@ import org.jspecify.annotations.Nullable;
  * @param error why the table is not refreshed; only the author and administrators get the details
  */
 public record DynamicTableInfo(
-    State state,
+    DynamicTableState state,
     String query,
     long targetLagSeconds,
     double lagSeconds,
     boolean suspended,
     @Nullable String cluster,
     String author,
-    @Nullable Instant lastRefresh,
+    @Nullable Long lastRefreshEpochMillis,
     @Nullable Long refreshMillis,
-    @Nullable Mode refreshMode,
+    @Nullable RefreshMode refreshMode,
     @Nullable String refreshReason,
     @Nullable String error) {
   /** Whether a table is being refreshed. */
-  public enum State {
+  public enum DynamicTableState {
     ACTIVE,
     SUSPENDED,
     FAILED,
@@ -64,25 +64,27 @@ public record DynamicTableInfo(
     Refresh refresh = status.lastRefresh();
     DynamicTableDefinition.Schedule schedule = definition.schedule();
     return new DynamicTableInfo(
-        schedule.suspended() ? State.SUSPENDED : state(status.failure()),
+        schedule.suspended() ? DynamicTableState.SUSPENDED : state(status.failure()),
         definition.query().sql(),
         Duration.ofMillis(schedule.targetLagMillis()).toSeconds(),
         status.lagSeconds(now.toEpochMilli()),
         schedule.suspended(),
         schedule.cluster(),
         definition.author().name(),
-        refresh == null ? null : Instant.ofEpochMilli(refresh.finishedMillis()),
+        refresh == null ? null : refresh.finishedMillis(),
         refresh == null ? null : refresh.durationMillis(),
         refresh == null ? null : refresh.mode(),
         refresh == null ? null : refresh.reason(),
         status.failure() == null ? null : error(status.failure(), definition, viewer));
   }
 
-  private static State state(@Nullable Failure failure) {
+  private static DynamicTableState state(@Nullable Failure failure) {
     if (failure == null) {
-      return State.ACTIVE;
+      return DynamicTableState.ACTIVE;
     }
-    return failure.cause() == Cause.UPSTREAM ? State.UPSTREAM_FAILED : State.FAILED;
+    return failure.cause() == Cause.UPSTREAM
+        ? DynamicTableState.UPSTREAM_FAILED
+        : DynamicTableState.FAILED;
   }
 
   private static String error(Failure failure, DynamicTableDefinition definition, Caller viewer) {

@@ -19,7 +19,7 @@ public record DynamicTableStatus(
   public static final DynamicTableStatus NONE = new DynamicTableStatus(null, null, null);
 
   /** How a refresh computed the rows. */
-  public enum Mode {
+  public enum RefreshMode {
     INCREMENTAL,
     FULL
   }
@@ -29,7 +29,8 @@ public record DynamicTableStatus(
    *
    * @param reason why it had this mode
    */
-  public record Refresh(long finishedMillis, long durationMillis, Mode mode, String reason) {}
+  public record Refresh(
+      long finishedMillis, long durationMillis, RefreshMode mode, String reason) {}
 
   /** Where the cause of a failure is. */
   public enum Cause {

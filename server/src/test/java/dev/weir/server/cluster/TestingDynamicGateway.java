@@ -1,0 +1,175 @@
+package dev.weir.server.cluster;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.config.WriteConfig;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.engine.EngineNode;
+import dev.weir.engine.GatewayNode;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.command.CommandDispatcher;
+import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalDatabases;
+import dev.weir.engine.gateway.remote.NodeAccess;
+import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.stream.dynamic.DynamicTables;
+import dev.weir.engine.stream.meta.MetaRecords;
+import dev.weir.engine.transaction.ScopedCatalogs;
+import dev.weir.engine.write.CatalogProvider;
+import dev.weir.engine.write.MetaServiceCalls;
+import dev.weir.engine.write.TableAccess;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.iceberg.ObjectStoreFileIO;
+import io.prometheus.client.CollectorRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.apache.iceberg.io.FileIO;
+
+/** A gateway with dynamic tables, whose scheduler runs only on request. */
+final class TestingDynamicGateway implements AutoCloseable {
+  private final TestingRestWarehouse warehouse;
+  private final CollectorRegistry metrics = new CollectorRegistry();
+  private final EngineNode engine;
+  private DataStatementExecutor data;
+  private DynamicTables tables;
+
+  /**
+   * @param remote whether queries and writes run on the warehouse's compute node
+   */
+  TestingDynamicGateway(TestingRestWarehouse warehouse, Path disk, boolean remote)
+      throws IOException {
+    this.warehouse = warehouse;
+    UploadDirectory uploads = UploadDirectory.open(disk.resolve("uploads"), 1L << 30, 0);
+    EngineConfig config = EngineConfig.defaults(disk, 1, 256L << 20);
+    EngineNode.Dependencies dependencies =
+        new EngineNode.Dependencies(
+            warehouse.store(),
+            new ObjectStoreFileIO(warehouse.store()),
+            warehouse.meta(),
+            (sessions, writes) -> commands(disk, uploads, sessions, writes),
+            finished -> {},
+            metrics);
+    NodeAccess access = NodeAccess.plaintext(TestingRestWarehouse.TOKEN);
+    engine =
+        remote
+            ? GatewayNode.start(config, dependencies, access, name -> false).engine()
+            : EngineNode.start(config, dependencies);
+  }
+
+  private CommandRunner commands(
+      Path disk, UploadDirectory uploads, SessionOpener sessions, WriteScheduler writes) {
+    MetaServiceCalls calls = new MetaServiceCalls(warehouse.meta());
+    ObjectStore store = warehouse.store();
+    FileIO io = new ObjectStoreFileIO(store);
+    CatalogProvider catalogs = new ScopedCatalogs(caller -> warehouse.catalog(), calls, io);
+    try {
+      data =
+          DataStatementExecutor.open(
+              WriteConfig.defaults(disk),
+              store,
+              catalogs,
+              new TableAccess(calls),
+              sessions,
+              uploads,
+              writes);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+    MetaRecords records = new MetaRecords(warehouse.meta(), "default");
+    tables =
+        new DynamicTables(
+            calls,
+            records,
+            TestingRestWarehouse.ADMIN,
+            io,
+            sessions,
+            data,
+            (table, cluster) -> {},
+            metrics);
+    return tables.around(
+        new CommandDispatcher(
+            data,
+            catalogs,
+            calls,
+            sessions,
+            List::of,
+            caller -> List.of(),
+            new ConnectionStore(store),
+            new ExternalDatabases(disk.resolve("secrets"))));
+  }
+
+  /** Runs the scheduler until the result is closed. */
+  AutoCloseable startScheduler() {
+    ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor();
+    var unused =
+        thread.submit(
+            () -> {
+              tables.scheduler().run("scheduler");
+              return null;
+            });
+    return () -> {
+      thread.shutdownNow();
+      thread.close();
+    };
+  }
+
+  CollectorRegistry metrics() {
+    return metrics;
+  }
+
+  void run(String... statements) {
+    Stream.of(statements).forEach(this::rows);
+  }
+
+  /** Returns a statement's rows as JSON without quotes. */
+  String rows(String sql) {
+    return rows(TestingRestWarehouse.ADMIN, sql);
+  }
+
+  String rows(Caller caller, String sql) {
+    ByteArrayOutputStream rows = new ByteArrayOutputStream();
+    try {
+      engine
+          .gateway()
+          .run(QueryRequest.of(caller, sql, Origin.of(Origin.Kind.CONSOLE)))
+          .writeJsonRows(0, 10_000, rows);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+    return rows.toString(StandardCharsets.UTF_8).replace("\"", "");
+  }
+
+  /** Refreshes a table, and returns the mode and the reason. */
+  String refresh(String table) {
+    return rows("ALTER DYNAMIC TABLE " + table + " REFRESH");
+  }
+
+  /** Returns a table's row of SHOW DYNAMIC TABLES. */
+  String show(String table) {
+    return rows("SHOW DYNAMIC TABLES LIKE '" + table + "'");
+  }
+
+  /** Returns the rows that are in only one of a table and a query. */
+  String difference(String table, String query) {
+    return rows(
+        "(FROM %1$s EXCEPT ALL (%2$s)) UNION ALL ((%2$s) EXCEPT ALL FROM %1$s)"
+            .formatted(table, query));
+  }
+
+  @Override
+  public void close() throws IOException {
+    engine.close();
+    data.close();
+  }
+}
