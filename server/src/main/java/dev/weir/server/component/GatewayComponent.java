@@ -245,7 +245,7 @@ public final class GatewayComponent implements AutoCloseable {
             new ObjectStoreFileIO(adapters.store()),
             sessions,
             Objects.requireNonNull(writes),
-            (table, cluster) -> {},
+            maintenance::afterCommit,
             metrics);
     streams.tasks().register("dynamic-tables", tables.scheduler());
     return tables.around(commands);
