@@ -171,6 +171,12 @@
     <subpackage name="stream">
       <allow pkg="dev.weir.engine.(stream|analyzer|command|federation|load|result|session|write)" regex="true"/>
       <allow pkg="org.apache.arrow"/>
+      <subpackage name="kafka">
+        <allow pkg="(org.apache.kafka|com.google.common.base)" regex="true"/>
+      </subpackage>
+      <subpackage name="postgres">
+        <allow pkg="org.postgresql"/>
+      </subpackage>
     </subpackage>
     <subpackage name="analyzer">
       <allow pkg="dev.weir.engine.(analyzer|session)" regex="true"/>

@@ -99,7 +99,7 @@ final class ConnectionGuard {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "connections to " + host + " are not allowed: its address is blocked",
-          "Use the address of a database. Cloud metadata, link-local and multicast "
+          "Use the address of a server. Cloud metadata, link-local and multicast "
               + "addresses are blocked.");
     }
   }

@@ -133,7 +133,8 @@ public final class ExternalDatabases {
     }
   }
 
-  private void open(ConnectionSettings settings, ExternalSession session, Properties properties)
+  /** Connects the session. {@code properties} receives the credentials, for redaction. */
+  void open(ConnectionSettings settings, ExternalSession session, Properties properties)
       throws SQLException {
     properties.putAll(settings.properties());
     Path caFile = null;
@@ -189,14 +190,25 @@ public final class ExternalDatabases {
   }
 
   /**
+   * Returns the IP addresses of a host.
+   *
+   * @throws WeirException PERMISSION_DENIED if any of them is blocked
+   */
+  public static InetAddress[] resolveAllowed(String host) throws UnknownHostException {
+    InetAddress[] addresses = InetAddress.getAllByName(host);
+    for (InetAddress address : addresses) {
+      ConnectionGuard.check(host, address);
+    }
+    return addresses;
+  }
+
+  /**
    * Fails if any IP address of the host is blocked. The JDBC driver later connects to the same
    * addresses, because its lookup is served from the JVM's DNS cache.
    */
   private static void requireAllowedHost(String host) {
     try {
-      for (InetAddress address : InetAddress.getAllByName(host)) {
-        ConnectionGuard.check(host, address);
-      }
+      var unused = resolveAllowed(host);
     } catch (UnknownHostException e) {
       throw new WeirException(
           ErrorCode.UNAVAILABLE,

@@ -98,7 +98,8 @@ final class ExternalFailures {
     return new WeirException(code, message, hint);
   }
 
-  private static String redactedMessage(SQLException e, Properties properties) {
+  /** Returns the first line of the message, without the user name and password. */
+  static String redactedMessage(SQLException e, Properties properties) {
     String text = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
     for (String key : List.of("user", "password")) {
       String credential = properties.getProperty(key, "");

@@ -2,6 +2,7 @@ package dev.weir.engine.federation;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,12 +32,24 @@ public final class PostgresSockets {
 
   /** The socket factory for plain connections, and for the socket underneath TLS. */
   public static final class Plain extends SocketFactory {
+    private final Properties properties;
+
+    public Plain(Properties properties) {
+      this.properties = properties;
+    }
+
     @Override
     public Socket createSocket() {
+      PostgresMessageLimit limit = new PostgresMessageLimit(properties);
       return new Socket() {
         @Override
+        public InputStream getInputStream() throws IOException {
+          return limit.apply(super.getInputStream());
+        }
+
+        @Override
         public OutputStream getOutputStream() throws IOException {
-          return new StartupFilter(super.getOutputStream());
+          return new StartupFilter(super.getOutputStream(), limit);
         }
       };
     }
@@ -74,18 +87,27 @@ public final class PostgresSockets {
 
   /** The driver's default TLS factory, which verifies certificates as {@code sslmode} requires. */
   public static final class Tls extends LibPQFactory {
+    private final Properties properties;
+
     public Tls(Properties properties) throws SQLException {
       super(properties);
+      this.properties = properties;
     }
 
     @Override
     public Socket createSocket(Socket socket, String host, int port, boolean autoClose)
         throws IOException {
+      PostgresMessageLimit limit = new PostgresMessageLimit(properties);
       return new ForwardingSslSocket(
           (SSLSocket) super.createSocket(socket, host, port, autoClose)) {
         @Override
+        public InputStream getInputStream() throws IOException {
+          return limit.apply(super.getInputStream());
+        }
+
+        @Override
         public OutputStream getOutputStream() throws IOException {
-          return new StartupFilter(super.getOutputStream());
+          return new StartupFilter(super.getOutputStream(), limit);
         }
       };
     }
@@ -96,10 +118,12 @@ public final class PostgresSockets {
    * call.
    */
   private static final class StartupFilter extends FilterOutputStream {
+    private final PostgresMessageLimit limit;
     private boolean started;
 
-    StartupFilter(OutputStream out) {
+    StartupFilter(OutputStream out, PostgresMessageLimit limit) {
       super(out);
+      this.limit = limit;
     }
 
     @Override
@@ -116,6 +140,7 @@ public final class PostgresSockets {
         out.write(bytes, offset, length);
         return;
       }
+      limit.start();
       byte[] parameters = withoutTimeZone(bytes, offset + HEADER_BYTES, length - HEADER_BYTES);
       int size = HEADER_BYTES + parameters.length;
       out.write(

@@ -1,0 +1,53 @@
+package dev.weir.engine.stream.postgres;
+
+import dev.weir.engine.federation.PostgresReplicationSession;
+import dev.weir.engine.stream.source.PostgresSettings;
+import dev.weir.engine.stream.source.SourceContext;
+import java.util.Objects;
+
+/**
+ * The collaborators of one run of a PostgreSQL Stream.
+ *
+ * @param control the connection of {@code catalog}, {@code publications} and {@code slot}
+ * @param commitBytes the size at which a copy or a transaction is split into several commits
+ */
+record Replication(
+    SourceContext context,
+    PostgresReplicationSession control,
+    SourceCatalog catalog,
+    Publications publications,
+    ReplicationSlot slot,
+    ReplicationStatus status,
+    long commitBytes) {
+
+  static Replication of(
+      SourceContext context, PostgresReplicationSession control, long commitBytes) {
+    String slot = slotName(context);
+    Publications publications = new Publications(control, slot, settings(context).publication());
+    return new Replication(
+        context,
+        control,
+        new SourceCatalog(control, publications.names()),
+        publications,
+        new ReplicationSlot(control, slot),
+        new ReplicationStatus(context),
+        commitBytes);
+  }
+
+  static String slotName(SourceContext context) {
+    return "weir_" + context.id();
+  }
+
+  private static PostgresSettings settings(SourceContext context) {
+    return Objects.requireNonNull(context.settings().postgres());
+  }
+
+  PostgresSettings settings() {
+    return settings(context);
+  }
+
+  /** Opens a connection for replication commands, which the caller closes. */
+  PostgresReplicationSession connect() {
+    return PostgresReplicationSession.openReplication(context.databases(), context.connection());
+  }
+}

@@ -1,0 +1,112 @@
+package dev.weir.engine.stream.postgres;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.PreconditionFailedException;
+import dev.weir.storage.PutCondition;
+import dev.weir.storage.StorageFailures;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record of how far a slot may be confirmed, in the object store.
+ *
+ * <p>A table's own position moves only with its commits, while the slot must also advance when the
+ * table is idle. The checkpoint is written before each confirmation, and states that the listed
+ * tables have no changes between their positions and the confirmed one. A slot beyond it was moved
+ * by something else. Writes are conditional, which fences an earlier reader of the same Stream.
+ */
+final class SlotCheckpoint {
+  /** Loads and external engines have no access below {@code connections/}. */
+  private static final String KEY_PREFIX = "connections/slots/";
+
+  private final ObjectStore store;
+  private final String key;
+  private @Nullable Content content;
+  private PutCondition condition = PutCondition.IF_ABSENT;
+
+  /**
+   * The stored form.
+   *
+   * @param server the system identifier of the PostgreSQL cluster
+   * @param positions the stored position of each replicated table by the target's UUID
+   */
+  record Content(String server, long confirmed, Map<String, String> positions) {}
+
+  private SlotCheckpoint(ObjectStore store, String slot) {
+    this.store = store;
+    this.key = KEY_PREFIX + slot;
+  }
+
+  /** Reads the checkpoint of a slot, which does not have to exist. */
+  static SlotCheckpoint load(ObjectStore store, String slot) {
+    SlotCheckpoint checkpoint = new SlotCheckpoint(store, slot);
+    try {
+      Optional<ObjectInfo> object = store.head(checkpoint.key);
+      if (object.isPresent()) {
+        try (InputStream in = store.open(checkpoint.key, 0)) {
+          checkpoint.content = JsonMappers.LENIENT.readValue(in, Content.class);
+        }
+        checkpoint.condition = PutCondition.ifMatch(object.get().etag());
+      }
+      return checkpoint;
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("reading the checkpoint of the slot " + slot, e);
+    }
+  }
+
+  /** Returns the system identifier of the server; empty if the Stream has never reached one. */
+  Optional<String> server() {
+    return Optional.ofNullable(content).map(Content::server);
+  }
+
+  /** Returns whether the table was replicated when the slot was last confirmed. */
+  boolean contains(ReplicaTable table) {
+    return content != null && content.positions().containsKey(table.uuid());
+  }
+
+  /** Returns the position up to which the table is known to contain all changes. */
+  long completeUntil(ReplicaTable table) {
+    ReplicaPosition position = table.position();
+    return content != null && position.toString().equals(content.positions().get(table.uuid()))
+        ? Math.max(content.confirmed(), position.lsn())
+        : position.lsn();
+  }
+
+  /** Records that the tables contain all changes before {@code confirmed}. */
+  void write(String server, long confirmed, Collection<ReplicaTable> tables) {
+    Map<String, String> positions = new HashMap<>();
+    tables.forEach(table -> positions.put(table.uuid(), table.position().toString()));
+    Content next = new Content(server, confirmed, positions);
+    if (next.equals(content)) {
+      return;
+    }
+    try {
+      byte[] json = JsonMappers.LENIENT.writeValueAsBytes(next);
+      condition = PutCondition.ifMatch(store.put(key, json, condition).etag());
+      content = next;
+    } catch (PreconditionFailedException e) {
+      throw new WeirException(
+          ErrorCode.COMMIT_CONFLICT, "another gateway has read from the Stream's slot", null, e);
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("writing the checkpoint " + key, e);
+    }
+  }
+
+  void delete() {
+    try {
+      store.delete(List.of(key));
+    } catch (IOException e) {
+      throw StorageFailures.toWeirException("deleting the checkpoint " + key, e);
+    }
+  }
+}
