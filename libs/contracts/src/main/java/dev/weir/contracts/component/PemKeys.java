@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * Reads unencrypted private keys in PEM format. Besides PKCS #8, which the JDK reads, it accepts
  * PKCS #1 and SEC 1, which cert-manager writes by default.
  */
-final class PemKeys {
+public final class PemKeys {
   private static final Pattern BLOCK =
       Pattern.compile(
           "-----BEGIN (?<legacy>RSA |EC )?PRIVATE KEY-----(?<body>[A-Za-z0-9+/=\\s]+)-----END");
@@ -26,7 +26,7 @@ final class PemKeys {
   private PemKeys() {}
 
   /** Parses the private key that belongs to {@code publicKey}. */
-  static PrivateKey parse(String text, PublicKey publicKey) throws GeneralSecurityException {
+  public static PrivateKey parse(String text, PublicKey publicKey) throws GeneralSecurityException {
     Matcher block = BLOCK.matcher(text);
     if (!block.find()) {
       throw new GeneralSecurityException(

@@ -1,0 +1,263 @@
+package dev.weir.engine.stream.kafka;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes the encodings of Debezium and Kafka Connect. A record without a schema states neither the
+ * unit of a time nor the scale of a decimal; they are then inferred, with a warning.
+ */
+final class ConnectValues {
+  private static final String UNAVAILABLE = "__debezium_unavailable_value";
+  private static final byte[] UNAVAILABLE_BYTES = UNAVAILABLE.getBytes(StandardCharsets.UTF_8);
+  private static final Set<String> UNAVAILABLE_TEXTS =
+      Set.of(UNAVAILABLE, Base64.getEncoder().encodeToString(UNAVAILABLE_BYTES));
+  private static final String UNAVAILABLE_UUID =
+      UUID.nameUUIDFromBytes(UNAVAILABLE_BYTES).toString();
+
+  /** The PostgreSQL connector's infinite timestamps, in any unit. */
+  private static final long INFINITY = 9_223_372_036_825_200_000L;
+
+  private static final long NEGATIVE_INFINITY = -9_223_372_036_832_400_000L;
+
+  private static final long MILLIS_OF_1900 = Instant.parse("1900-01-01T00:00:00Z").toEpochMilli();
+  private static final long MILLIS_OF_2200 = Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
+  private static final long MILLIS_OF_10000 = 253_402_300_800_000L;
+  private static final long MILLIS_PER_DAY = Duration.ofDays(1).toMillis();
+
+  /** The days that applications use for "never" and "always", counted from the epoch. */
+  private static final Set<Long> SENTINEL_DAYS =
+      Set.of(LocalDate.of(1, 1, 1).toEpochDay(), LocalDate.of(9999, 12, 31).toEpochDay());
+
+  /** Far more than any DECIMAL or DOUBLE has; bounds the work for one value. */
+  private static final int DECIMAL_CHARACTERS_MAX = 1_000;
+
+  private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]+(\\.[0-9]+)?(E[+-]?[0-9]+)?");
+  private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]+={0,2}");
+
+  private final Map<String, String> warnings = new TreeMap<>();
+
+  /** By column, whether its last unambiguous decimal was Base64 instead of digits. */
+  private final Map<String, Boolean> base64Decimals = new HashMap<>();
+
+  List<String> warnings() {
+    return List.copyOf(warnings.values());
+  }
+
+  /** Returns whether a value is Debezium's placeholder for an unchanged TOAST value. */
+  static boolean isUnavailable(JsonNode value) {
+    if (value.isTextual()) {
+      return UNAVAILABLE_TEXTS.contains(value.textValue());
+    }
+    if (value.isArray() && value.size() == UNAVAILABLE_BYTES.length) {
+      return IntStream.range(0, value.size())
+          .allMatch(i -> value.get(i).isInt() && value.get(i).intValue() == UNAVAILABLE_BYTES[i]);
+    }
+    // An array of strings or UUIDs, or an hstore as a map.
+    return value.size() == 1
+        && (value.has(UNAVAILABLE)
+            || UNAVAILABLE_UUID.equals(value.path(0).textValue())
+            || UNAVAILABLE_TEXTS.contains(value.path(0).asText()));
+  }
+
+  /** Returns whether a number or timestamp is zero. */
+  static boolean isFiller(JsonNode value) {
+    return value.asText().equals("0") || value.asText().startsWith("1970-01-01T00:00:00");
+  }
+
+  /**
+   * Returns a value in a form that {@code ChangeRow.set} accepts.
+   *
+   * @throws WeirException VALUE_ERROR
+   */
+  @Nullable Object convert(String column, ConnectJson field, Type type) {
+    if (!field.isPresent()) {
+      return null;
+    }
+    try {
+      if (type.isListType() && field.value().isArray()) {
+        List<@Nullable Object> elements = new ArrayList<>();
+        for (JsonNode element : field.value()) {
+          ConnectJson item = new ConnectJson(element, field.schema().path("items"));
+          elements.add(convert(column, item, type.asListType().elementType()));
+        }
+        return elements;
+      }
+      if (type.isStructType() && field.value().isObject()) {
+        return struct(column, field, type.asStructType());
+      }
+      return field.schema().isObject()
+          ? declared(field, type)
+          : inferred(column, field.value(), type);
+    } catch (DateTimeException | ArithmeticException | IllegalArgumentException e) {
+      throw new WeirException(ErrorCode.VALUE_ERROR, "column " + column + ": " + e.getMessage());
+    }
+  }
+
+  private Map<String, @Nullable Object> struct(
+      String column, ConnectJson struct, Types.StructType type) {
+    Map<String, @Nullable Object> members = new LinkedHashMap<>();
+    for (Map.Entry<String, JsonNode> member : struct.value().properties()) {
+      String name = member.getKey();
+      Types.NestedField target = type.caseInsensitiveField(name);
+      members.put(
+          name,
+          target == null
+              ? member.getValue()
+              : convert(column + "." + target.name(), struct.field(name), target.type()));
+    }
+    return members;
+  }
+
+  private static Object declared(ConnectJson field, Type type) {
+    JsonNode value = field.value();
+    String name =
+        field
+            .logicalType()
+            .replace("org.apache.kafka.connect.data.", "")
+            .replace("io.debezium.", "");
+    if (name.equals("Decimal") && value.isTextual()) {
+      String scale = field.schema().path("parameters").path("scale").asText();
+      return decimal(value.textValue(), Integer.parseInt(scale));
+    }
+    if (name.equals("data.VariableScaleDecimal")) {
+      return variableScaleDecimal(value);
+    }
+    // An integer column takes a date or time as the number that the record has.
+    if (!isLong(value)
+        || type.typeId() == Type.TypeID.LONG
+        || type.typeId() == Type.TypeID.INTEGER) {
+      return value;
+    }
+    long number = value.longValue();
+    return switch (name.replace("time.", "")) {
+      case "Date" -> LocalDate.ofEpochDay(number);
+      case "Time" -> time(number, ChronoUnit.MILLIS);
+      case "MicroTime" -> time(number, ChronoUnit.MICROS);
+      case "NanoTime" -> time(number, ChronoUnit.NANOS);
+      case "Timestamp" -> timestamp(number, ChronoUnit.MILLIS, type);
+      case "MicroTimestamp" -> timestamp(number, ChronoUnit.MICROS, type);
+      case "NanoTimestamp" -> timestamp(number, ChronoUnit.NANOS, type);
+      default -> value;
+    };
+  }
+
+  private Object inferred(String column, JsonNode value, Type type) {
+    return switch (type.typeId()) {
+      case DATE -> isLong(value) ? LocalDate.ofEpochDay(value.longValue()) : value;
+      case TIME ->
+          isLong(value) ? time(value.longValue(), timeUnit(column, value.longValue())) : value;
+      case TIMESTAMP ->
+          isLong(value)
+              ? timestamp(value.longValue(), timestampUnit(column, value.longValue()), type)
+              : value;
+      case DECIMAL, DOUBLE -> {
+        if (value.size() == 2 && value.has("scale") && value.has("value")) {
+          yield variableScaleDecimal(value);
+        }
+        yield value.isTextual() && type instanceof Types.DecimalType decimal
+            ? decimalText(column, value.textValue(), decimal.scale())
+            : value;
+      }
+      default -> value;
+    };
+  }
+
+  private ChronoUnit timeUnit(String column, long number) {
+    warn(column, "the unit of its times is inferred from their magnitude");
+    return number < MILLIS_PER_DAY
+        ? ChronoUnit.MILLIS
+        : number < MILLIS_PER_DAY * 1_000 ? ChronoUnit.MICROS : ChronoUnit.NANOS;
+  }
+
+  private ChronoUnit timestampUnit(String column, long number) {
+    warn(column, "the unit of its timestamps is inferred from their magnitude");
+    if ((number >= MILLIS_OF_1900 && number < MILLIS_OF_2200)
+        || SENTINEL_DAYS.contains(Math.floorDiv(number, MILLIS_PER_DAY))) {
+      return ChronoUnit.MILLIS;
+    }
+    return Math.abs(number / 1_000) < MILLIS_OF_10000 ? ChronoUnit.MICROS : ChronoUnit.NANOS;
+  }
+
+  /**
+   * Decodes the string of {@code decimal.handling.mode} precise or string. "1234" can be either.
+   */
+  private Object decimalText(String column, String text, int scale) {
+    boolean base64 = text.length() % 4 == 0 && BASE64.matcher(text).matches();
+    boolean digits = NUMBER.matcher(text).matches();
+    if (base64 != digits) {
+      base64Decimals.put(column, base64);
+    } else if (base64 && !base64Decimals.containsKey(column)) {
+      throw new IllegalArgumentException(
+          "the decimal can be digits or Base64; set schemas.enable=true in the converter");
+    }
+    if (!base64 || !base64Decimals.get(column)) {
+      return text;
+    }
+    warn(column, "its decimals are assumed to have the column's scale");
+    return decimal(text, scale);
+  }
+
+  private void warn(String column, String assumption) {
+    warnings.computeIfAbsent(
+        column,
+        name ->
+            "The records have no schema for the column %s, so %s. Set schemas.enable=true in the converter."
+                .formatted(name, assumption));
+  }
+
+  private static BigDecimal variableScaleDecimal(JsonNode value) {
+    return decimal(value.path("value").asText(), Integer.parseInt(value.path("scale").asText()));
+  }
+
+  private static BigDecimal decimal(String base64, int scale) {
+    if (base64.length() > DECIMAL_CHARACTERS_MAX) {
+      throw new IllegalArgumentException("the decimal has too many digits");
+    }
+    return new BigDecimal(new BigInteger(Base64.getDecoder().decode(base64)), scale);
+  }
+
+  private static LocalTime time(long number, ChronoUnit unit) {
+    return LocalTime.ofNanoOfDay(Duration.of(number, unit).toNanos());
+  }
+
+  private static Object timestamp(long number, ChronoUnit unit, Type type) {
+    if (number == INFINITY || number == NEGATIVE_INFINITY) {
+      return number == INFINITY ? "infinity" : "-infinity";
+    }
+    Instant instant = Instant.EPOCH.plus(number, unit);
+    return type instanceof Types.TimestampType timestamp && timestamp.shouldAdjustToUTC()
+        ? instant
+        : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
+  }
+
+  private static boolean isLong(JsonNode value) {
+    return value.isIntegralNumber() && value.canConvertToLong();
+  }
+}
