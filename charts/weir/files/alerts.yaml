@@ -67,6 +67,17 @@ groups:
           summary: "More than 20% of the queries of Warehouse {{ $labels.warehouse }} are failing."
           description: >-
             Check the errors in the query history, on the Activity page of the web app.
+      - alert: WeirStreamedRowsLag
+        expr: >-
+          max by (namespace, warehouse, table) (weir_log_lag_seconds)
+          - max by (namespace, warehouse, table) (weir_log_commit_interval_seconds) > 300
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Streamed rows of table {{ $labels.table }} are more than five minutes overdue."
+          description: >-
+            The rows are durable but not visible. Check that the table's ComputeCluster has nodes, and read the last error with:
+            SHOW BACKLOG FROM {{ $labels.table }}
   # A counter appears with its first increment, which increase() does not see. The next two rules therefore use the value
   # itself for a counter that is younger than their window.
   - name: weir-jobs

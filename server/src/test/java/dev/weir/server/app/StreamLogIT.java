@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.stream.StreamServices;
 import dev.weir.engine.stream.log.LogLimits;
 import dev.weir.engine.stream.log.StreamLog.Receipt;
@@ -22,6 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -193,6 +197,46 @@ class StreamLogIT {
     log.awaitVisible(accepted);
     log.awaitVisible(log.append("c", 2, "{'id':2}"));
     assertThat(local.run("SELECT count(*) FROM crowded")).isEqualTo("[[2]]");
+  }
+
+  @Test
+  void shouldShowAWriterOnlyItsOwnChannelsAndLetItDiscardNothing() throws Exception {
+    TestingLog log = create("guarded");
+    gateway(applier).start();
+    log.awaitVisible(log.append("c", 1, "{'id':1}"));
+    local.run("CREATE USER ada");
+    local.run("CREATE ROLE writers");
+    local.run("GRANT ROLE writers TO USER ada");
+    local.run("GRANT SELECT ON TABLE guarded TO ROLE writers");
+    assertFails(ErrorCode.PERMISSION_DENIED, () -> runAsAda("SHOW BACKLOG FROM guarded"));
+
+    local.run("GRANT INSERT ON TABLE guarded TO ROLE writers");
+
+    assertThat(runAsAda("SHOW BACKLOG FROM guarded")).isEqualTo("[[0,0,0,0.0,2,null]]");
+    assertThat(runAsAda("SHOW CHANNELS FROM guarded")).isEqualTo("[]");
+    assertFails(ErrorCode.PERMISSION_DENIED, () -> runAsAda("DISCARD RECORD 1 FROM guarded"));
+  }
+
+  private static String runAsAda(String sql) {
+    Caller ada = new Caller("default", "ada", "Ada", List.of("writers"), false);
+    QueryRequest request = QueryRequest.of(ada, sql, Origin.of(Origin.Kind.CONSOLE));
+    return TestingLocal.json(local.node().engine().gateway().run(request));
+  }
+
+  @Test
+  void shouldDocumentEveryMetric() throws IOException {
+    gateway(applier);
+    List<String> documented =
+        Files.readAllLines(Path.of("../docs/reference/metrics.md")).stream()
+            .filter(line -> line.startsWith("| `weir_log_"))
+            .toList();
+
+    assertThat(Collections.list(metrics.metricFamilySamples()))
+        .hasSameSizeAs(documented)
+        .allSatisfy(
+            family ->
+                assertThat(documented)
+                    .anyMatch(line -> line.contains(family.name) && line.contains(family.help)));
   }
 
   @Test

@@ -57,6 +57,8 @@ class MetricsReferenceIT {
         // Exclude the metrics of other components: the operator, and the web servers that run jobs.
         .filter(line -> !line.startsWith("| `weir_operator_") && !line.startsWith("| `weir_job"))
         .filter(line -> !line.startsWith("| `weir_backup_"))
+        // StreamLogIT checks these.
+        .filter(line -> !line.startsWith("| `weir_log_"))
         .collect(Collectors.toSet());
   }
 

@@ -28,7 +28,7 @@ final class LeasedTask {
   LeasedTask(String lease, LeasedWork work, String name, Runnable onEnd) {
     this.lease = lease;
     this.thread =
-        Thread.ofVirtual()
+        work.threadBuilder()
             .name(lease)
             .unstarted(
                 () -> {
@@ -65,7 +65,7 @@ final class LeasedTask {
       return true;
     } catch (InterruptedException e) {
       return true;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       if (stopped) {
         LOG.debug("task failed while stopping: task={}", lease, e);
       } else if (e instanceof WeirException known) {

@@ -14,9 +14,14 @@ public interface LeasedWork {
   Set<String> names();
 
   /**
-   * Runs a task on a virtual thread. The thread is interrupted when {@link #names} no longer lists
-   * the task, when the lease is lost and when the gateway stops. If the method returns or throws,
-   * it is called again after a pause, which grows with consecutive failures.
+   * Runs a task on a thread of its own. The thread is interrupted when {@link #names} no longer
+   * lists the task, when the lease is lost and when the gateway stops. If the method returns or
+   * throws, it is called again after a pause, which grows with consecutive failures.
    */
   void run(String name) throws InterruptedException;
+
+  /** Returns the builder of a task's thread. Native code would pin a virtual thread's carrier. */
+  default Thread.Builder threadBuilder() {
+    return Thread.ofVirtual();
+  }
 }

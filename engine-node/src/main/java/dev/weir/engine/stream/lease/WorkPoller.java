@@ -56,7 +56,7 @@ final class WorkPoller {
     try {
       names = Set.copyOf(work.names());
       failing = false;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       if (!failing && !stopped) {
         if (e instanceof WeirException) {
           LOG.info("cannot list tasks, will retry: kind={} reason={}", kind, e.getMessage());

@@ -54,6 +54,12 @@ public final class LogAppliers implements LeasedWork {
     return active.containsKey(tableUuid);
   }
 
+  /** In standalone mode, the applier's thread calls DuckDB. */
+  @Override
+  public Thread.Builder threadBuilder() {
+    return Thread.ofPlatform().daemon();
+  }
+
   @Override
   public void run(String tableUuid) throws InterruptedException {
     LogStatus log = active.get(tableUuid);
