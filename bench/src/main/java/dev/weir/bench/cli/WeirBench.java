@@ -8,12 +8,14 @@ import dev.weir.bench.measurement.BucketBenchmark;
 import dev.weir.bench.measurement.ChartsBenchmark;
 import dev.weir.bench.measurement.CloneBenchmark;
 import dev.weir.bench.measurement.ExternalJoinBenchmark;
+import dev.weir.bench.measurement.IngestBenchmark;
 import dev.weir.bench.measurement.LoadBenchmark;
 import dev.weir.bench.measurement.PageBenchmark;
 import dev.weir.bench.measurement.PeersBenchmark;
 import dev.weir.bench.measurement.PlanningBenchmark;
 import dev.weir.bench.measurement.RestartBenchmark;
 import dev.weir.bench.measurement.StreamBenchmark;
+import dev.weir.bench.measurement.SustainedIngestBenchmark;
 import dev.weir.bench.measurement.TpcdsBenchmark;
 import dev.weir.bench.measurement.TpchBenchmark;
 import dev.weir.bench.measurement.WritesBenchmark;
@@ -47,6 +49,8 @@ public final class WeirBench implements Callable<Integer> {
       List.of(
           new LoadBenchmark(),
           new WritesBenchmark(),
+          new IngestBenchmark(),
+          new SustainedIngestBenchmark(),
           new StreamBenchmark(),
           new TpchBenchmark(),
           new TpcdsBenchmark(),
@@ -65,8 +69,8 @@ public final class WeirBench implements Callable<Integer> {
       split = ",",
       paramLabel = "BENCHMARK",
       description =
-          "Benchmarks to run: load, writes, stream, tpch, tpcds, planning, charts, restart, "
-              + "page, bucket. The benchmarks peers, outside, clone and clone-empty run only "
+          "Benchmarks to run: load, writes, ingest, stream, tpch, tpcds, planning, charts, restart, "
+              + "page, bucket. The benchmarks ingest-sustained, peers, outside, clone and clone-empty run only "
               + "when listed here.")
   List<String> only = List.of();
 

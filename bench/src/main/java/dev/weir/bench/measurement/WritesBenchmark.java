@@ -33,11 +33,6 @@ public final class WritesBenchmark implements Benchmark {
   /** "As fast", with a margin for the noise of a median of short statements. */
   private static final double INSERT_RATIO_MAX = 1.2;
 
-  private static final String COLUMNS =
-      "(id BIGINT PRIMARY KEY, category INTEGER, amount DECIMAL(12, 2), name VARCHAR)";
-  private static final String SCAN =
-      "SELECT category, count(*), sum(id), sum(amount), max(name) FROM %s GROUP BY category";
-
   @Override
   public String name() {
     return "writes";
@@ -53,7 +48,7 @@ public final class WritesBenchmark implements Benchmark {
       String deleted = "hash(id + 7) % 100 = 0";
       create(weir, "bench_deleted", rows);
       execute(weir, "DELETE FROM bench_deleted WHERE " + deleted);
-      execute(weir, "CREATE TABLE bench_rewritten " + COLUMNS);
+      execute(weir, "CREATE TABLE bench_rewritten " + SampleRows.COLUMNS);
       execute(weir, "INSERT INTO bench_rewritten SELECT * FROM bench_deleted");
       scans(run, weir, true);
     }
@@ -107,8 +102,8 @@ public final class WritesBenchmark implements Benchmark {
     Path folder = Files.createTempDirectory("weir-bench-duckdb");
     try (DuckPeer duck = DuckPeer.inFile(run.allocator(), folder.resolve("upserts.duckdb"))) {
       create(weir, "bench_upserts", rows);
-      duck.run("CREATE TABLE bench_upserts " + COLUMNS);
-      duck.run("INSERT INTO bench_upserts " + rows("range", rows, 0));
+      duck.run("CREATE TABLE bench_upserts " + SampleRows.COLUMNS);
+      duck.run("INSERT INTO bench_upserts " + SampleRows.query("range", rows, 0));
       long[] nanos = new long[2];
       int batches = run.choose(10, 1);
       for (int round = -2; round < batches; round++) {
@@ -118,7 +113,8 @@ public final class WritesBenchmark implements Benchmark {
             format(
                 "CASE WHEN range %% 5 = 0 THEN range * 10 + %d ELSE %d + range END",
                 number, rows + number * batch);
-        String upsert = "INSERT OR REPLACE INTO bench_upserts " + rows(key, batch, number + 1);
+        String upsert =
+            "INSERT OR REPLACE INTO bench_upserts " + SampleRows.query(key, batch, number + 1);
         List<Samples> times =
             InterleavedTimer.measure(
                 0, 1, List.of(() -> execute(weir, upsert), () -> duck.run(upsert)));
@@ -136,7 +132,7 @@ public final class WritesBenchmark implements Benchmark {
                   format("%.2f", nanos[1] / (double) nanos[0]),
                   "≥ 1",
                   nanos[0] <= nanos[1] ? BenchResult.Verdict.MET : BenchResult.Verdict.MISSED));
-      String scan = SCAN.formatted("bench_upserts");
+      String scan = SampleRows.SCAN.formatted("bench_upserts");
       Optional<String> difference = weir.query(scan).differenceTo(duck.query(scan));
       run.report()
           .add(
@@ -184,7 +180,7 @@ public final class WritesBenchmark implements Benchmark {
 
   private static InterleavedTimer.Contender insert(BenchFlightClient weir, String table)
       throws IOException {
-    execute(weir, "CREATE TABLE " + table + " " + COLUMNS);
+    execute(weir, "CREATE TABLE " + table + " " + SampleRows.COLUMNS);
     PrimitiveIterator.OfLong keys = LongStream.iterate(0, key -> key + 1).iterator();
     return () ->
         execute(weir, format("INSERT INTO %s VALUES (%d, 1, 9.99, 'name')", table, keys.next()));
@@ -196,7 +192,7 @@ public final class WritesBenchmark implements Benchmark {
   private static void scans(BenchRun run, BenchFlightClient weir, boolean hot) throws Exception {
     List<InterleavedTimer.Contender> scans =
         Stream.of("bench_deleted", "bench_rewritten")
-            .map(table -> new UncachedQuery(SCAN.formatted(table)))
+            .map(table -> new UncachedQuery(SampleRows.SCAN.formatted(table)))
             .<InterleavedTimer.Contender>map(scan -> () -> execute(weir, scan.next()))
             .toList();
     List<Samples> times =
@@ -223,17 +219,8 @@ public final class WritesBenchmark implements Benchmark {
   }
 
   private static void create(BenchFlightClient weir, String table, int rows) throws IOException {
-    execute(weir, "CREATE TABLE " + table + " " + COLUMNS);
-    execute(weir, "INSERT INTO " + table + " " + rows("range", rows, 0));
-  }
-
-  /** Returns a query for rows with pseudo-random values that depend only on the seed. */
-  private static String rows(String key, int count, int seed) {
-    return format(
-        "SELECT %s AS id, (hash(range, %d) %% 1000)::INTEGER AS category,"
-            + " ((hash(range + 1, %<d) %% 1000000) / 100)::DECIMAL(12, 2) AS amount,"
-            + " 'name ' || hash(range + 2, %<d) %% 50000 AS name FROM range(%d)",
-        key, seed, count);
+    execute(weir, "CREATE TABLE " + table + " " + SampleRows.COLUMNS);
+    execute(weir, "INSERT INTO " + table + " " + SampleRows.query("range", rows, 0));
   }
 
   /** Returns the size of all files of a table in the default namespace. */

@@ -1,6 +1,7 @@
 package dev.weir.bench.peer;
 
 import dev.weir.sql.SqlText;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.ipc.ArrowReader;
+import org.apache.arrow.vector.ipc.ArrowStreamWriter;
 import org.duckdb.DuckDBResultSet;
 
 /**
@@ -75,6 +77,21 @@ public final class DuckPeer implements AutoCloseable {
         reader.read(batches.getVectorSchemaRoot());
       }
     }
+  }
+
+  /** Executes a query and returns its result as an Arrow IPC stream. */
+  public byte[] arrow(String statement) throws SQLException, IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (Statement running = connection.createStatement();
+        DuckDBResultSet rows = running.executeQuery(statement).unwrap(DuckDBResultSet.class);
+        ArrowReader batches = (ArrowReader) rows.arrowExportStream(allocator, BATCH_ROWS);
+        ArrowStreamWriter writer =
+            new ArrowStreamWriter(batches.getVectorSchemaRoot(), null, bytes)) {
+      while (batches.loadNextBatch()) {
+        writer.writeBatch();
+      }
+    }
+    return bytes.toByteArray();
   }
 
   /** Executes a query and returns its complete result. */

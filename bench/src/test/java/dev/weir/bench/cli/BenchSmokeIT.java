@@ -40,6 +40,18 @@ class BenchSmokeIT {
     assertResultsAreEqual(report, 1);
   }
 
+  @Tag("long")
+  @Test
+  void shouldRunIngestBenchmarks() throws Exception {
+    BenchReport report = measure("ingest,ingest-sustained");
+
+    assertThat(report.lines())
+        .extracting(BenchResult::description)
+        .anyMatch(what -> what.startsWith("acknowledged to visible"))
+        .anyMatch(what -> what.startsWith("sustained stream: scan"));
+    assertResultsAreEqual(report, 1);
+  }
+
   private static void assertResultsAreEqual(BenchReport report, int comparisons) {
     assertThat(report.lines())
         .filteredOn(line -> line.description().contains("results equal to"))
