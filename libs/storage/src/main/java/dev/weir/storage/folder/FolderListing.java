@@ -11,6 +11,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.PriorityQueue;
 
 /**
  * Lists one page of keys under a directory, in UTF-8 byte order. A directory sorts as its name plus
@@ -52,32 +53,42 @@ final class FolderListing {
     return text.substring(0, text.length() - 1);
   }
 
+  /**
+   * Reads file attributes only for the names that reach the head of the queue, because each page of
+   * a large directory would otherwise read those of all its entries.
+   */
   private void visit(Path folder, String folderKey) throws IOException {
-    for (String name : sortedNames(folder, folderKey)) {
-      if (keys.size() == limit) {
-        return;
-      }
-      String key = folderKey + name;
-      if (name.endsWith("/")) {
-        visit(folder.resolve(name), key);
-      } else {
+    PriorityQueue<Entry> entries = new PriorityQueue<>(candidates(folder, folderKey));
+    while (keys.size() < limit && !entries.isEmpty()) {
+      Entry entry = entries.remove();
+      String key = entry.key();
+      if (key.endsWith("/")) {
+        visit(entry.path(), key);
+      } else if (Files.isDirectory(entry.path(), LinkOption.NOFOLLOW_LINKS)) {
+        if (mayContainMatch(key + "/")) {
+          entries.add(new Entry(key + "/", entry.path()));
+        }
+      } else if (matches(key) && Files.isRegularFile(entry.path(), LinkOption.NOFOLLOW_LINKS)) {
         keys.add(key);
       }
     }
   }
 
-  private List<String> sortedNames(Path folder, String folderKey) throws IOException {
-    List<String> names = new ArrayList<>();
+  private record Entry(String key, Path path) implements Comparable<Entry> {
+    @Override
+    public int compareTo(Entry other) {
+      return ObjectKeys.UTF8_ORDER.compare(key, other.key);
+    }
+  }
+
+  /** Returns the entries that would match as a file, or may contain a match as a directory. */
+  private List<Entry> candidates(Path folder, String folderKey) throws IOException {
+    List<Entry> entries = new ArrayList<>();
     try (DirectoryStream<Path> children = Files.newDirectoryStream(folder)) {
       for (Path child : children) {
-        String name = child.getFileName().toString();
-        if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
-          if (mayContainMatch(folderKey + name + "/")) {
-            names.add(name + "/");
-          }
-        } else if (matches(folderKey + name)
-            && Files.isRegularFile(child, LinkOption.NOFOLLOW_LINKS)) {
-          names.add(name);
+        String key = folderKey + child.getFileName();
+        if (matches(key) || mayContainMatch(key + "/")) {
+          entries.add(new Entry(key, child));
         }
       }
     } catch (NoSuchFileException | NotDirectoryException expected) {
@@ -85,8 +96,7 @@ final class FolderListing {
     } catch (DirectoryIteratorException failure) {
       throw failure.getCause();
     }
-    names.sort(ObjectKeys.UTF8_ORDER);
-    return names;
+    return entries;
   }
 
   private boolean matches(String key) {
