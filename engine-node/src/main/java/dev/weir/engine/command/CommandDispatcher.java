@@ -14,6 +14,7 @@ import dev.weir.engine.analyzer.command.LogCommand;
 import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.analyzer.command.SetCommand;
 import dev.weir.engine.analyzer.command.ShowCommand;
+import dev.weir.engine.analyzer.command.StreamCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.federation.ConnectionSettings;
@@ -55,6 +56,7 @@ public final class CommandDispatcher implements CommandRunner {
   private final ColumnRefresher columnRefresher;
   private final StatementParameters parameters;
   private final TransactionStatements transactions;
+  private StreamCommands streams = StreamCommands.UNSUPPORTED;
 
   /**
    * Creates a dispatcher.
@@ -105,6 +107,12 @@ public final class CommandDispatcher implements CommandRunner {
     this.transactions = new TransactionStatements(meta, catalogs, data.rebase());
   }
 
+  /** Sets the handler of stream statements. Call it before the first statement. */
+  public CommandDispatcher withStreams(StreamCommands handler) {
+    streams = handler;
+    return this;
+  }
+
   @Override
   public Optional<Command> parse(String sql) {
     return CommandParser.parse(sql);
@@ -118,6 +126,9 @@ public final class CommandDispatcher implements CommandRunner {
       // never stored.
       TableAccess.requireAdmin(context.caller(), create.kind());
       var unused = ConnectionSettings.parse(create.name(), create.settings());
+    }
+    if (command instanceof StreamCommand stream) {
+      streams.check(stream, context.caller());
     }
     return parameters.types(command, context);
   }
@@ -199,6 +210,7 @@ public final class CommandDispatcher implements CommandRunner {
       case AccessCommand change -> accessStatements.run(change, context);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);
       case LogCommand log -> logStatements.run(log, context);
+      case StreamCommand stream -> streams.run(stream, context.caller(), progress);
       case SetCommand set -> CommandResults.status("max_threads = " + set.maxThreads());
       case SessionCommand session -> transactions.run(session, context, progress);
       default -> throw new IllegalArgumentException("unknown command kind: " + command.kind());

@@ -4,6 +4,7 @@ import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.ConnectionCommand;
 import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.StreamCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -40,6 +41,8 @@ final class AuditObjects {
       case AccessCommand access -> context.request().sql();
       case ConnectionCommand.CreateConnection create -> "Connection " + create.name();
       case ConnectionCommand.DropConnection drop -> "Connection " + drop.name();
+      case StreamCommand.CreateStream create -> "Stream " + create.name();
+      case StreamCommand.DropStream drop -> "Stream " + drop.name();
       default -> null;
     };
   }

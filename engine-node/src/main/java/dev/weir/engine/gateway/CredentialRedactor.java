@@ -4,6 +4,8 @@ import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.engine.analyzer.command.StreamCommand;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * database's syntax.
  */
 final class CredentialRedactor {
-  private static final String CREATE_CONNECTION = "CREATE CONNECTION";
+  private static final Set<String> WITH_SETTINGS =
+      Set.of("CREATE CONNECTION", StreamCommand.CreateStream.KIND);
   private static final String MARK = "<redacted>";
 
   private static final Pattern DATA_STATEMENT =
@@ -23,7 +26,7 @@ final class CredentialRedactor {
           Pattern.CASE_INSENSITIVE);
   private static final Pattern KEYWORD =
       Pattern.compile(
-          "\\b(connection|attach|identified)\\b|secret|password|credential|access_key",
+          "\\b(connection|stream|attach|identified)\\b|secret|password|credential|access_key",
           Pattern.CASE_INSENSITIVE);
 
   /**
@@ -47,7 +50,7 @@ final class CredentialRedactor {
             ? state.isFinal()
                 && !DATA_STATEMENT.matcher(sql).lookingAt()
                 && KEYWORD.matcher(sql).find()
-            : kind.equals(CREATE_CONNECTION) && state != QueryState.SUCCEEDED;
+            : WITH_SETTINGS.contains(kind) && state != QueryState.SUCCEEDED;
     if (!suspect) {
       return sql;
     }

@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 public final class BucketObjects {
   /** The prefix of an object reference in {@code COPY … FROM}. */
-  static final String REFERENCE_PREFIX = "bucket:";
+  public static final String REFERENCE_PREFIX = "bucket:";
 
   private static final int PAGE_SIZE = 1_000;
 
@@ -104,7 +104,8 @@ public final class BucketObjects {
     return selection.files().stream().map(key -> REFERENCE_PREFIX + key).toList();
   }
 
-  private static void requireExternal(String reference, String key) {
+  /** Throws PERMISSION_DENIED if the key is in a directory that Weir writes to. */
+  public static void requireExternal(String reference, String key) {
     for (String prefix : INTERNAL_PREFIXES) {
       if (key.startsWith(prefix)) {
         throw new WeirException(

@@ -2,6 +2,7 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.files.FileSelection;
 import dev.weir.contracts.files.SkippedFiles;
+import dev.weir.contracts.query.Origin;
 import dev.weir.engine.load.upload.Upload;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
@@ -59,7 +60,11 @@ public final class CopyFiles implements AutoCloseable {
     if (expanded.isEmpty()) {
       throw skipped.nothingLeft();
     }
-    boolean labeled = references.size() > 1 || !expanded.equals(Set.of(references.getFirst()));
+    // A Stream names the files of its prefix, and each must load as it would among others.
+    boolean labeled =
+        context.origin().kind() == Origin.Kind.SYSTEM
+            || references.size() > 1
+            || !expanded.equals(Set.of(references.getFirst()));
     List<LoadFile> files = new ArrayList<>();
     for (String reference : expanded) {
       files.add(open(reference, labeled, context));

@@ -5,6 +5,7 @@ import dev.weir.config.ServerSettings;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.WriteConfig;
 import dev.weir.contracts.meta.MetaAuthenticator;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.rows.RowStreams;
 import dev.weir.database.activity.QueryHistory;
@@ -29,6 +30,8 @@ import dev.weir.engine.stream.ingest.RowIngestion;
 import dev.weir.engine.stream.log.LogLimits;
 import dev.weir.engine.stream.maintenance.MaintenanceConfig;
 import dev.weir.engine.stream.maintenance.StreamMaintenance;
+import dev.weir.engine.stream.runner.StreamRunner;
+import dev.weir.engine.stream.runner.StreamStatements;
 import dev.weir.engine.transaction.ScopedCatalogs;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
@@ -137,6 +140,7 @@ public final class GatewayComponent implements AutoCloseable {
                           adapters.history()::record,
                           metrics)));
       lifecycle.add(maintenance).start(engine::snapshotTimes);
+      streams.tasks().register("stream", streamRunner(config, adapters, metrics));
       lifecycle.add(streams).start();
       this.rows =
           lifecycle.add(
@@ -198,14 +202,31 @@ public final class GatewayComponent implements AutoCloseable {
     }
     this.writes = data;
     return new CommandDispatcher(
-        data,
-        catalogs,
-        calls,
-        sessions,
-        ClusterDirectory.of(this::clusters, this::owners),
-        adapters.history()::listUsage,
-        new ConnectionStore(adapters.store()),
-        new ExternalDatabases(config.secretsFolder()));
+            data,
+            catalogs,
+            calls,
+            sessions,
+            ClusterDirectory.of(this::clusters, this::owners),
+            adapters.history()::listUsage,
+            new ConnectionStore(adapters.store()),
+            new ExternalDatabases(config.secretsFolder()))
+        .withStreams(new StreamStatements(streams.records(), streams.tasks()::wake));
+  }
+
+  private StreamRunner streamRunner(
+      EngineConfig config, Adapters adapters, CollectorRegistry metrics) {
+    return new StreamRunner(
+        streams.records(),
+        new StreamRunner.Dependencies(
+            engine.gateway(),
+            engine.sessions(),
+            adapters.catalogs(),
+            streams.applier(),
+            new UserDirectory(adapters.meta()),
+            adapters.store(),
+            new ExternalDatabases(config.secretsFolder()),
+            config.secretsFolder()),
+        metrics);
   }
 
   private List<ClusterDirectory.Cluster> clusters() {

@@ -59,6 +59,8 @@ class MetricsReferenceIT {
         .filter(line -> !line.startsWith("| `weir_backup_"))
         // StreamLogIT checks these.
         .filter(line -> !line.startsWith("| `weir_log_"))
+        // BucketStreamIT checks these, because only a running Stream has samples.
+        .filter(line -> !line.startsWith("| `weir_stream_source_"))
         .collect(Collectors.toSet());
   }
 

@@ -124,6 +124,9 @@ public final class CommandParser {
     if (!head.equals("ALTER") && ConnectionParser.isNext(reader)) {
       return ConnectionParser.createOrDrop(reader);
     }
+    if (!head.equals("ALTER") && StreamParser.isNext(reader)) {
+      return StreamParser.createOrDrop(reader);
+    }
     boolean access = reader.peek(1).isWord("ROLE") || reader.peek(1).isWord("USER");
     if (access && !head.equals("ALTER")) {
       return AccessParser.createOrDrop(reader);

@@ -44,7 +44,7 @@ final class CreateParser {
         reader,
         keyword,
         "CREATE " + TokenReader.upper(keyword.value()) + " is not supported",
-        "CREATE supports NAMESPACE, TABLE, VIEW, ROLE, USER and CONNECTION.");
+        "CREATE supports NAMESPACE, TABLE, VIEW, ROLE, USER, STREAM and CONNECTION.");
   }
 
   private static Command table(TokenReader reader, boolean orReplace, boolean temporary) {

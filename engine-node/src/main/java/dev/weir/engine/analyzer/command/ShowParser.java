@@ -34,6 +34,7 @@ final class ShowParser {
       case "USAGE" -> new ShowCommand.ShowList(Subject.USAGE);
       case "CLUSTERS" -> new ShowCommand.ShowList(Subject.CLUSTERS);
       case "CONNECTIONS" -> new ConnectionCommand.ShowConnections();
+      case "STREAMS" -> new StreamCommand.ShowStreams(like(reader));
       case "COLUMNS" -> {
         reader.expectOneOf("FROM", "IN");
         yield new ShowCommand.ShowColumns(reader.tableName("the name of a table or view"));
@@ -63,7 +64,7 @@ final class ShowParser {
               "SHOW " + TokenReader.upper(keyword.value()) + " is not supported",
               "SHOW supports TABLES, DROPPED TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
                   + "FROM, FILES FROM, PARTITIONS FROM, BACKLOG FROM, CHANNELS FROM, REJECTED ROWS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
-                  + " and CONNECTIONS.");
+                  + ", STREAMS and CONNECTIONS.");
     };
   }
 

@@ -1,0 +1,29 @@
+package dev.weir.engine.analyzer.command;
+
+/** Parses CREATE STREAM and DROP STREAM. Stateless. */
+final class StreamParser {
+  private StreamParser() {}
+
+  /** Returns whether the CREATE or DROP statement at the cursor refers to a Stream. */
+  static boolean isNext(TokenReader reader) {
+    int ahead = reader.peek(1).isWord("OR") && reader.peek(2).isWord("REPLACE") ? 3 : 1;
+    return reader.peek(ahead).isWord("STREAM");
+  }
+
+  static Command createOrDrop(TokenReader reader) {
+    if (reader.accept("DROP", "STREAM")) {
+      boolean ifExists = reader.accept("IF", "EXISTS");
+      return new StreamCommand.DropStream(name(reader), ifExists, reader.accept("FORCE"));
+    }
+    reader.expect("CREATE");
+    boolean orReplace = reader.accept("OR", "REPLACE");
+    reader.expect("STREAM");
+    String name = name(reader);
+    reader.expect("AS");
+    return new StreamCommand.CreateStream(name, reader.string("settings as JSON"), orReplace);
+  }
+
+  private static String name(TokenReader reader) {
+    return reader.name("the name of a stream");
+  }
+}

@@ -1,0 +1,156 @@
+package dev.weir.engine.stream.bucket;
+
+import dev.weir.contracts.files.FilePattern;
+import dev.weir.contracts.files.FileSelection;
+import dev.weir.contracts.files.SkippedFiles;
+import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.ObjectKeys;
+import dev.weir.storage.ObjectStore;
+import dev.weir.storage.StorageFailures;
+import java.io.IOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One comparison of the files under a prefix with the {@link FileLedger}. Both are sorted by name
+ * and merged, so memory does not grow with the number of files. Not thread-safe.
+ */
+final class PrefixScan {
+  /** Maximum number of new files that one scan returns; the next scan finds the others. */
+  static final int PENDING_MAX = 10_000;
+
+  private static final int PAGE_SIZE = 1_000;
+
+  /** Oldest first, so that the rows of a newer file replace those of an older one. */
+  private static final Comparator<PendingFile> LOAD_ORDER =
+      Comparator.<PendingFile>comparingLong(file -> file.object().modifiedEpochMillis())
+          .thenComparing(file -> file.object().key(), ObjectKeys.UTF8_ORDER);
+
+  private final PriorityQueue<PendingFile> oldest = new PriorityQueue<>(LOAD_ORDER.reversed());
+  private final Group overwritten = new Group();
+  private final Group rejected = new Group();
+  private long pendingFiles;
+  private long pendingBytes;
+  private long loadedFiles;
+
+  /** A number of files, and the name of the first. */
+  private static final class Group {
+    private long count;
+    private @Nullable String first;
+
+    void add(ObjectInfo file) {
+      first = count++ == 0 ? file.key() : first;
+    }
+
+    String describe() {
+      return count == 1 ? first : first + " and " + (count - 1) + " more";
+    }
+  }
+
+  private PrefixScan() {}
+
+  /**
+   * @param ledger the result of {@link FileLedger#query}
+   */
+  static PrefixScan run(ObjectStore store, FilePattern pattern, ResultSet ledger)
+      throws SQLException, InterruptedException {
+    PrefixScan scan = new PrefixScan();
+    String known = ledger.next() ? ledger.getString(1) : null;
+    List<ObjectInfo> page = List.of();
+    do {
+      page = list(store, pattern.base(), page.isEmpty() ? "" : page.getLast().key());
+      for (ObjectInfo file : page) {
+        while (known != null && ObjectKeys.UTF8_ORDER.compare(known, file.key()) < 0) {
+          known = ledger.next() ? ledger.getString(1) : null;
+        }
+        if (file.key().equals(known)) {
+          scan.addKnown(file, ledger.getString(2), ledger.getString(3));
+        } else if (selects(pattern, file)) {
+          scan.addPending(new PendingFile(file, false));
+        }
+      }
+    } while (page.size() == PAGE_SIZE);
+    return scan;
+  }
+
+  private static List<ObjectInfo> list(ObjectStore store, String prefix, String after)
+      throws InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException(prefix);
+    }
+    try {
+      return store.list(prefix, after, PAGE_SIZE);
+    } catch (IOException failure) {
+      throw StorageFailures.toWeirException("listing " + prefix, failure);
+    }
+  }
+
+  /** Applies the rules of COPY, without its limits on the number of files. */
+  private static boolean selects(FilePattern pattern, ObjectInfo file) {
+    return new FileSelection(pattern.base(), pattern, new SkippedFiles())
+        .offerFile(file.key().substring(pattern.base().length()), file.size());
+  }
+
+  private void addKnown(ObjectInfo file, String etag, String state) {
+    boolean changed = !file.etag().equals(etag);
+    if (!FileLedger.REJECTED.equals(state)) {
+      loadedFiles++;
+      if (changed) {
+        overwritten.add(file);
+      }
+    } else if (changed && file.size() > 0) {
+      addPending(new PendingFile(file, true));
+    } else {
+      rejected.add(file);
+    }
+  }
+
+  private void addPending(PendingFile file) {
+    pendingFiles++;
+    pendingBytes += file.object().size();
+    oldest.add(file);
+    if (oldest.size() > PENDING_MAX) {
+      oldest.remove();
+    }
+  }
+
+  /** Returns the oldest new files, in the order in which to load them. */
+  List<PendingFile> oldest() {
+    return oldest.stream().sorted(LOAD_ORDER).toList();
+  }
+
+  long pendingFiles() {
+    return pendingFiles;
+  }
+
+  long pendingBytes() {
+    return pendingBytes;
+  }
+
+  /** Returns the number of loaded files that still exist. */
+  long loadedFiles() {
+    return loadedFiles;
+  }
+
+  /** Describes the existing files whose content is not in the table. */
+  List<String> warnings(String ledger) {
+    List<String> warnings = new ArrayList<>();
+    if (rejected.count > 0) {
+      warnings.add(
+          "Rejected files: %s. The table %s has the reasons. A corrected file is loaded."
+              .formatted(rejected.describe(), ledger));
+    }
+    if (overwritten.count > 0) {
+      warnings.add(
+          "Files that changed after they were loaded, and are not loaded again: "
+              + overwritten.describe()
+              + ". Write new rows to files with new names.");
+    }
+    return warnings;
+  }
+}

@@ -1,0 +1,170 @@
+package dev.weir.engine.stream.runner;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.federation.ConnectionSettings;
+import dev.weir.engine.federation.DatabaseType;
+import dev.weir.engine.federation.ExternalSession;
+import dev.weir.engine.stream.bucket.BucketSource;
+import dev.weir.engine.stream.kafka.KafkaSource;
+import dev.weir.engine.stream.postgres.PostgresSource;
+import dev.weir.engine.stream.runner.StreamDefinition.Epoch;
+import dev.weir.engine.stream.source.StreamErrors;
+import dev.weir.engine.stream.source.StreamSource;
+import dev.weir.engine.write.apply.StaleOffsetsException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads or releases the source of one epoch of a Stream. */
+final class EpochRun {
+  private static final Logger LOG = LoggerFactory.getLogger(EpochRun.class);
+  private static final Duration BACKOFF_MIN = Duration.ofSeconds(1);
+  private static final Duration BACKOFF_MAX = Duration.ofSeconds(30);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(30);
+
+  private final String name;
+  private final Epoch epoch;
+  private final StreamRecords records;
+  private final StreamTracker tracker;
+  private final EpochContext context;
+
+  EpochRun(
+      StreamDefinition definition,
+      Epoch epoch,
+      StreamRecords records,
+      StreamRunner.Dependencies dependencies,
+      StreamTracker tracker) {
+    this.name = definition.name();
+    this.epoch = epoch;
+    this.records = records;
+    this.tracker = tracker;
+    this.context = new EpochContext(definition, epoch, dependencies, tracker);
+  }
+
+  /**
+   * Runs the source until the thread is interrupted. A permanent failure is retried too, so that
+   * the Stream continues once a user has removed the cause.
+   */
+  void readWithRetries() {
+    Duration backoff = BACKOFF_MIN;
+    try {
+      while (true) {
+        try {
+          read();
+        } catch (StaleOffsetsException stale) {
+          LOG.info("another runner committed first, rereading the offsets: stream={}", name);
+        } catch (RuntimeException e) {
+          if (Thread.currentThread().isInterrupted()
+              || e.getCause() instanceof InterruptedException) {
+            return;
+          }
+          backoff = tracker.state().failure() == null ? BACKOFF_MIN : doubled(backoff);
+          fail(coded(name, e));
+        }
+        Thread.sleep(backoff);
+      }
+    } catch (InterruptedException stopped) {
+      LOG.debug("stopped the source: stream={}", name);
+    }
+  }
+
+  private static Duration doubled(Duration backoff) {
+    Duration twice = backoff.multipliedBy(2);
+    return twice.compareTo(BACKOFF_MAX) < 0 ? twice : BACKOFF_MAX;
+  }
+
+  private void fail(WeirException failure) {
+    if (!Objects.equals(tracker.state().failure(), StreamState.Failure.of(failure))) {
+      LOG.warn(
+          "the stream failed: stream={} code={} cause={}",
+          name,
+          failure.code(),
+          failure.getMessage());
+    }
+    tracker.failed(failure);
+  }
+
+  private void read() throws InterruptedException {
+    context.loadOwner();
+    if (epoch.settings().postgres() != null) {
+      requireOwnSlot();
+      recordConnection();
+    }
+    source().run(context);
+  }
+
+  /** Confirming the slot of another warehouse would make that warehouse lose changes. */
+  private void requireOwnSlot() {
+    if (isRestored()) {
+      throw StreamErrors.resyncRequired(
+          "the stream was restored from a backup, and its replication slot "
+              + epoch.slot()
+              + " belongs to the original warehouse; if that no longer exists, drop the slot in"
+              + " PostgreSQL");
+    }
+  }
+
+  private boolean isRestored() {
+    return !epoch.installation().equals(records.installationId());
+  }
+
+  /**
+   * Stores the connection before the source can create a slot. A Stream that never reached its
+   * database can therefore be dropped without reaching it.
+   */
+  private void recordConnection() {
+    ConnectionSettings connection = context.connection();
+    if (connection.type() != DatabaseType.POSTGRESQL) {
+      throw new WeirException(
+          ErrorCode.INVALID_RESOURCE,
+          "the connection " + connection.name() + " is not a PostgreSQL connection",
+          "Set postgres.connection to a connection of type PostgreSQL.");
+    }
+    context
+        .databases()
+        .call(connection, Instant.now().plus(PROBE_TIMEOUT), ExternalSession::version, late -> {});
+    records.update(name, found -> found.map(stream -> stream.connected(epoch.id(), connection)));
+    boolean recorded =
+        records
+            .find(name)
+            .map(StreamDefinition::current)
+            .filter(current -> current.id().equals(epoch.id()))
+            .isPresent();
+    if (!recorded) {
+      throw new WeirException(ErrorCode.CANCELLED, "the stream was dropped or resynchronized");
+    }
+  }
+
+  /** Releases the source's resources and removes the offsets. The rows remain. */
+  void release() throws InterruptedException {
+    if (epoch.settings().postgres() == null || (epoch.connection() != null && !isRestored())) {
+      source().drop(context);
+    }
+    context.removeOffsets();
+  }
+
+  private StreamSource source() {
+    if (epoch.settings().bucket() != null) {
+      return new BucketSource(context.sql(), tracker);
+    }
+    return epoch.settings().kafka() != null ? new KafkaSource() : new PostgresSource();
+  }
+
+  /** Converts an unexpected exception, whose message may not be fit for a status. */
+  static WeirException coded(String stream, RuntimeException failure) {
+    if (failure instanceof WeirException coded) {
+      return coded;
+    }
+    if (failure instanceof StaleOffsetsException) {
+      return new WeirException(ErrorCode.COMMIT_CONFLICT, "another runner committed first");
+    }
+    LOG.error("unexpected failure of a stream: stream={}", stream, failure);
+    return new WeirException(
+        ErrorCode.INTERNAL,
+        "internal error (" + failure.getClass().getSimpleName() + ")",
+        "The gateway's log has the details.");
+  }
+}

@@ -1,0 +1,54 @@
+package dev.weir.engine.stream.runner;
+
+import dev.weir.engine.stream.source.SourceProgress;
+import io.prometheus.client.Collector;
+import io.prometheus.client.CounterMetricFamily;
+import io.prometheus.client.GaugeMetricFamily;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Exports the states of the Streams that this gateway runs. Thread-safe. */
+final class StreamMetrics extends Collector {
+  private static final List<String> STREAM = List.of("stream");
+
+  private final Map<String, StreamState> states = new ConcurrentHashMap<>();
+
+  void put(String name, StreamState state) {
+    states.put(name, state);
+  }
+
+  void remove(String name) {
+    states.remove(name);
+  }
+
+  @Override
+  public List<MetricFamilySamples> collect() {
+    GaugeMetricFamily failing =
+        new GaugeMetricFamily(
+            "weir_stream_source_failing",
+            "1 if the Stream cannot read, commit or release its source, otherwise 0.",
+            STREAM);
+    GaugeMetricFamily lag =
+        new GaugeMetricFamily(
+            "weir_stream_source_lag_seconds",
+            "Age of the oldest change that a running Stream has not committed.",
+            STREAM);
+    CounterMetricFamily rows =
+        new CounterMetricFamily(
+            "weir_stream_source_rows_total",
+            "Number of rows that the Stream has applied or rejected.",
+            List.of("stream", "outcome"));
+    states.forEach(
+        (name, state) -> {
+          failing.addMetric(List.of(name), state.failure() == null ? 0 : 1);
+          SourceProgress progress = state.progress();
+          if (state.reading() && progress != null) {
+            lag.addMetric(List.of(name), (double) progress.lagSeconds());
+          }
+          rows.addMetric(List.of(name, "applied"), (double) state.totals().appliedRows());
+          rows.addMetric(List.of(name, "rejected"), (double) state.totals().rejectedRows());
+        });
+    return List.of(failing, lag, rows);
+  }
+}

@@ -1,0 +1,112 @@
+package dev.weir.engine.stream.runner;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.engine.stream.meta.MetaRecords;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Stores the definitions and states of Streams in meta. Thread-safe. */
+final class StreamRecords {
+  private static final String DEFINITION = "stream";
+  private static final String STATE = "stream-status";
+  private static final int ATTEMPTS_MAX = 10;
+
+  private final MetaRecords records;
+
+  StreamRecords(MetaRecords records) {
+    this.records = records;
+  }
+
+  String installationId() {
+    return records.installationId();
+  }
+
+  Set<String> names() {
+    return records.list(DEFINITION).stream()
+        .map(MetaRecords.Entry::name)
+        .collect(Collectors.toSet());
+  }
+
+  List<StreamDefinition> list() {
+    return records.list(DEFINITION).stream()
+        .map(entry -> read(entry, StreamDefinition.class))
+        .toList();
+  }
+
+  Optional<StreamDefinition> find(String name) {
+    return records.find(DEFINITION, name).map(entry -> read(entry, StreamDefinition.class));
+  }
+
+  /**
+   * Atomically changes a definition. One without any epoch is deleted, together with its state.
+   *
+   * @param change maps the stored definition to the new one; may be called several times
+   * @return whether anything was written
+   */
+  boolean update(String name, UnaryOperator<Optional<StreamDefinition>> change) {
+    for (int attempt = 1; ; attempt++) {
+      Optional<MetaRecords.Entry> entry = records.find(DEFINITION, name);
+      Optional<StreamDefinition> before = entry.map(found -> read(found, StreamDefinition.class));
+      Optional<StreamDefinition> after =
+          change.apply(before).filter(next -> next.current() != null || !next.retired().isEmpty());
+      if (after.equals(before)) {
+        return false;
+      }
+      long version = entry.map(MetaRecords.Entry::version).orElse(MetaRecords.ABSENT);
+      try {
+        if (after.isPresent()) {
+          records.put(DEFINITION, name, write(after.get()), version);
+        } else {
+          records.delete(STATE, name, MetaRecords.ANY);
+          records.delete(DEFINITION, name, version);
+        }
+        return true;
+      } catch (WeirException failure) {
+        if (failure.code() != ErrorCode.COMMIT_CONFLICT || attempt == ATTEMPTS_MAX) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  /** Returns the state that applies to this revision of the definition. */
+  StreamState loadState(StreamDefinition definition) {
+    Optional<MetaRecords.Entry> stored = records.find(STATE, definition.name());
+    return StreamState.of(
+        definition, stored.map(entry -> read(entry, StreamState.class)).orElse(null));
+  }
+
+  void putState(String name, StreamState state) {
+    records.put(STATE, name, write(state), MetaRecords.ANY);
+  }
+
+  void deleteState(String name) {
+    records.delete(STATE, name, MetaRecords.ANY);
+  }
+
+  private static <T> T read(MetaRecords.Entry entry, Class<T> type) {
+    try {
+      return JsonMappers.LENIENT.readValue(entry.json(), type);
+    } catch (JsonProcessingException e) {
+      throw new WeirException(
+          ErrorCode.INTERNAL,
+          "the stored stream " + entry.name() + " cannot be read",
+          "Upgrade the gateways to the version that created the stream.",
+          e);
+    }
+  }
+
+  static String write(Object value) {
+    try {
+      return JsonMappers.LENIENT.writeValueAsString(value);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

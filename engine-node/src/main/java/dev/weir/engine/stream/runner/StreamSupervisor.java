@@ -1,0 +1,163 @@
+package dev.weir.engine.stream.runner;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.stream.runner.StreamDefinition.Epoch;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows the definition of one Stream: restarts its source after a change, releases the sources of
+ * earlier epochs, and stores the state. Not thread-safe.
+ */
+final class StreamSupervisor {
+  private static final Logger LOG = LoggerFactory.getLogger(StreamSupervisor.class);
+  private static final Duration DEFINITION_POLL = Duration.ofMillis(500);
+
+  /** The minimum time between two writes of a state whose phase is unchanged. */
+  private static final Duration STATE_INTERVAL = Duration.ofSeconds(5);
+
+  private static final Duration RELEASE_RETRY = Duration.ofSeconds(5);
+
+  /** A source that takes longer to stop is harmless, because its commits compare offsets. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+
+  private final String name;
+  private final StreamRecords records;
+  private final StreamRunner.Dependencies dependencies;
+  private final StreamMetrics metrics;
+  private final Semaphore wakeup = new Semaphore(0);
+  private @Nullable StreamTracker tracker;
+  private @Nullable Thread source;
+  private @Nullable StreamState stored;
+  private long nextStoreNanos = System.nanoTime();
+  private long nextReleaseNanos = System.nanoTime();
+
+  StreamSupervisor(
+      String name,
+      StreamRecords records,
+      StreamRunner.Dependencies dependencies,
+      StreamMetrics metrics) {
+    this.name = name;
+    this.records = records;
+    this.dependencies = dependencies;
+    this.metrics = metrics;
+  }
+
+  /** Runs until the Stream no longer exists. */
+  void run() throws InterruptedException {
+    try {
+      while (step()) {
+        var unused = wakeup.tryAcquire(DEFINITION_POLL.toMillis(), TimeUnit.MILLISECONDS);
+        wakeup.drainPermits();
+      }
+    } finally {
+      metrics.remove(name);
+      stopSource();
+    }
+  }
+
+  private boolean step() throws InterruptedException {
+    try {
+      Optional<StreamDefinition> definition = records.find(name);
+      if (definition.isEmpty()) {
+        // A state that was written while the definition was being deleted would remain forever.
+        records.deleteState(name);
+        return false;
+      }
+      follow(definition.get());
+    } catch (WeirException unavailable) {
+      // The source continues while meta elects a leader.
+      LOG.debug("cannot supervise the stream: stream={} code={}", name, unavailable.code());
+    }
+    return true;
+  }
+
+  private void follow(StreamDefinition definition) throws InterruptedException {
+    if (tracker == null || !describes(tracker.state(), definition)) {
+      stopSource();
+      StreamState initial = records.loadState(definition);
+      stored = initial;
+      tracker =
+          new StreamTracker(
+              tracker == null || !tracker.state().id().equals(initial.id())
+                  ? initial
+                  : StreamState.of(definition, tracker.state()),
+              InstantSource.system(),
+              wakeup::release);
+      nextReleaseNanos = System.nanoTime();
+    }
+    if (!definition.retired().isEmpty() && System.nanoTime() - nextReleaseNanos >= 0) {
+      if (release(definition, tracker) && definition.current() == null) {
+        return;
+      }
+      nextReleaseNanos = System.nanoTime() + RELEASE_RETRY.toNanos();
+    }
+    Epoch epoch = definition.current();
+    if (epoch != null && epoch.settings().suspend()) {
+      tracker.suspended();
+    } else if (epoch != null && (source == null || !source.isAlive())) {
+      EpochRun run = new EpochRun(definition, epoch, records, dependencies, tracker);
+      // Sources call native code and drivers that would pin the carrier of a virtual thread.
+      source = Thread.ofPlatform().daemon().name("stream-" + name).start(run::readWithRetries);
+    }
+    store(tracker.state());
+  }
+
+  private static boolean describes(StreamState state, StreamDefinition definition) {
+    return state.revision() == definition.revision() && state.id().equals(definition.latest().id());
+  }
+
+  /** Returns whether all retired epochs were released. */
+  private boolean release(StreamDefinition definition, StreamTracker current)
+      throws InterruptedException {
+    boolean all = true;
+    current.warnOfRelease(null);
+    for (Epoch epoch : definition.retired()) {
+      try {
+        new EpochRun(definition, epoch, records, dependencies, current).release();
+        records.update(name, found -> found.map(stream -> stream.released(epoch.id())));
+      } catch (RuntimeException e) {
+        all = false;
+        WeirException failure = EpochRun.coded(name, e);
+        if (definition.current() == null) {
+          current.failed(failure);
+        } else {
+          current.warnOfRelease(
+              "The source from before the resync is not released yet: " + failure.getMessage());
+        }
+      }
+    }
+    return all;
+  }
+
+  private void store(StreamState state) {
+    metrics.put(name, state);
+    boolean urgent =
+        stored == null
+            || stored.phase() != state.phase()
+            || Objects.isNull(stored.failure()) != Objects.isNull(state.failure());
+    if (!state.equals(stored) && (urgent || System.nanoTime() - nextStoreNanos >= 0)) {
+      records.putState(name, state);
+      stored = state;
+      nextStoreNanos = urgent ? nextStoreNanos : System.nanoTime() + STATE_INTERVAL.toNanos();
+    }
+  }
+
+  private void stopSource() throws InterruptedException {
+    Thread running = source;
+    source = null;
+    if (running != null) {
+      running.interrupt();
+      if (!running.join(STOP_TIMEOUT)) {
+        LOG.warn("the source of the stream has not stopped yet: stream={}", name);
+      }
+    }
+  }
+}
