@@ -80,6 +80,24 @@ groups:
             SHOW BACKLOG FROM {{ $labels.table }}
   # A counter appears with its first increment, which increase() does not see. The next two rules therefore use the value
   # itself for a counter that is younger than their window.
+      - alert: WeirStreamFails
+        expr: max by (namespace, warehouse, stream) (weir_stream_source_failing) > 0
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "Stream {{ $labels.stream }} of Warehouse {{ $labels.warehouse }} is failing."
+          description: >-
+            Its tables are not updated, and a PostgreSQL source retains WAL. The cause is in the column error:
+            kubectl weir -n {{ $labels.namespace }} sql "SHOW STREAMS"
+      - alert: WeirStreamLags
+        expr: max by (namespace, warehouse, stream) (weir_stream_source_lag_seconds) > 900
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "Stream {{ $labels.stream }} of Warehouse {{ $labels.warehouse }} is more than 15 minutes behind."
+          description: >-
+            Check that the lag is falling, and that its ComputeCluster has free slots:
+            kubectl weir -n {{ $labels.namespace }} sql "SHOW STREAMS"
   - name: weir-jobs
     rules:
       - alert: WeirReportsFail

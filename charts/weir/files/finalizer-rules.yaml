@@ -5,6 +5,7 @@
   - "computeclusters"
   - "connections"
   - "tables"
+  - "streams"
   - "warehouseroles"
   - "dashboards"
   - "notebooks"
@@ -19,6 +20,7 @@
   resources:
   - "connections"
   - "tables"
+  - "streams"
   - "warehouseroles"
   - "dashboards"
   - "notebooks"

@@ -5,6 +5,7 @@
   - "computeclusters"
   - "connections"
   - "tables"
+  - "streams"
   - "warehouseroles"
   - "dashboards"
   - "notebooks"
@@ -19,6 +20,7 @@
   resources:
   - "connections"
   - "tables"
+  - "streams"
   - "warehouseroles"
   - "dashboards"
   - "notebooks"
@@ -32,6 +34,7 @@
   - "computeclusters/status"
   - "connections/status"
   - "tables/status"
+  - "streams/status"
   - "warehouseroles/status"
   - "dashboards/status"
   - "notebooks/status"

@@ -38,5 +38,6 @@ data:
   resource.customizations.health.weir.dev_Notebook: *health
   resource.customizations.health.weir.dev_Report: *health
   resource.customizations.health.weir.dev_Connection: *health
+  resource.customizations.health.weir.dev_Stream: *health
   resource.customizations.health.weir.dev_WarehouseRole: *health
   resource.customizations.health.weir.dev_Backup: *health

@@ -19,15 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Conditions {
   /**
-   * The reasons of {@code Ready=False} that only a change to the spec resolves. A missing table,
-   * Secret or quota is not among them, because it may be part of the same commit.
+   * The reasons of {@code Ready=False} that only a user resolves. A missing table, Secret or quota
+   * is not among them, because it may be part of the same commit.
    */
   private static final Set<String> PERMANENT =
       Set.of(
           Reason.INVALID_SPEC.text(),
           Reason.QUERY_INVALID.text(),
           Reason.NOT_YET_SUPPORTED.text(),
-          Reason.INCOMPATIBLE_CHANGE.text());
+          Reason.INCOMPATIBLE_CHANGE.text(),
+          Reason.STREAM_FAILED.text());
 
   private final List<Condition> before;
   private final @Nullable Long generation;

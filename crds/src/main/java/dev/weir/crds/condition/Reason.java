@@ -77,6 +77,8 @@ public enum Reason {
   DEPENDENCY_UNREACHABLE("DependencyUnreachable"),
   /** The last run of a report or a scheduled notebook failed. */
   RUN_FAILED("RunFailed"),
+  /** A Stream has stopped, and only a user can remove the cause. */
+  STREAM_FAILED("StreamFailed"),
   /** The first backup is being taken. */
   BACKING_UP("BackingUp"),
   /** The last attempt to take a backup failed. */

@@ -8,6 +8,7 @@ import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.role.WarehouseRole;
+import dev.weir.crds.stream.Stream;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.warehouse.Warehouse;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -34,6 +35,10 @@ public enum Kind {
       Table.class,
       true,
       "A table in a warehouse: its columns, primary key, storage layout and retention."),
+  STREAM(
+      Stream.class,
+      true,
+      "A continuous load of tables from Kafka, PostgreSQL or a prefix of the object store."),
   WAREHOUSE_ROLE(
       WarehouseRole.class,
       true,

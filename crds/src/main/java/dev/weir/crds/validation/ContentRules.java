@@ -17,6 +17,7 @@ import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
+import dev.weir.crds.stream.Stream;
 import dev.weir.crds.table.Table;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public final class ContentRules {
       case Report report -> checkSchedule(report.getSpec().schedule());
       case Backup backup -> checkSchedule(backup.getSpec().schedule());
       case Table table -> TableRules.check(table.getSpec());
+      case Stream stream -> StreamRules.check(stream);
       default -> List.of();
     };
   }

@@ -1,14 +1,21 @@
 package dev.weir.operator.content;
 
+import dev.weir.client.apply.ContentAppliers;
+import dev.weir.crds.condition.Reason;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.connection.ConnectionSpec;
 import dev.weir.crds.connection.ConnectionStatus;
+import dev.weir.crds.stream.Stream;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
+import dev.weir.operator.apply.StatusPatch;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 
 /** Reconciles Connections. */
 @ControllerConfiguration(
@@ -17,6 +24,8 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
     finalizerName = ContentReconciler.FINALIZER)
 public final class ConnectionReconciler
     extends ContentReconciler<Connection, ConnectionSpec, ConnectionStatus> {
+
+  private static final Duration STREAM_POLL = Duration.ofSeconds(5);
 
   public ConnectionReconciler(WarehouseApis apis) {
     super(apis, ConnectionStatus.class, ConnectionSpec::warehouseRef, Connection::new);
@@ -37,6 +46,10 @@ public final class ConnectionReconciler
 
   @Override
   public DeleteControl cleanup(Connection resource, Context<Connection> context) {
+    if (context.getSecondaryResource(Warehouse.class).isPresent()
+        && isUsedByStream(resource, context)) {
+      return DeleteControl.noFinalizerRemoval().rescheduleAfter(STREAM_POLL.toMillis());
+    }
     DeleteControl done = super.cleanup(resource, context);
     if (done.isRemoveFinalizer()) {
       context
@@ -46,5 +59,41 @@ public final class ConnectionReconciler
               warehouse -> ConnectionSecrets.remove(context.getClient(), resource, warehouse));
     }
     return done;
+  }
+
+  /**
+   * Returns whether a Stream replicates through the Connection. The Stream needs the credentials to
+   * drop its replication slot, so the Connection's deletion waits for the Stream's.
+   */
+  private static boolean isUsedByStream(Connection resource, Context<Connection> context) {
+    String name = resource.getStatus() == null ? null : resource.getStatus().catalogName();
+    List<String> streams =
+        context
+            .getClient()
+            .resources(Stream.class)
+            .inNamespace(resource.namespaceOrDefault())
+            .list()
+            .getItems()
+            .stream()
+            .filter(
+                stream -> stream.getSpec().warehouseRef().equals(resource.getSpec().warehouseRef()))
+            .filter(
+                stream ->
+                    stream.getSpec().postgres() != null
+                        && stream.getSpec().postgres().connection().equals(name))
+            .map(stream -> stream.getMetadata().getName())
+            .toList();
+    if (streams.isEmpty()) {
+      return false;
+    }
+    String message =
+        "the deletion waits for the Streams that use the Connection: " + String.join(", ", streams);
+    var status =
+        (ConnectionStatus)
+            ContentAppliers.postpone(resource, Reason.DELETING, message, Instant.now()).status();
+    if (!status.equals(resource.getStatus())) {
+      StatusPatch.interim(context, resource, status, Connection::new);
+    }
+    return true;
   }
 }

@@ -53,10 +53,15 @@ final class ConnectionSecrets {
   }
 
   private static void apply(KubernetesClient client, Connection connection, Secret desired) {
+    apply(client, "weir-connection-" + connection.getMetadata().getUid(), desired);
+  }
+
+  /** Replaces the entries that one field manager owns. */
+  static void apply(KubernetesClient client, String manager, Secret desired) {
     PatchContext own =
         new PatchContext.Builder()
             .withPatchType(PatchType.SERVER_SIDE_APPLY)
-            .withFieldManager("weir-connection-" + connection.getMetadata().getUid())
+            .withFieldManager(manager)
             .withForce(true)
             .build();
     var unused = client.resource(desired).patch(own, desired);
@@ -86,6 +91,11 @@ final class ConnectionSecrets {
             Base64.getEncoder().encodeToString(host.getBytes(StandardCharsets.UTF_8)));
       }
     }
+    return shared(warehouse, data);
+  }
+
+  /** Builds the shared Secret with the given entries. */
+  static Secret shared(Warehouse warehouse, Map<String, String> data) {
     WarehouseNames names = WarehouseNames.of(warehouse);
     return new SecretBuilder()
         .withNewMetadata()

@@ -19,6 +19,7 @@ import dev.weir.operator.content.ContentPipeline;
 import dev.weir.operator.content.DashboardReconciler;
 import dev.weir.operator.content.NotebookReconciler;
 import dev.weir.operator.content.ReportReconciler;
+import dev.weir.operator.content.StreamReconciler;
 import dev.weir.operator.content.TableReconciler;
 import dev.weir.operator.content.WarehouseApis;
 import dev.weir.operator.content.WarehouseRoleReconciler;
@@ -145,6 +146,7 @@ public final class WeirOperator implements AutoCloseable {
             new DashboardReconciler(apis),
             new NotebookReconciler(apis, metrics.failedRuns()),
             new ConnectionReconciler(apis),
+            new StreamReconciler(apis),
             new WarehouseRoleReconciler(apis),
             new ReportReconciler(apis, metrics.failedRuns()));
     this.namespaces =

@@ -12,6 +12,7 @@ import dev.weir.crds.WeirResource;
 import dev.weir.crds.backup.Backup;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.kind.Kind;
+import dev.weir.crds.stream.Stream;
 import dev.weir.crds.table.Table;
 import java.time.Instant;
 import java.util.Optional;
@@ -29,6 +30,7 @@ public final class StandaloneReconciler implements ResourceReconciler {
   private final InitialTableLoader filler;
   private final ProcessResources process;
   private final BackupScheduler backups;
+  private final StandaloneStreams streams;
 
   /**
    * @param api a client of this process's REST API, with the administrator's token
@@ -53,11 +55,13 @@ public final class StandaloneReconciler implements ResourceReconciler {
     this.filler = filler;
     this.process = process;
     this.backups = backups;
+    this.streams = new StandaloneStreams(appliers);
   }
 
   @Override
   public void start(Consumer<ResourceKey> enqueue) {
     backups.start(enqueue);
+    streams.start(enqueue);
   }
 
   @Override
@@ -70,6 +74,9 @@ public final class StandaloneReconciler implements ResourceReconciler {
     WeirResource<?, ?> typed = typed(resource);
     if (typed instanceof Backup backup) {
       return new Result(JSON.valueToTree(backups.reconcile(resource.key(), backup)), false);
+    }
+    if (typed instanceof Stream stream) {
+      return new Result(JSON.valueToTree(streams.apply(resource.key(), stream).status()), false);
     }
     if (ProcessResources.covers(typed)) {
       return new Result(JSON.valueToTree(process.apply(typed, Instant.now())), false);
@@ -102,6 +109,9 @@ public final class StandaloneReconciler implements ResourceReconciler {
     WeirResource<?, ?> typed = typed(resource);
     if (typed instanceof Backup) {
       return backups.delete(resource.key());
+    }
+    if (typed instanceof Stream stream) {
+      return streams.delete(stream);
     }
     if (!ProcessResources.covers(typed)) {
       return appliers.delete(typed);

@@ -416,6 +416,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(147)
+  void shouldLoadANewFileThroughAStream() throws Exception {
+    BucketStreams.loadNewFile(this);
+  }
+
+  @Test
   @Order(200)
   void shouldRetainHistoryGrantsAndUsageAcrossARestart() throws Exception {
     String sql = "SELECT count(DISTINCT md5(city || amount::VARCHAR)) FROM orders";

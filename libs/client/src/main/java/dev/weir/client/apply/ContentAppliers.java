@@ -15,9 +15,12 @@ import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportStatus;
 import dev.weir.crds.role.WarehouseRole;
 import dev.weir.crds.role.WarehouseRoleStatus;
+import dev.weir.crds.stream.Stream;
+import dev.weir.crds.stream.StreamStatus;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableStatus;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Reconciles content resources (such as Tables, Dashboards and Reports) with one warehouse.
@@ -34,6 +37,7 @@ public final class ContentAppliers {
   private static final Applier<Report, ReportStatus> REPORTS = new Applier<>(new ReportKind());
   private static final Applier<Connection, ConnectionStatus> CONNECTIONS =
       new Applier<>(new ConnectionKind());
+  private static final Applier<Stream, StreamStatus> STREAMS = new Applier<>(new StreamKind());
 
   private final RestClient api;
   private final ResourceLookup lookup;
@@ -66,6 +70,11 @@ public final class ContentAppliers {
       case WarehouseRole role -> ROLES.apply(api, role, lookup, now);
       case Report report -> REPORTS.apply(api, report, lookup, now);
       case Connection connection -> CONNECTIONS.apply(api, connection, lookup, now);
+      case Stream stream -> {
+        // The warehouse retries a Stream by itself, so every status other than Ready can change.
+        ApplyResult applied = STREAMS.apply(api, stream, lookup, now);
+        yield new ApplyResult(applied.status(), !applied.isReady());
+      }
       default -> throw notContent(resource);
     };
   }
@@ -87,6 +96,7 @@ public final class ContentAppliers {
       case WarehouseRole role -> ROLES.check(api, role, lookup, now);
       case Report report -> REPORTS.check(api, report, lookup, now);
       case Connection connection -> CONNECTIONS.check(api, connection, lookup, now);
+      case Stream stream -> STREAMS.check(api, stream, lookup, now);
       default -> throw notContent(resource);
     };
   }
@@ -115,6 +125,7 @@ public final class ContentAppliers {
       case WarehouseRole role -> ROLES.postpone(role, reason, message, now);
       case Report report -> REPORTS.postpone(report, reason, message, now);
       case Connection connection -> CONNECTIONS.postpone(connection, reason, message, now);
+      case Stream stream -> STREAMS.postpone(stream, reason, message, now);
       default -> throw notContent(resource);
     };
   }
@@ -133,8 +144,19 @@ public final class ContentAppliers {
       case WarehouseRole role -> ROLES.delete(api, role);
       case Report report -> REPORTS.delete(api, report);
       case Connection connection -> CONNECTIONS.delete(api, connection);
+      case Stream stream -> STREAMS.delete(api, stream);
       default -> throw notContent(resource);
     };
+  }
+
+  /**
+   * Returns the status of a deleted Stream, or empty once the warehouse has released its source.
+   *
+   * @throws WeirException if the warehouse is unreachable
+   */
+  public Optional<ApplyResult> findRemaining(Stream stream, Instant now) {
+    return StreamKind.findRemaining(api, stream)
+        .map(outcome -> STREAMS.attempt(stream, lookup, now, deleted -> outcome));
   }
 
   private static WeirException notContent(WeirResource<?, ?> resource) {

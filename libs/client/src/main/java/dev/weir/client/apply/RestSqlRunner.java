@@ -6,6 +6,7 @@ import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.time.Duration;
+import java.util.List;
 
 /** Runs DDL statements through {@code /api/v1/queries}. Thread-safe. */
 final class RestSqlRunner {
@@ -22,6 +23,12 @@ final class RestSqlRunner {
    */
   static void run(RestClient api, String sql) {
     String unused = submitAndWait(api, sql);
+  }
+
+  /** Runs {@code sql} and returns its warnings. Fails like {@link #run}. */
+  static List<String> runForWarnings(RestClient api, String sql) {
+    JsonNode status = api.get("/api/v1/queries/" + RestClient.encode(submitAndWait(api, sql)));
+    return status.path("warnings").valueStream().map(JsonNode::asText).toList();
   }
 
   /** Runs {@code sql} and returns the first row of its result. Fails like {@link #run}. */

@@ -1,0 +1,84 @@
+package dev.weir.operator.content;
+
+import dev.weir.client.apply.ApplyResult;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.crds.stream.Stream;
+import dev.weir.crds.stream.StreamSpec;
+import dev.weir.crds.stream.StreamStatus;
+import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.apply.Labels;
+import dev.weir.operator.apply.StatusPatch;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Reconciles Streams. A deleted Stream remains until the Warehouse has released its source. */
+@ControllerConfiguration(
+    name = "stream",
+    fieldManager = Labels.OPERATOR,
+    finalizerName = ContentReconciler.FINALIZER)
+public final class StreamReconciler extends ContentReconciler<Stream, StreamSpec, StreamStatus> {
+  /** Each poll of an active Stream writes its status, so this bounds the load on the API server. */
+  private static final Duration POLL = Duration.ofSeconds(15);
+
+  private static final Duration RELEASE_POLL = Duration.ofSeconds(5);
+
+  private final WarehouseApis apis;
+
+  public StreamReconciler(WarehouseApis apis) {
+    super(apis, StreamStatus.class, StreamSpec::warehouseRef, Stream::new);
+    this.apis = apis;
+  }
+
+  @Override
+  public UpdateControl<Stream> reconcile(Stream resource, Context<Stream> context) {
+    context
+        .getSecondaryResource(Warehouse.class)
+        .ifPresent(warehouse -> StreamSecrets.sync(context.getClient(), resource, warehouse));
+    return super.reconcile(resource, context);
+  }
+
+  @Override
+  Duration pollDelay(Stream resource, StreamStatus status, Instant now) {
+    return POLL;
+  }
+
+  @Override
+  public DeleteControl cleanup(Stream resource, Context<Stream> context) {
+    DeleteControl requested = super.cleanup(resource, context);
+    Optional<Warehouse> warehouse =
+        context
+            .getSecondaryResource(Warehouse.class)
+            .filter(found -> found.getMetadata().getDeletionTimestamp() == null);
+    if (!requested.isRemoveFinalizer() || warehouse.isEmpty()) {
+      return requested;
+    }
+    if (!isReleased(resource, warehouse.get(), context)) {
+      return DeleteControl.noFinalizerRemoval().rescheduleAfter(RELEASE_POLL.toMillis());
+    }
+    StreamSecrets.remove(context.getClient(), resource, warehouse.get());
+    return requested;
+  }
+
+  /** Writes the cause into the status if the source is not released yet. */
+  private boolean isReleased(Stream resource, Warehouse warehouse, Context<Stream> context) {
+    Optional<ApplyResult> remaining;
+    try {
+      remaining =
+          new ContentPipeline(apis, context.getClient())
+              .appliers(warehouse)
+              .findRemaining(resource, Instant.now());
+    } catch (WeirException unavailable) {
+      return false;
+    }
+    remaining
+        .map(result -> (StreamStatus) result.status())
+        .filter(status -> !status.equals(resource.getStatus()))
+        .ifPresent(status -> StatusPatch.interim(context, resource, status, Stream::new));
+    return remaining.isEmpty();
+  }
+}

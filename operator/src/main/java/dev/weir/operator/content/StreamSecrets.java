@@ -1,0 +1,105 @@
+package dev.weir.operator.content;
+
+import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.stream.KafkaSource;
+import dev.weir.crds.stream.Stream;
+import dev.weir.crds.warehouse.Warehouse;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Distributes the credentials of Kafka Streams through the Secret of {@link ConnectionSecrets}. */
+final class StreamSecrets {
+  private static final List<String> TLS_KEYS = List.of("ca.crt", "tls.crt", "tls.key");
+  private static final List<String> SASL_KEYS = List.of("username", "password");
+
+  private StreamSecrets() {}
+
+  /** Updates a Stream's entries if they are missing or outdated. */
+  static void sync(KubernetesClient client, Stream stream, Warehouse warehouse) {
+    var secrets = client.secrets().inNamespace(stream.namespaceOrDefault());
+    write(client, stream, warehouse, entries(stream, name -> secrets.withName(name).get()));
+  }
+
+  static void remove(KubernetesClient client, Stream stream, Warehouse warehouse) {
+    write(client, stream, warehouse, Map.of());
+  }
+
+  private static void write(
+      KubernetesClient client, Stream stream, Warehouse warehouse, Map<String, String> entries) {
+    Secret desired = ConnectionSecrets.shared(warehouse, entries);
+    Secret live = client.resource(desired).get();
+    Map<String, String> stored = live == null || live.getData() == null ? Map.of() : live.getData();
+    boolean upToDate =
+        entries.isEmpty()
+            ? !stored.containsKey(indexKey(stream))
+            : stored.entrySet().containsAll(entries.entrySet());
+    if (!upToDate) {
+      // The manager has no UID, so that a recreated Stream takes over the entries of its name.
+      ConnectionSecrets.apply(client, "weir-stream-" + stream.getMetadata().getName(), desired);
+    }
+  }
+
+  /**
+   * Returns the Base64 entries of a Stream. They include its bootstrap hosts, and gateways use the
+   * credentials for no other bootstrap hosts.
+   *
+   * @param secrets finds a Secret by name
+   */
+  static Map<String, String> entries(Stream stream, Function<String, @Nullable Secret> secrets) {
+    Map<String, String> entries = new TreeMap<>();
+    KafkaSource kafka = stream.getSpec().kafka();
+    if (kafka == null) {
+      return entries;
+    }
+    String hosts =
+        kafka.bootstrapServers().stream()
+            .map(server -> server.replaceAll("^\\[|]?:[0-9]+$", ""))
+            .collect(Collectors.joining("\n"));
+    Map<String, String> binding = Map.of("host." + indexKey(stream), encode(hosts));
+    add(kafka.tlsSecretRef(), TLS_KEYS, binding, secrets, entries);
+    add(
+        kafka.sasl() == null ? null : kafka.sasl().secretRef(),
+        SASL_KEYS,
+        binding,
+        secrets,
+        entries);
+    if (!entries.isEmpty()) {
+      // The list of keys changes when a key is no longer wanted, which triggers its removal.
+      entries.put(indexKey(stream), encode(String.join("\n", entries.keySet())));
+    }
+    return entries;
+  }
+
+  private static void add(
+      @Nullable ObjectRef reference,
+      List<String> keys,
+      Map<String, String> binding,
+      Function<String, @Nullable Secret> secrets,
+      Map<String, String> entries) {
+    Secret source = reference == null ? null : secrets.apply(reference.name());
+    if (source == null || source.getData() == null) {
+      return;
+    }
+    String start = source.getMetadata().getName() + "_";
+    keys.stream()
+        .filter(source.getData()::containsKey)
+        .forEach(key -> entries.put(start + key, source.getData().get(key)));
+    binding.forEach((key, value) -> entries.put(start + key, value));
+  }
+
+  private static String indexKey(Stream stream) {
+    return "stream." + stream.getMetadata().getName();
+  }
+
+  private static String encode(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

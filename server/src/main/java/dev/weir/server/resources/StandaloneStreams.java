@@ -1,0 +1,61 @@
+package dev.weir.server.resources;
+
+import dev.weir.client.apply.ApplyResult;
+import dev.weir.client.apply.ContentAppliers;
+import dev.weir.crds.condition.Reason;
+import dev.weir.crds.stream.Stream;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Applies Streams in standalone mode, and reconciles each again after a few seconds so that its
+ * status follows the source. Thread-safe.
+ */
+final class StandaloneStreams {
+  private static final long STARTING_POLL_MILLIS = 500;
+  private static final long POLL_MILLIS = 3_000;
+
+  private final ContentAppliers appliers;
+  private final Set<ResourceKey> scheduled = ConcurrentHashMap.newKeySet();
+
+  /** The UIDs of deleted Streams, which a poll that overlaps the deletion must not recreate. */
+  private final Set<String> deleted = new HashSet<>();
+
+  private volatile Consumer<ResourceKey> enqueue = key -> {};
+
+  StandaloneStreams(ContentAppliers appliers) {
+    this.appliers = appliers;
+  }
+
+  void start(Consumer<ResourceKey> requestReconcile) {
+    enqueue = requestReconcile;
+  }
+
+  synchronized ApplyResult apply(ResourceKey key, Stream stream) {
+    if (deleted.contains(stream.getMetadata().getUid())) {
+      return ContentAppliers.postpone(stream, Reason.DELETING, "deleted", Instant.now());
+    }
+    ApplyResult applied = appliers.apply(stream, Instant.now());
+    if (scheduled.add(key)) {
+      long delay = applied.hasReason(Reason.PROGRESSING) ? STARTING_POLL_MILLIS : POLL_MILLIS;
+      CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS)
+          .execute(
+              () -> {
+                scheduled.remove(key);
+                enqueue.accept(key);
+              });
+    }
+    return applied;
+  }
+
+  synchronized String delete(Stream stream) {
+    String outcome = appliers.delete(stream);
+    deleted.add(stream.getMetadata().getUid());
+    return outcome;
+  }
+}
