@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.iceberg.CatalogUtil;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.exceptions.RuntimeIOException;
 import org.apache.iceberg.io.FileIO;
@@ -185,7 +186,9 @@ public final class TablePurger implements AutoCloseable {
       }
       throw unreadable;
     }
-    extension.deleteFiles(table);
+    if (table.propertyAsBoolean(TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT)) {
+      extension.deleteFiles(table.location());
+    }
     GuardedFileIO files = new LocationGuard(location, table.location()).restrictDeletes(io);
     try {
       CatalogUtil.dropTableData(files, table);

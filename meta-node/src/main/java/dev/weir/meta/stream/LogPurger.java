@@ -21,8 +21,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.iceberg.TableMetadata;
-import org.apache.iceberg.TableProperties;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,15 +42,15 @@ public final class LogPurger implements PurgeExtension {
   }
 
   @Override
-  public void deleteFiles(TableMetadata table) {
-    LocationGuard folder = LocationGuard.inStore(table.location(), table.location(), store);
-    if (folder == null || !table.propertyAsBoolean(TableProperties.GC_ENABLED, true)) {
+  public void deleteFiles(String tableLocation) {
+    LocationGuard folder = LocationGuard.inStore(tableLocation, tableLocation, store);
+    if (folder == null) {
       return;
     }
     String directory = StreamDirectory.of(folder.location());
     try {
       List<ObjectInfo> page = store.list(directory, "", PAGE);
-      if (!page.isEmpty() && isInUse(table.location())) {
+      if (!page.isEmpty() && isInUse(tableLocation)) {
         return;
       }
       for (; !page.isEmpty(); page = store.list(directory, page.getLast().key(), PAGE)) {

@@ -54,7 +54,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
@@ -192,6 +194,21 @@ class MetaStreamServiceIT {
     assertFails(ErrorCode.TABLE_NOT_FOUND, () -> append(batch("c", 2)));
     assertThat(active()).isEmpty();
     await(() -> !Files.exists(object) && !exportedState().backlogs().containsKey(table.getUuid()));
+  }
+
+  @Test
+  void shouldNotPurgeTheObjectsOfAnotherTableAtTheSameLocation() throws IOException {
+    String location = catalog.loadTable(name).location();
+    Path directory = Path.of(URI.create(location)).resolve("stream");
+    Path object = Files.createFile(Files.createDirectories(directory).resolve("1.arrows"));
+    TableIdentifier other = TableIdentifier.of("default", "other");
+    Table purged = catalog.buildTable(other, SCHEMA).withLocation(location).create();
+    String metadata = ((HasTableOperations) purged).operations().current().metadataFileLocation();
+
+    catalog.dropTable(other, true);
+
+    await(() -> !Files.exists(Path.of(URI.create(metadata))));
+    assertThat(object).exists();
   }
 
   @Test

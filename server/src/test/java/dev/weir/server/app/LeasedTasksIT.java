@@ -43,6 +43,7 @@ class LeasedTasksIT {
   private final AtomicInteger failuresLeft = new AtomicInteger();
   private final AtomicBoolean disconnected = new AtomicBoolean();
   private volatile Set<String> names = Set.of();
+  private Duration outageMax = LONG;
   private MetaComponent meta;
 
   @BeforeEach
@@ -96,6 +97,21 @@ class LeasedTasksIT {
     await(() -> running.equals(Set.of("b:x")));
   }
 
+  @Test
+  @Tag("long")
+  void shouldStopTasksDuringALongOutageAndResumeAfterIt() throws Exception {
+    names = Set.of("x");
+    outageMax = Duration.ofMillis(500);
+    gateway("a", meta.service().withInterceptors(new Disconnection()), LONG);
+    await(() -> running.contains("a:x"));
+
+    disconnected.set(true);
+    await(running::isEmpty);
+    disconnected.set(false);
+
+    await(() -> running.contains("a:x"));
+  }
+
   private void awaitPolls() throws InterruptedException {
     int before = polls.get();
     await(() -> polls.get() > before + 10);
@@ -103,7 +119,8 @@ class LeasedTasksIT {
 
   private LeasedTasks gateway(String holder, MetaServiceBlockingStub service, Duration ttl) {
     LeasedTasks tasks =
-        lifecycle.add(new LeasedTasks(service, holder, new LeasedTasks.Timing(POLL, ttl, LONG)));
+        lifecycle.add(
+            new LeasedTasks(service, holder, new LeasedTasks.Timing(POLL, ttl, outageMax)));
     tasks.register(
         "test",
         new LeasedWork() {
