@@ -1,0 +1,173 @@
+package dev.weir.engine.stream.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.engine.stream.source.KafkaSettings.Format;
+import dev.weir.engine.write.TestingStatements;
+import dev.weir.engine.write.apply.ChangeSet;
+import dev.weir.engine.write.segment.SegmentBuilder;
+import dev.weir.engine.write.segment.SegmentRef;
+import dev.weir.engine.write.segment.SegmentSchema;
+import dev.weir.engine.write.segment.SegmentStore;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kafka records as the rows that they become. The JSON in this class has single quotes. */
+class RecordDecoderIT {
+  private static final String TYPED =
+      "(id INTEGER, amount DECIMAL(9, 2), ratio DOUBLE, day DATE, clock TIME, a TIMESTAMP,"
+          + " b TIMESTAMP, zoned TIMESTAMPTZ, days DATE[], PRIMARY KEY (id))";
+  private static final String TYPED_VALUES =
+      "amount, ratio, day::VARCHAR, clock::VARCHAR, a::VARCHAR, b::VARCHAR, epoch(zoned)::BIGINT,"
+          + " days::VARCHAR";
+  private static final String TYPED_ROW =
+      """
+      {'id': 1, 'amount': '+y4=', 'ratio': {'scale': 1, 'value': 'Dw=='}, 'day': 19723,
+       'clock': 3723000004, 'a': 1704067200123, 'b': 1704067200123456,
+       'zoned': '2024-01-01T02:00:00+02:00', 'days': [0, null]}""";
+  private static final String TYPED_RESULT =
+      "-12.34,1.5,2024-01-01,01:02:03.000004,2024-01-01 00:00:00.123,2024-01-01 00:00:00.123456,"
+          + "1704067200,[1970-01-01, NULL]";
+
+  private static TestingStatements weir;
+
+  private final List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+  private List<String> warnings = List.of();
+
+  @BeforeAll
+  static void start(@TempDir Path root) throws Exception {
+    weir = new TestingStatements(root);
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    weir.close();
+  }
+
+  @Test
+  void shouldDeleteByTheKeyOfATombstone() throws Exception {
+    weir.run("CREATE TABLE plain (id VARCHAR, PRIMARY KEY (id))");
+    List.of("a", "b", "c", "d", "e", "007").forEach(id -> add(null, "{'id': '" + id + "'}"));
+    add("a", null);
+    add("'b'", null);
+    add("{'ID': 'c'}", null);
+    add("{'schema': {}, 'payload': {'id': 'd'}}", null);
+    add("007", null);
+    add(null, null);
+    add(null, "[1]");
+
+    assertThat(apply("plain", Format.JSON, 1))
+        .containsExactly("partition 0, offset 11", "partition 0, offset 12");
+    assertThat(weir.rows("SELECT * FROM plain")).containsExactly("e");
+  }
+
+  @Test
+  void shouldApplyChangeEvents() throws Exception {
+    weir.run("CREATE TABLE events (id INTEGER, n INTEGER, body VARCHAR, PRIMARY KEY (id))");
+    add(null, "{'op': 'r', 'after': {'id': 9}}");
+    add(null, "{'op': 't'}");
+    for (int id = 1; id <= 4; id++) {
+      add(null, "{'op': 'c', 'before': null, 'after': {'id': " + id + ", 'n': 0, 'body': 'text'}}");
+    }
+    add(null, "{'op': 'u', 'after': {'id': 1, 'n': 1, 'body': '__debezium_unavailable_value'}}");
+    add("{'id': 2}", "{'op': 'd', 'before': {'id': 2, 'n': 'filler'}, 'after': null}");
+    add("{'id': 2}", null);
+    add("{'id': 3}", null);
+    add(null, "{'op': 'u', 'before': {'id': 4}, 'after': {'id': 5}}");
+    add(null, "{'id': 6}");
+    add(null, "{'op': 'c', 'after': {'id': 6, 'unknown': 1}}");
+    add(null, "{'op': 'c'");
+
+    assertThat(apply("events", Format.DEBEZIUM, 1)).hasSize(3);
+    add(null, "{'op': 't'}");
+    assertThat(apply("events", Format.DEBEZIUM, 2)).as("an unordered truncate").hasSize(1);
+    assertThat(weir.rows("SELECT * FROM events ORDER BY id"))
+        .containsExactly("1,1,text", "5,null,null");
+  }
+
+  @Test
+  void shouldDecodeValuesByTheirSchema() throws Exception {
+    weir.run("CREATE TABLE declared " + TYPED);
+    add(
+        null,
+        """
+        {'schema': {'type': 'struct', 'fields': [{'field': 'after', 'type': 'struct', 'fields': [
+          {'field': 'id', 'type': 'int32'},
+          {'field': 'amount', 'name': 'org.apache.kafka.connect.data.Decimal', 'parameters': {'scale': '2'}},
+          {'field': 'ratio', 'name': 'io.debezium.data.VariableScaleDecimal'},
+          {'field': 'day', 'name': 'io.debezium.time.Date'},
+          {'field': 'clock', 'name': 'io.debezium.time.MicroTime'},
+          {'field': 'a', 'name': 'org.apache.kafka.connect.data.Timestamp'},
+          {'field': 'b', 'name': 'io.debezium.time.MicroTimestamp'},
+          {'field': 'zoned', 'name': 'io.debezium.time.ZonedTimestamp'},
+          {'field': 'days', 'type': 'array', 'items': {'name': 'io.debezium.time.Date'}}]}]},
+         'payload': {'op': 'c', 'after': %s}}"""
+            .formatted(TYPED_ROW));
+
+    assertThat(apply("declared", Format.DEBEZIUM, 1)).isEmpty();
+    assertThat(weir.rows("SELECT " + TYPED_VALUES + " FROM declared"))
+        .containsExactly(TYPED_RESULT);
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void shouldWarnAboutUnitsAndScalesThatItInfers() throws Exception {
+    weir.run("CREATE TABLE inferred " + TYPED);
+    add(null, "{'op': 'c', 'after': {'id': 3, 'amount': '1234'}}");
+    add(null, "{'op': 'c', 'after': " + TYPED_ROW + "}");
+    add(
+        null,
+        "{'op': 'c', 'after': {'id': 2, 'amount': '1.50', 'a': 9223372036825200000, 'b': 31536000000000}}");
+    add(null, "{'op': 'c', 'after': {'id': 3, 'day': 9223372036825200000}}");
+
+    assertThat(apply("inferred", Format.DEBEZIUM, 1))
+        .containsExactly("partition 0, offset 0", "partition 0, offset 3");
+    assertThat(weir.rows("SELECT " + TYPED_VALUES + " FROM inferred ORDER BY id"))
+        .containsExactly(
+            TYPED_RESULT, "1.50,null,null,null,infinity,1971-01-01 00:00:00,null,null");
+    assertThat(warnings).hasSize(4).allMatch(warning -> warning.contains("schemas.enable=true"));
+  }
+
+  private void add(@Nullable String key, @Nullable String value) {
+    records.add(new ConsumerRecord<>("topic", 0, records.size(), bytes(key), bytes(value)));
+  }
+
+  private static byte @Nullable [] bytes(@Nullable String json) {
+    return json == null ? null : json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Applies the records and returns the positions of the rejected ones. */
+  private List<String> apply(String name, Format format, int partitions) throws Exception {
+    Table table = weir.table(name);
+    RecordDecoder decoder = new RecordDecoder(format, table);
+    SegmentRef segment;
+    try (SegmentBuilder builder = new SegmentBuilder(SegmentSchema.of(table), "test")) {
+      records.forEach(record -> decoder.add(builder, record, partitions));
+      segment =
+          new SegmentStore(weir.engine().warehouse().store())
+              .put(table.location(), builder.build());
+    }
+    records.clear();
+    warnings = decoder.warnings();
+    ChangeSet changes =
+        new ChangeSet(
+            TableIdentifier.of("default", name),
+            table.uuid(),
+            null,
+            List.of(segment),
+            Map.of(),
+            Map.of());
+    return weir.applier().apply(changes).rejections().stream().map(row -> row.position()).toList();
+  }
+}
