@@ -16,7 +16,7 @@ final class ConsumerInternals {
    * The consumer allocates whatever size the first four bytes of a response state. The response of
    * a TLS or HTTP port states hundreds of megabytes.
    */
-  private static final int RESPONSE_BYTES_MAX = 32 << 20;
+  static final int RESPONSE_BYTES_MAX = 32 << 20;
 
   private ConsumerInternals() {}
 

@@ -12,6 +12,7 @@ import dev.weir.engine.stream.source.SourceProgress;
 import dev.weir.engine.stream.source.StreamErrors;
 import dev.weir.storage.iceberg.StreamOptions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class TopicReplication implements AutoCloseable {
   /** Bounds the time between two checks of the topic, whatever the commit interval is. */
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
+  private static final int STALLED_CHECKS = 12;
   private static final long NO_TIMESTAMP = Long.MAX_VALUE;
 
   private final SourceContext context;
@@ -44,6 +46,7 @@ final class TopicReplication implements AutoCloseable {
   private Map<String, String> stored;
   private long oldestPendingMillis = NO_TIMESTAMP;
   private long newestReadMillis = NO_TIMESTAMP;
+  private int checksWithoutProgress;
 
   TopicReplication(SourceContext context, KafkaSettings kafka, TopicReader reader) {
     this.context = context;
@@ -110,12 +113,20 @@ final class TopicReplication implements AutoCloseable {
       ConsumerRecords<byte[], byte[]> records =
           reader.poll(Duration.ofNanos(Math.min(leftNanos, POLL_TIMEOUT.toNanos())));
       requireSameTopic();
+      if (!records.isEmpty() && pending.isEmpty()) {
+        Table current = reloadTable();
+        pending.setTable(current);
+        decoder.setTable(current);
+      }
       for (ConsumerRecord<byte[], byte[]> record : records) {
         decoder.add(pending.builder(), record, positions.size());
         if (record.timestamp() >= 0) {
           oldestPendingMillis = Math.min(oldestPendingMillis, record.timestamp());
           newestReadMillis = record.timestamp();
         }
+      }
+      if (!records.nextOffsets().isEmpty()) {
+        checksWithoutProgress = 0;
       }
       // These also pass aborted records and transaction markers.
       records.nextOffsets().forEach((name, next) -> positions.put(name.partition(), next.offset()));
@@ -147,6 +158,10 @@ final class TopicReplication implements AutoCloseable {
       reader.assign(positions.keySet());
       reader.seek(added);
     }
+    report(ends);
+  }
+
+  private void report(Map<Integer, Long> ends) {
     long lagRecords = 0;
     Map<String, String> shown = new HashMap<>();
     for (int partition : positions.keySet()) {
@@ -164,21 +179,23 @@ final class TopicReplication implements AutoCloseable {
     long oldestMillis = Math.min(oldestPendingMillis, newestReadMillis);
     long lagSeconds =
         Duration.ofMillis(Math.max(0, System.currentTimeMillis() - oldestMillis)).toSeconds();
-    context.report(
-        new SourceProgress(false, lagSeconds, lagRecords, null, shown, decoder.warnings()));
+    List<String> warnings = new ArrayList<>(decoder.warnings());
+    boolean unread =
+        ends.entrySet().stream().anyMatch(end -> end.getValue() > positions.get(end.getKey()));
+    checksWithoutProgress = unread ? checksWithoutProgress + 1 : 0;
+    if (checksWithoutProgress >= STALLED_CHECKS) {
+      warnings.add(
+          "The topic has unread records, but none arrive. Check the brokers, and that no record batch exceeds %d MiB."
+              .formatted(ConsumerInternals.RESPONSE_BYTES_MAX >> 20));
+    }
+    context.report(new SourceProgress(false, lagSeconds, lagRecords, null, shown, warnings));
   }
 
   private void commit() throws InterruptedException {
     if (positions.equals(committed)) {
       return;
     }
-    Table current = context.loadTable(kafka.target());
-    if (!current.uuid().equals(pending.table().uuid())) {
-      throw new WeirException(
-          ErrorCode.TABLE_NOT_FOUND,
-          "the table " + kafka.table() + " was dropped and created again",
-          "The Stream's next attempt fills the new table from the Stream's start position.");
-    }
+    Table current = reloadTable();
     if (pending.hasRejections() && !current.schema().sameSchema(pending.table().schema())) {
       // The table may have been altered for exactly the records that were rejected.
       pending.discard();
@@ -195,8 +212,17 @@ final class TopicReplication implements AutoCloseable {
       committed.putAll(positions);
       oldestPendingMillis = NO_TIMESTAMP;
     }
-    pending.setTable(current);
-    decoder.setTable(current);
+  }
+
+  private Table reloadTable() {
+    Table current = context.loadTable(kafka.target());
+    if (!current.uuid().equals(pending.table().uuid())) {
+      throw new WeirException(
+          ErrorCode.TABLE_NOT_FOUND,
+          "the table " + kafka.table() + " was dropped and created again",
+          "The Stream's next attempt fills the new table from the Stream's start position.");
+    }
+    return current;
   }
 
   @Override

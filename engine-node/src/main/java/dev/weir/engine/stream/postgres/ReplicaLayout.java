@@ -2,9 +2,12 @@ package dev.weir.engine.stream.postgres;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.storage.iceberg.StreamOptions;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
 
 /**
  * The mapping of a source table to its target table. Stored as JSON in the target's properties.
@@ -32,9 +35,15 @@ record ReplicaLayout(TableDefinition source, List<Target> targets) {
     return JsonMappers.LENIENT.valueToTree(this).toString();
   }
 
-  /** Returns whether the target table still has all mapped columns. */
-  boolean matches(Schema schema) {
+  /** Returns how the target table was altered so that changes no longer apply, if it was. */
+  Optional<String> findMismatch(Table table) {
+    Schema schema = table.schema();
+    if (StreamOptions.versionColumn(schema, table.properties()).isPresent()) {
+      return Optional.of("its target got a version column");
+    }
     return targets.stream()
-        .allMatch(target -> target.name().equals(schema.findColumnName(target.fieldId())));
+        .filter(target -> !target.name().equals(schema.findColumnName(target.fieldId())))
+        .findFirst()
+        .map(target -> "the column " + target.name() + " of its target was dropped or renamed");
   }
 }

@@ -65,8 +65,7 @@ final class ReplicaTable {
                 new WeirException(
                     ErrorCode.TABLE_NOT_FOUND,
                     "the target table " + name + " was dropped or renamed",
-                    "The Stream's next attempt creates the table again and copies all rows. To"
-                        + " prevent that, remove the table from the Stream."));
+                    "The Stream's next attempt creates the table again and copies all rows."));
   }
 
   /** Returns whether a copy has completed, which {@link #position} requires. */

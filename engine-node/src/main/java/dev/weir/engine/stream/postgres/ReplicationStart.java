@@ -60,6 +60,9 @@ final class ReplicationStart {
     for (SourceTable source : sources) {
       ReplicaTable target = existing.get(source);
       if (target == null || !target.isCopied() || !checkpoint.contains(target)) {
+        if (checkpoint.find(source).isPresent()) {
+          replication.status().copiesAgain(source, "its target was dropped, renamed or replaced");
+        }
         missing.add(source);
         continue;
       }
@@ -196,9 +199,9 @@ final class ReplicationStart {
 
   private Optional<String> findCopyReason(ReplicaTable target, TableDefinition current) {
     ReplicaLayout layout = target.findLayout().orElseThrow();
-    return layout.matches(target.table().schema())
-        ? replication.catalog().findCopyReason(layout.source(), current)
-        : Optional.of("a column of " + target.name() + " was dropped or renamed");
+    return layout
+        .findMismatch(target.table())
+        .or(() -> replication.catalog().findCopyReason(layout.source(), current));
   }
 
   private void requireComplete(ReplicaTable target, SlotCheckpoint checkpoint, long confirmed) {

@@ -3,6 +3,7 @@ package dev.weir.engine.stream.postgres;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.engine.stream.source.PostgresSettings.SourceTable;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PreconditionFailedException;
@@ -38,9 +39,16 @@ final class SlotCheckpoint {
    * The stored form.
    *
    * @param server the system identifier of the PostgreSQL cluster
-   * @param positions the stored position of each replicated table by the target's UUID
+   * @param tables the replicated tables by the name of their source
    */
-  record Content(String server, long confirmed, Map<String, String> positions) {}
+  record Content(String server, long confirmed, Map<String, Target> tables) {}
+
+  /** A target table and the position that it stores. */
+  record Target(String uuid, String position) {
+    static Target of(ReplicaTable table) {
+      return new Target(table.uuid(), table.position().toString());
+    }
+  }
 
   private SlotCheckpoint(ObjectStore store, String slot) {
     this.store = store;
@@ -71,22 +79,29 @@ final class SlotCheckpoint {
 
   /** Returns whether the table was replicated when the slot was last confirmed. */
   boolean contains(ReplicaTable table) {
-    return content != null && content.positions().containsKey(table.uuid());
+    return find(table.source()).filter(target -> target.uuid().equals(table.uuid())).isPresent();
+  }
+
+  /** Returns the target that a source had when the slot was last confirmed. */
+  Optional<Target> find(SourceTable source) {
+    return Optional.ofNullable(content)
+        .map(stored -> stored.tables().get(SourceCatalog.displayName(source)));
   }
 
   /** Returns the position up to which the table is known to contain all changes. */
   long completeUntil(ReplicaTable table) {
     ReplicaPosition position = table.position();
-    return content != null && position.toString().equals(content.positions().get(table.uuid()))
+    return content != null && find(table.source()).equals(Optional.of(Target.of(table)))
         ? Math.max(content.confirmed(), position.lsn())
         : position.lsn();
   }
 
   /** Records that the tables contain all changes before {@code confirmed}. */
   void write(String server, long confirmed, Collection<ReplicaTable> tables) {
-    Map<String, String> positions = new HashMap<>();
-    tables.forEach(table -> positions.put(table.uuid(), table.position().toString()));
-    Content next = new Content(server, confirmed, positions);
+    Map<String, Target> targets = new HashMap<>();
+    tables.forEach(
+        table -> targets.put(SourceCatalog.displayName(table.source()), Target.of(table)));
+    Content next = new Content(server, confirmed, targets);
     if (next.equals(content)) {
       return;
     }

@@ -162,11 +162,11 @@ final class TableChanges implements AutoCloseable {
     return copyReason == null;
   }
 
-  /** Returns whether the target still has the replicated columns. */
+  /** Loads the target's current schema, and returns whether changes still apply to it. */
   boolean reloadTarget() {
     Table table = target.reload();
-    if (!layout.matches(table.schema())) {
-      requireCopy("a column of " + target.name() + " was dropped or renamed");
+    layout.findMismatch(table).ifPresent(this::requireCopy);
+    if (copyReason != null) {
       return false;
     }
     pending.setTable(table);

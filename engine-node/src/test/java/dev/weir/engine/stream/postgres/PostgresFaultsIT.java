@@ -2,11 +2,15 @@ package dev.weir.engine.stream.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.component.TestingCertificate;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.testing.TestingLogicalPostgres;
+import dev.weir.engine.federation.ConnectionSettings;
 import dev.weir.engine.stream.source.TestingSourceRun;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -190,6 +194,34 @@ class PostgresFaultsIT {
     postgres.run("ALTER TABLE " + hidden + " ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
     try (TestingSourceRun run = replication.stream(hidden).start()) {
       assertThat(run.awaitFailure()).hasMessageContaining("row-level security");
+    }
+  }
+
+  @Test
+  void shouldReplicateAndLimitRowsOverTls(@TempDir Path folder) throws Exception {
+    Path tls = TestingCertificate.create(folder, "RSA").writeTo(folder.resolve("tls"));
+    Path key = tls.resolve("tls.key");
+    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+    Map<String, String> settings =
+        Map.of(
+            "ssl",
+            "on",
+            "ssl_cert_file",
+            tls.resolve("tls.crt").toString(),
+            "ssl_key_file",
+            key.toString());
+    try (var secure = new TestingReplication(folder, settings);
+        TestingSourceRun run = secure.stream("t")) {
+      String json = secure.postgres.connectionJson("replicator").replace("false", "true");
+      run.setConnection(ConnectionSettings.parse("pg", json));
+      secure.postgres.run("CREATE TABLE t AS SELECT 'copied' AS body");
+      secure.awaitEqual(run.start(), "t", "*");
+
+      secure.postgres.run("INSERT INTO t SELECT md5(n::text) FROM generate_series(1, 50000) n");
+      secure.awaitEqual(run, "t", "count(*), count(DISTINCT body)");
+
+      secure.postgres.run("INSERT INTO t VALUES (repeat('x', 17 << 20))");
+      assertThat(run.awaitFailure().code()).isEqualTo(ErrorCode.BODY_TOO_LARGE);
     }
   }
 

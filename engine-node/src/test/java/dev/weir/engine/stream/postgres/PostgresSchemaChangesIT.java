@@ -154,6 +154,11 @@ class PostgresSchemaChangesIT {
 
       assertThat(run.awaitFailure()).hasMessageContaining("was dropped or renamed");
       replication.awaitEqual(run.start(), table, "*");
+      assertThat(run.progress().warnings()).singleElement().asString().contains("was dropped");
+
+      replication.weir.run("ALTER TABLE replica." + table + " SET (version_column = 'a')");
+      postgres.run("UPDATE " + table + " SET a = 0");
+      assertThat(run.awaitFailure()).hasMessageContaining("has a version column");
     }
   }
 
