@@ -55,7 +55,7 @@ public final class StandaloneReconciler implements ResourceReconciler {
     this.filler = filler;
     this.process = process;
     this.backups = backups;
-    this.streams = new StandaloneStreams(appliers);
+    this.streams = new StandaloneStreams(appliers, store);
   }
 
   @Override
@@ -111,7 +111,7 @@ public final class StandaloneReconciler implements ResourceReconciler {
       return backups.delete(resource.key());
     }
     if (typed instanceof Stream stream) {
-      return streams.delete(stream);
+      return streams.delete(resource.key(), stream);
     }
     if (!ProcessResources.covers(typed)) {
       return appliers.delete(typed);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrefixScan {
   /** Maximum number of new files that one scan returns; the next scan finds the others. */
-  static final int PENDING_MAX = 10_000;
+  private static final int PENDING_MAX = 10_000;
 
   private static final int PAGE_SIZE = 1_000;
 
@@ -68,9 +68,12 @@ final class PrefixScan {
         while (known != null && ObjectKeys.UTF8_ORDER.compare(known, file.key()) < 0) {
           known = ledger.next() ? ledger.getString(1) : null;
         }
+        if (!selects(pattern, file)) {
+          continue;
+        }
         if (file.key().equals(known)) {
           scan.addKnown(file, ledger.getString(2), ledger.getString(3));
-        } else if (selects(pattern, file)) {
+        } else {
           scan.addPending(new PendingFile(file, false));
         }
       }
@@ -103,7 +106,7 @@ final class PrefixScan {
       if (changed) {
         overwritten.add(file);
       }
-    } else if (changed && file.size() > 0) {
+    } else if (changed) {
       addPending(new PendingFile(file, true));
     } else {
       rejected.add(file);

@@ -15,14 +15,16 @@ import dev.weir.engine.write.apply.StaleOffsetsException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads or releases the source of one epoch of a Stream. */
+/** Reads or releases the source of one epoch of a Stream. Not thread-safe. */
 final class EpochRun {
   private static final Logger LOG = LoggerFactory.getLogger(EpochRun.class);
   private static final Duration BACKOFF_MIN = Duration.ofSeconds(1);
   private static final Duration BACKOFF_MAX = Duration.ofSeconds(30);
+  private static final int STOP_SECONDS = 15;
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(30);
 
   private final String name;
@@ -30,6 +32,8 @@ final class EpochRun {
   private final StreamRecords records;
   private final StreamTracker tracker;
   private final EpochContext context;
+  private @Nullable Thread thread;
+  private volatile boolean stopped;
 
   EpochRun(
       StreamDefinition definition,
@@ -44,21 +48,38 @@ final class EpochRun {
     this.context = new EpochContext(definition, epoch, dependencies, tracker);
   }
 
+  /** Starts to read the source on a thread of its own. */
+  void start() {
+    // Sources call native code and drivers that would pin the carrier of a virtual thread.
+    thread = Thread.ofPlatform().daemon().name("stream-" + name).start(this::readWithRetries);
+  }
+
   /**
-   * Runs the source until the thread is interrupted. A permanent failure is retried too, so that
-   * the Stream continues once a user has removed the cause.
+   * Stops the source. The interrupt is repeated, because a driver may swallow it. A source that
+   * does not stop in time is harmless, because its commits compare offsets.
    */
-  void readWithRetries() {
+  void stop() throws InterruptedException {
+    stopped = true;
+    for (int attempt = 0; thread != null && attempt < STOP_SECONDS; attempt++) {
+      thread.interrupt();
+      if (thread.join(Duration.ofSeconds(1))) {
+        return;
+      }
+    }
+    LOG.warn("the source of the stream has not stopped yet: stream={}", name);
+  }
+
+  /** Retries permanent failures too, so that the Stream continues once the cause is removed. */
+  private void readWithRetries() {
     Duration backoff = BACKOFF_MIN;
     try {
-      while (true) {
+      while (!stopped) {
         try {
           read();
         } catch (StaleOffsetsException stale) {
           LOG.info("another runner committed first, rereading the offsets: stream={}", name);
-        } catch (RuntimeException e) {
-          if (Thread.currentThread().isInterrupted()
-              || e.getCause() instanceof InterruptedException) {
+        } catch (RuntimeException | Error e) {
+          if (stopped) {
             return;
           }
           backoff = tracker.state().failure() == null ? BACKOFF_MIN : doubled(backoff);
@@ -66,9 +87,14 @@ final class EpochRun {
         }
         Thread.sleep(backoff);
       }
-    } catch (InterruptedException stopped) {
+    } catch (InterruptedException interrupted) {
       LOG.debug("stopped the source: stream={}", name);
     }
+  }
+
+  /** Returns whether the thread has ended without {@link #stop}. */
+  boolean hasEnded() {
+    return thread == null || !thread.isAlive();
   }
 
   private static Duration doubled(Duration backoff) {
@@ -154,7 +180,7 @@ final class EpochRun {
   }
 
   /** Converts an unexpected exception, whose message may not be fit for a status. */
-  static WeirException coded(String stream, RuntimeException failure) {
+  static WeirException coded(String stream, Throwable failure) {
     if (failure instanceof WeirException coded) {
       return coded;
     }

@@ -25,16 +25,13 @@ final class StreamSupervisor {
 
   private static final Duration RELEASE_RETRY = Duration.ofSeconds(5);
 
-  /** A source that takes longer to stop is harmless, because its commits compare offsets. */
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
-
   private final String name;
   private final StreamRecords records;
   private final StreamRunner.Dependencies dependencies;
   private final StreamMetrics metrics;
   private final Semaphore wakeup = new Semaphore(0);
   private @Nullable StreamTracker tracker;
-  private @Nullable Thread source;
+  private @Nullable EpochRun source;
   private @Nullable StreamState stored;
   private long nextStoreNanos = System.nanoTime();
   private long nextReleaseNanos = System.nanoTime();
@@ -60,6 +57,7 @@ final class StreamSupervisor {
     } finally {
       metrics.remove(name);
       stopSource();
+      storeTotals();
     }
   }
 
@@ -102,12 +100,11 @@ final class StreamSupervisor {
     Epoch epoch = definition.current();
     if (epoch != null && epoch.settings().suspend()) {
       tracker.suspended();
-    } else if (epoch != null && (source == null || !source.isAlive())) {
-      EpochRun run = new EpochRun(definition, epoch, records, dependencies, tracker);
-      // Sources call native code and drivers that would pin the carrier of a virtual thread.
-      source = Thread.ofPlatform().daemon().name("stream-" + name).start(run::readWithRetries);
+    } else if (epoch != null && (source == null || source.hasEnded())) {
+      source = new EpochRun(definition, epoch, records, dependencies, tracker);
+      source.start();
     }
-    store(tracker.state());
+    store(definition, tracker.state());
   }
 
   private static boolean describes(StreamState state, StreamDefinition definition) {
@@ -137,27 +134,44 @@ final class StreamSupervisor {
     return all;
   }
 
-  private void store(StreamState state) {
+  private void store(StreamDefinition definition, StreamState state) {
     metrics.put(name, state);
+    boolean due = System.nanoTime() - nextStoreNanos >= 0;
+    if (due) {
+      // The previous holder of the lease may have written after this gateway did.
+      stored = records.loadState(definition);
+      nextStoreNanos = System.nanoTime() + STATE_INTERVAL.toNanos();
+    }
     boolean urgent =
         stored == null
             || stored.phase() != state.phase()
             || Objects.isNull(stored.failure()) != Objects.isNull(state.failure());
-    if (!state.equals(stored) && (urgent || System.nanoTime() - nextStoreNanos >= 0)) {
+    if ((due || urgent) && !state.equals(stored)) {
       records.putState(name, state);
       stored = state;
-      nextStoreNanos = urgent ? nextStoreNanos : System.nanoTime() + STATE_INTERVAL.toNanos();
+    }
+  }
+
+  /** Stores the counts of the last commits, so that an orderly restart loses none. */
+  private void storeTotals() {
+    StreamState last = tracker == null ? null : tracker.state();
+    if (last == null || stored == null || last.totals().equals(stored.totals())) {
+      return;
+    }
+    try {
+      if (records.find(name).filter(definition -> describes(last, definition)).isPresent()) {
+        records.putState(name, last);
+      }
+    } catch (WeirException unavailable) {
+      LOG.debug("cannot store the last state: stream={} code={}", name, unavailable.code());
     }
   }
 
   private void stopSource() throws InterruptedException {
-    Thread running = source;
+    EpochRun running = source;
     source = null;
     if (running != null) {
-      running.interrupt();
-      if (!running.join(STOP_TIMEOUT)) {
-        LOG.warn("the source of the stream has not stopped yet: stream={}", name);
-      }
+      running.stop();
     }
   }
 }
