@@ -3,6 +3,7 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.engine.analyzer.command.StreamCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,7 @@ final class QueryRegistry {
    */
   private static final long RETENTION_NANOS_MIN = 10_000_000_000L;
 
+  private static final long POLL_RETENTION_NANOS = 60_000_000_000L;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private record Ended(TrackedQuery query, long nanos) {}
@@ -30,6 +32,9 @@ final class QueryRegistry {
   private final Map<String, TrackedQuery> ended = new ConcurrentHashMap<>();
   private final Deque<Ended> byEnd = new ArrayDeque<>();
 
+  /** Finished polls, which must not displace the results of users. Guarded by {@code byEnd}. */
+  private final Deque<Ended> polls = new ArrayDeque<>();
+
   private final int retainedMax;
   private final long retentionNanos;
 
@@ -37,6 +42,14 @@ final class QueryRegistry {
 
     this.retainedMax = retainedMax;
     this.retentionNanos = retentionMillis * NANOS_PER_MILLI;
+  }
+
+  /**
+   * Returns whether reconcilers repeat the statement every few seconds. It is left out of the
+   * history, where every idle Stream would otherwise cause writes.
+   */
+  static boolean isPoll(QueryStatus status) {
+    return status.error() == null && StreamCommand.ShowStreams.KIND.equals(status.statementKind());
   }
 
   void add(TrackedQuery query) {
@@ -48,7 +61,7 @@ final class QueryRegistry {
     ended.put(query.id(), query);
     running.remove(query.id());
     synchronized (byEnd) {
-      byEnd.addLast(new Ended(query, System.nanoTime()));
+      (isPoll(query.status()) ? polls : byEnd).addLast(new Ended(query, System.nanoTime()));
     }
     sweep();
   }
@@ -60,6 +73,9 @@ final class QueryRegistry {
       long now = System.nanoTime();
       while (!byEnd.isEmpty() && isEvictable(byEnd.peekFirst(), now)) {
         evicted.add(byEnd.pollFirst().query());
+      }
+      while (!polls.isEmpty() && now - polls.peekFirst().nanos() > POLL_RETENTION_NANOS) {
+        evicted.add(polls.pollFirst().query());
       }
     }
     for (TrackedQuery query : evicted) {
@@ -102,8 +118,9 @@ final class QueryRegistry {
     return all.stream()
         .filter(query -> isVisibleTo(query, caller))
         .sorted(Comparator.comparing(TrackedQuery::id).reversed())
-        .limit(limit)
         .map(TrackedQuery::status)
+        .filter(status -> !isPoll(status))
+        .limit(limit)
         .toList();
   }
 
@@ -117,6 +134,7 @@ final class QueryRegistry {
     ended.clear();
     synchronized (byEnd) {
       byEnd.clear();
+      polls.clear();
     }
   }
 }

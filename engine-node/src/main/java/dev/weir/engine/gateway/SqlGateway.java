@@ -8,13 +8,11 @@ import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
 import dev.weir.contracts.tracing.Tracing;
 import dev.weir.engine.analyzer.command.CommandRunner;
-import dev.weir.engine.analyzer.command.StreamCommand;
 import dev.weir.engine.analyzer.command.UseClusterCommand;
 import dev.weir.engine.analyzer.lineage.StatementUsage;
 import dev.weir.engine.analyzer.lineage.TableUsageBuffer;
@@ -196,9 +194,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
 
   private void recordFinished(
       Caller caller, String cluster, QueryStatus finalStatus, StatementUsage use) {
-    if (finalStatus.state() == QueryState.SUCCEEDED
-        && StreamCommand.ShowStreams.KIND.equals(finalStatus.statementKind())) {
-      // Reconcilers poll this statement. Recording it would make every idle Stream cause writes.
+    if (QueryRegistry.isPoll(finalStatus)) {
       return;
     }
     try {
