@@ -3,7 +3,13 @@ package dev.weir.server.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.client.RestClient;
+import dev.weir.client.apply.ApplyResult;
+import dev.weir.client.apply.ContentAppliers;
 import dev.weir.client.testing.TestingApi;
+import dev.weir.crds.WeirResource;
+import dev.weir.crds.condition.Reason;
+import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.storage.PutCondition;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -13,6 +19,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,16 +44,22 @@ class StreamResourceIT {
     apply("Warehouse", "main", "");
   }
 
+  private static String yaml(String kind, String name, String spec) {
+    return "apiVersion: weir.dev/v1alpha1\nkind: %s\nmetadata: {name: %s}\nspec: {%s}"
+        .formatted(kind, name, spec);
+  }
+
+  private static WeirResource<?, ?> parse(String kind, String name, String spec) {
+    return ResourceParser.parse("test.yaml", yaml(kind, name, spec)).getFirst().resource();
+  }
+
   private void apply(String kind, String name, String spec) {
-    String yaml =
-        "{apiVersion: weir.dev/v1alpha1, kind: %s, metadata: {name: %s}, spec: {%s}}"
-            .formatted(kind, name, spec);
     TestingAccess.ok(
         TestingApi.send(
             admin
                 .request("/api/v1/resources")
                 .header("Content-Type", "application/yaml")
-                .PUT(BodyPublishers.ofString("# YAML\n" + yaml))));
+                .PUT(BodyPublishers.ofString(yaml(kind, name, spec)))));
   }
 
   private JsonNode await(String name, String text) {
@@ -107,6 +121,24 @@ class StreamResourceIT {
       assertStatements(name);
       assertThat(admin.delete("/api/v1/resources/streams/" + name).body()).contains("was dropped");
     }
+  }
+
+  @Test
+  void shouldRefuseInADryRunWhatTheWarehouseWouldRefuse() {
+    ContentAppliers appliers =
+        new ContentAppliers(
+            RestClient.forCommand(base.toString(), node.adminToken()),
+            (kind, namespace, name) -> Optional.of(parse("Warehouse", name, "")));
+    String spec = "warehouseRef: {name: main}, bucket: {table: a.b, prefix: %s}";
+
+    ApplyResult refused =
+        appliers.check(parse("Stream", "dry", spec.formatted("warehouse/x")), Instant.now());
+    ApplyResult accepted =
+        appliers.check(parse("Stream", "dry", spec.formatted("x")), Instant.now());
+
+    assertThat(refused.hasReason(Reason.INVALID_SPEC)).as("%s", refused).isTrue();
+    assertThat(accepted.isReady()).as("%s", accepted).isTrue();
+    assertThat(admin.rows("SHOW STREAMS LIKE 'dry'")).isEmpty();
   }
 
   /** Asserts that the polls of a Stream have added nothing to the query history. */
