@@ -429,6 +429,7 @@ class PermissionsIT {
             "kind: Connection\n"
                 + "spec: {warehouseRef: {name: team}, type: PostgreSQL, host: h, database: d,"
                 + " secretRef: {name: s}}",
+            "kind: Stream\nspec: {warehouseRef: {name: team}, bucket: {prefix: in, table: a.one}}",
             "kind: WarehouseRole\n"
                 + "spec: {warehouseRef: {name: team}, members: [ada], grants: [{object: a,"
                 + " privileges: [Select]}]}",
