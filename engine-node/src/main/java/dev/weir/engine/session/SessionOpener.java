@@ -106,6 +106,9 @@ public interface SessionOpener {
    */
   LocalFiles lease(List<DataFile> files, Set<Integer> columns, Instant deadline);
 
+  /** Returns whether leased data files have exactly the table's column names and types. */
+  boolean matchSchema(ResolvedTable table, List<String> paths);
+
   /**
    * Local copies of data files.
    *

@@ -4,13 +4,11 @@ import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.sql.SqlText;
 import java.nio.file.Path;
 import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.types.Types;
-import org.duckdb.DuckDBConnection;
 
 /** Finds the positions of rows in data files, reading only the columns that identify them. */
 public final class RowLocator {
@@ -57,15 +55,6 @@ public final class RowLocator {
 
   private RowPositions findKeys(List<LiveFile> files, String wanted) throws InterruptedException {
     return locate(files, layout.keyColumns(), match(layout.keyColumns(), wanted)::rows);
-  }
-
-  /**
-   * Returns a relation with the live rows that have one of the wanted primary keys. It has the
-   * columns of {@code stored}, and those that {@link RowPositions#of} needs.
-   */
-  public String rowsWithKeys(DuckDBConnection connection, StoredRows stored, String wanted)
-      throws SQLException, InterruptedException {
-    return match(layout.keyColumns(), wanted).rows(connection, stored);
   }
 
   /** Finds, for each wanted row, a different stored row that is equal in every column. */

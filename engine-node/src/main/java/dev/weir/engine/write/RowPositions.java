@@ -46,7 +46,12 @@ public record RowPositions(Map<String, Part> files) {
   /** Stores the result of a query that returns {@link #LOCATION} and {@link FileRows#POSITION}. */
   static RowPositions stage(WriteScope scope, DuckDBConnection connection, String query)
       throws SQLException, InterruptedException {
-    Path path = scope.stage(connection, query + " ORDER BY 1, 2");
+    Path path =
+        scope.stage(
+            connection,
+            // Locations have a long common prefix, which makes them slow to sort.
+            "SELECT * FROM (%s) ORDER BY hash(%s), %s"
+                .formatted(query, LOCATION, FileRows.POSITION));
     return scope
         .run()
         .query(

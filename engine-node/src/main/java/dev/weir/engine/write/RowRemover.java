@@ -1,6 +1,7 @@
 package dev.weir.engine.write;
 
 import dev.weir.engine.execution.duckdb.FileRows;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public final class RowRemover {
 
   /** The largest file that is rewritten while other writers of the table wait to commit. */
   private static final long BLOCKING_REWRITE_BYTES_MAX = 4L << 20;
+
+  /** The number of delete files that are written at a time, to hide the latency of the store. */
+  private static final int DELETE_WRITERS_MAX = 8;
 
   private static final List<String> MODE_PROPERTIES =
       List.of(TableProperties.DELETE_MODE, TableProperties.UPDATE_MODE, TableProperties.MERGE_MODE);
@@ -71,14 +75,26 @@ public final class RowRemover {
         scope.writer().publisher().withdrawQuietly(earlier.changes().addedLocations());
       }
     }
-    for (Map.Entry<String, RowPositions.Part> wanted : rows.files().entrySet()) {
-      if (!removals.containsKey(wanted.getKey())) {
-        LiveFile file = version.require(wanted.getKey());
-        FileChanges changes =
-            remove(file, wanted.getValue().rows(), rows.positionsIn(file.location()), rewrites);
-        removals.put(file.location(), new Removal(file, wanted.getValue(), changes));
-      }
-    }
+    List<TableCreator.Step<Removal>> missing = new ArrayList<>();
+    rows.files()
+        .forEach(
+            (location, part) -> {
+              if (!removals.containsKey(location)) {
+                LiveFile file = version.require(location);
+                missing.add(
+                    () ->
+                        new Removal(
+                            file,
+                            part,
+                            remove(file, part.rows(), rows.positionsIn(location), rewrites)));
+              }
+            });
+    // A rewrite needs much more memory than a delete file.
+    boolean light = rewrites == Rewrites.NONE && !isCopyOnWrite(scope.table());
+    ConcurrentSteps.run(
+        missing,
+        light ? DELETE_WRITERS_MAX : 1,
+        done -> removals.put(done.file().location(), done));
     return changes();
   }
 

@@ -179,7 +179,12 @@ public final class StoredFiles {
     return sessions.deletedRows(resolved(table), file.file(), file.deletes());
   }
 
-  private SessionOpener.LocalFiles localFiles(
+  SessionOpener sessions() {
+    return sessions;
+  }
+
+  /** Makes columns of files available locally. The caller must release the result. */
+  SessionOpener.LocalFiles localFiles(
       WriteScope scope, List<DataFile> files, List<Types.NestedField> columns) throws IOException {
     Set<Integer> ids = columns.stream().map(Types.NestedField::fieldId).collect(Collectors.toSet());
     try {

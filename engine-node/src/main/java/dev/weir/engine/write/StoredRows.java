@@ -6,14 +6,19 @@ import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.execution.duckdb.DeletedRows;
 import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.engine.execution.duckdb.FileRows.Source;
+import dev.weir.engine.session.SessionOpener;
 import dev.weir.sql.SqlText;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.iceberg.types.Types;
 
 /** Columns of stored data files that DuckDB can read until this object is closed. */
 public final class StoredRows implements AutoCloseable {
+  /** The column of {@link #live} with the index of a row's file among the opened files. */
+  static final String FILE_NUMBER = "weir_file_number";
+
   private final ResolvedTable table;
   private final List<Types.NestedField> columns;
   private final List<Source> files;
@@ -38,6 +43,13 @@ public final class StoredRows implements AutoCloseable {
    * {@link #live} is cheaper than checking every row against the deletes.
    */
   String withDeletedRows() {
+    return withDeletedRows(false);
+  }
+
+  /**
+   * @param unmapped whether the files are known to have the table's column names and types
+   */
+  String withDeletedRows(boolean unmapped) {
     for (Types.NestedField column : columns) {
       if (Stream.of(FileRows.FILE, FileRows.POSITION).anyMatch(column.name()::equalsIgnoreCase)) {
         throw new WeirException(
@@ -46,7 +58,7 @@ public final class StoredRows implements AutoCloseable {
             "Rename the column with ALTER TABLE … RENAME COLUMN.");
       }
     }
-    return new FileRows(table, columns, true, some -> false)
+    return new FileRows(table, columns, true, some -> unmapped)
         .of(
             files.stream()
                 .map(file -> new Source(file.file(), file.paths(), file.names(), null))
@@ -55,23 +67,25 @@ public final class StoredRows implements AutoCloseable {
 
   /**
    * Returns a relation with the rows of {@code query} that are not deleted, and the additional
-   * column {@link RowPositions#LOCATION}.
+   * columns {@link RowPositions#LOCATION} and {@link #FILE_NUMBER}.
    *
    * @param query selects at least the file and position from {@link #withDeletedRows}
    */
   String live(String query) {
     String locations =
-        files.stream()
-            .map(
-                file ->
-                    "(%s, %s)"
+        IntStream.range(0, files.size())
+            .mapToObj(
+                i ->
+                    "(%s, %s, %s)"
                         .formatted(
-                            SqlText.string(file.paths().getFirst()),
-                            SqlText.string(file.file().location())))
+                            SqlText.string(files.get(i).paths().getFirst()),
+                            SqlText.string(files.get(i).file().location()),
+                            i))
             .collect(Collectors.joining(", "));
     String located =
-        "SELECT * FROM (%s) AS weir_found JOIN (VALUES %s) AS weir_files(%s, %s) USING (%s)"
-            .formatted(query, locations, FileRows.FILE, RowPositions.LOCATION, FileRows.FILE);
+        "SELECT * FROM (%s) AS weir_found JOIN (VALUES %s) AS weir_files(%s, %s, %s) USING (%s)"
+            .formatted(
+                query, locations, FileRows.FILE, RowPositions.LOCATION, FILE_NUMBER, FileRows.FILE);
     String deleted =
         files.stream()
             .filter(file -> file.deleted() != null)
@@ -89,6 +103,12 @@ public final class StoredRows implements AutoCloseable {
         ? "(" + located + ")"
         : "(%s ANTI JOIN (%s) AS weir_deleted USING (%s, %s))"
             .formatted(located, deleted, FileRows.FILE, FileRows.POSITION);
+  }
+
+  /** Returns whether every file has the table's column names and types. */
+  boolean matchesSchema(SessionOpener sessions) {
+    return sessions.matchSchema(
+        table, files.stream().map(file -> file.paths().getFirst()).toList());
   }
 
   @Override

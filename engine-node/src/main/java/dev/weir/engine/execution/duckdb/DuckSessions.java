@@ -176,6 +176,11 @@ public final class DuckSessions implements SessionOpener {
   }
 
   @Override
+  public boolean matchSchema(ResolvedTable table, List<String> paths) {
+    return scans.matchSchema(table, paths);
+  }
+
+  @Override
   public String rowFilter(TableIdentifier table, Policy policy) {
     return policies.predicate(RelationName.parse(table.toString(), ""), policy);
   }

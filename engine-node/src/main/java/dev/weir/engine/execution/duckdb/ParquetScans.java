@@ -92,6 +92,11 @@ public final class ParquetScans {
     return sources;
   }
 
+  /** Returns whether local data files can be read without a schema mapping. */
+  boolean matchSchema(ResolvedTable table, List<String> paths) {
+    return fileSchemas.allMatch(table, paths);
+  }
+
   /** Returns the generator of scans over all columns of a table. */
   FileRows rowsOf(ResolvedTable table) {
     return new FileRows(

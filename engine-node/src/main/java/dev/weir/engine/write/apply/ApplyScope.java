@@ -1,9 +1,9 @@
 package dev.weir.engine.write.apply;
 
 import dev.weir.engine.write.CancellableSqlRunner;
+import dev.weir.engine.write.KeyLookup;
 import dev.weir.engine.write.LiveFile;
 import dev.weir.engine.write.RowLocator;
-import dev.weir.engine.write.StoredRows;
 import dev.weir.engine.write.TableLayout;
 import dev.weir.engine.write.WriteScope;
 import dev.weir.sql.SqlText;
@@ -86,17 +86,11 @@ record ApplyScope(
             .flatMap(fields -> fields)
             .distinct()
             .toList();
-    try (StoredRows stored = write.open(files, read)) {
-      return createTable(
-          name,
-          "SELECT %s, %s AS weir_version, weir_location, weir_position%s FROM %s"
-              .formatted(
-                  asKeys(),
-                  versionSql(),
-                  columns.stream()
-                      .map(column -> ", " + SqlText.name(column.name()))
-                      .collect(Collectors.joining()),
-                  new RowLocator(write, layout).rowsWithKeys(connection, stored, wanted)));
-    }
+    String values =
+        columns.stream()
+            .map(column -> ", " + SqlText.name(column.name()))
+            .collect(
+                Collectors.joining("", asKeys() + ", " + versionSql() + " AS weir_version", ""));
+    return new KeyLookup(write, layout, connection).createTable(name, files, wanted, read, values);
   }
 }

@@ -1,10 +1,9 @@
 package dev.weir.engine.write.apply;
 
 import dev.weir.engine.write.LiveFile;
-import dev.weir.engine.write.RowLocator;
 import dev.weir.engine.write.RowPositions;
-import dev.weir.engine.write.StoredRows;
 import java.io.IOException;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -32,15 +31,13 @@ record NewestChanges(
             "weir_newest",
             "SELECT %s, max(weir_seq) AS weir_seq FROM %s GROUP BY ALL"
                 .formatted(scope.asKeys(), changes.pending()));
-    RowPositions removed = RowPositions.NONE;
-    if (!files.isEmpty()) {
-      try (StoredRows stored = scope.write().open(files, scope.keyFields())) {
-        removed =
-            positions(
-                new RowLocator(scope.write(), scope.layout())
-                    .rowsWithKeys(scope.connection(), stored, "weir_newest"));
-      }
-    }
+    return replaceAll(keys, findStored());
+  }
+
+  /** Lets the newest change of each key take effect, whatever is stored. */
+  private NetChanges replaceAll(long keys, boolean stored)
+      throws SQLException, InterruptedException {
+    RowPositions removed = stored ? positions("weir_stored") : RowPositions.NONE;
     String newest =
         keys == summary.pending() ? "" : " AND weir_seq IN (SELECT weir_seq FROM weir_newest)";
     return new NetChanges(hasUpserts() ? upserts() + newest : null, removed, null, false);
@@ -51,25 +48,27 @@ record NewestChanges(
    * a delete takes the highest version so far, so every later change loses to it too.
    */
   private NetChanges byVersion() throws SQLException, IOException, InterruptedException {
-    scope.createTable(
-        "weir_newest",
-        """
+    long keys =
+        scope.createTable(
+            "weir_newest",
+            """
         SELECT %1$s, (weir_rank >> 64)::BIGINT AS weir_version, weir_unversioned,
           (weir_rank & %2$s)::BIGINT >> 1 AS weir_seq, (weir_rank & 1) = 0 AS weir_upsert
         FROM (
           SELECT %3$s, max(weir_version * %4$s + (weir_seq * 2 + (%5$s)::INTEGER)) AS weir_rank,
             max(CASE WHEN weir_version IS NULL THEN weir_seq ELSE -1 END) AS weir_unversioned
           FROM %6$s GROUP BY ALL)"""
-            .formatted(
-                scope.keyNames(),
-                Long.MAX_VALUE,
-                scope.asKeys(),
-                VERSION_FACTOR,
-                ChangeTable.IS_DELETE,
-                changes.pending()));
-    boolean stored =
-        !files.isEmpty()
-            && scope.createStoredTable("weir_stored", files, "weir_newest", List.of()) > 0;
+                .formatted(
+                    scope.keyNames(),
+                    Long.MAX_VALUE,
+                    scope.asKeys(),
+                    VERSION_FACTOR,
+                    ChangeTable.IS_DELETE,
+                    changes.pending()));
+    boolean stored = findStored();
+    if (summary.deletes() == 0 && !(stored && isAnyStoredRowNewer())) {
+      return replaceAll(keys, stored);
+    }
     String compared =
         stored
             ? "weir_newest LEFT JOIN (SELECT %1$s, max(weir_version) AS weir_before FROM weir_stored GROUP BY ALL) USING (%1$s)"
@@ -99,6 +98,20 @@ record NewestChanges(
             : RowPositions.NONE,
         summary.deletes() > 0 ? tombstones : null,
         false);
+  }
+
+  private boolean findStored() throws SQLException, IOException, InterruptedException {
+    return !files.isEmpty()
+        && scope.createStoredTable("weir_stored", files, "weir_newest", List.of()) > 0;
+  }
+
+  private boolean isAnyStoredRowNewer() throws SQLException, InterruptedException {
+    return scope.query(
+        """
+        SELECT 1 FROM weir_stored AS s JOIN weir_newest AS n USING (%s)
+        WHERE s.weir_version > %s AND s.weir_version > n.weir_version LIMIT 1"""
+            .formatted(scope.keyNames(), summary.lowestVersion()),
+        ResultSet::next);
   }
 
   private boolean hasUpserts() {
