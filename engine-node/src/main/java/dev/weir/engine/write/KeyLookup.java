@@ -111,8 +111,11 @@ public record KeyLookup(WriteScope scope, TableLayout layout, DuckDBConnection c
 
   private long removeDeleted(String table, List<LiveFile> files)
       throws SQLException, IOException, InterruptedException {
+    if (files.stream().allMatch(file -> file.deletes().isEmpty())) {
+      return 0;
+    }
     List<Deletes> deletes = new ArrayList<>();
-    for (int number = 0; number < files.size(); number++) {
+    for (int number : listFileNumbers(table)) {
       if (isDirect(files.get(number))) {
         for (DeleteFile file : files.get(number).deletes()) {
           deletes.add(new Deletes(file, number));
@@ -150,6 +153,21 @@ public record KeyLookup(WriteScope scope, TableLayout layout, DuckDBConnection c
     } finally {
       local.release().run();
     }
+  }
+
+  private List<Integer> listFileNumbers(String table) throws SQLException, InterruptedException {
+    return scope
+        .run()
+        .query(
+            connection,
+            "SELECT DISTINCT %s FROM %s".formatted(StoredRows.FILE_NUMBER, table),
+            rows -> {
+              List<Integer> numbers = new ArrayList<>();
+              while (rows.next()) {
+                numbers.add(rows.getInt(1));
+              }
+              return numbers;
+            });
   }
 
   /** Describes a delete file to the file cache, which needs only its location and size. */

@@ -1,6 +1,7 @@
 package dev.weir.engine.write.apply;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.segment.Operation;
 import dev.weir.engine.write.segment.SegmentReader;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.arrow.c.ArrowArrayStream;
 import org.apache.arrow.c.Data;
@@ -38,6 +40,12 @@ final class ChangeTable {
   static final String IS_UPSERT = "weir_op = " + Operation.UPSERT.code();
   static final String IS_DELETE = "weir_op = " + Operation.DELETE.code();
 
+  /** The names of the columns that an apply puts beside the table's columns. */
+  private static final Pattern RESERVED =
+      Pattern.compile(
+          "weir_(seq|op|version|filter|unchanged|reason|source|raw|location|position|file|file_number|key_\\d+|decision|field|value|segment|row)",
+          Pattern.CASE_INSENSITIVE);
+
   private final ApplyScope scope;
   private final SessionOpener sessions;
   private final List<RowFilter> filters = new ArrayList<>();
@@ -58,6 +66,7 @@ final class ChangeTable {
       List<SegmentReader> readers,
       BufferAllocator allocator)
       throws SQLException, InterruptedException {
+    requireFreeNames(scope);
     ChangeTable table = new ChangeTable(scope, sessions);
     for (SegmentReader reader : readers) {
       table.add(reader, allocator);
@@ -70,6 +79,17 @@ final class ChangeTable {
               row -> row.next() ? row.getLong(1) : -1);
     }
     return table;
+  }
+
+  private static void requireFreeNames(ApplyScope scope) {
+    for (NestedField column : scope.layout().schema().columns()) {
+      if (RESERVED.matcher(column.name()).matches()) {
+        throw new WeirException(
+            ErrorCode.STATEMENT_NOT_SUPPORTED,
+            "cannot apply streamed rows: the column name " + column.name() + " is reserved",
+            "Rename the column with ALTER TABLE … RENAME COLUMN. The rows are then applied.");
+      }
+    }
   }
 
   private void add(SegmentReader reader, BufferAllocator allocator)

@@ -106,6 +106,33 @@ class ChangeApplierIT {
   }
 
   @Test
+  void shouldApplyRowsOnceAReservedColumnIsRenamed() throws Exception {
+    db.run("CREATE TABLE t (seq VARCHAR PRIMARY KEY, op INTEGER, weir_seq INTEGER)");
+    db.run("INSERT INTO t VALUES ('it''s', 0, 0), ('😀', 0, 0)");
+    List<SegmentRef> segments =
+        List.of(changes().upsert("😀", 1, 2).delete("it's").put(), changes().put());
+    WeirExceptionAssert.by(() -> TestingChanges.apply(db, segments))
+        .has(ErrorCode.STATEMENT_NOT_SUPPORTED);
+
+    db.run("ALTER TABLE t RENAME COLUMN weir_seq TO file_row_number");
+    TestingChanges.apply(db, segments);
+
+    assertThat(rows()).containsExactly("😀,1,2");
+  }
+
+  @Test
+  void shouldRewriteFilesOfATableThatForbidsDeleteFiles() throws Exception {
+    db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, n INTEGER)");
+    db.run("INSERT INTO t VALUES (1, 0), (2, 0), (3, 0)");
+    db.table("t").updateProperties().set("write.delete.mode", "copy-on-write").commit();
+
+    changes().upsert(1, 1).delete(2).apply();
+
+    assertThat(rows()).containsExactly("1,1", "3,0");
+    assertThat(db.table("t").currentSnapshot().summary()).containsEntry("total-delete-files", "0");
+  }
+
+  @Test
   void shouldTruncateAndAppendToATableWithoutAKey() throws Exception {
     db.run("CREATE TABLE t (n INTEGER)");
     changes().upsert(1).upsert(1).apply();
