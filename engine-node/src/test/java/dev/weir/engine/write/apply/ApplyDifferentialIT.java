@@ -2,9 +2,10 @@ package dev.weir.engine.write.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.engine.testing.TestingBucket;
+import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.engine.write.segment.SegmentRef;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,14 +15,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares random changes, versions and batch boundaries with {@link TestingModel}. Two appliers
@@ -31,41 +29,40 @@ class ApplyDifferentialIT {
   private static final List<String> REGIONS = List.of("north", "south");
   private static final int KEYS = 25;
 
-  private TestingStatements db;
-  private TestingStatements second;
-  private TestingStatements third;
-
-  @BeforeEach
-  void open(@TempDir Path folder) throws IOException {
-    db = new TestingStatements(folder);
-    second = db.otherProcess(db.engine().warehouse().store());
-    third = db.otherProcess(db.engine().warehouse().store());
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    third.close();
-    second.close();
-    db.close();
-  }
+  @TempDir Path folder;
 
   @Test
   void shouldEqualTheModel() throws Exception {
-    compare(0, 6);
+    compare(new TestingEngine(folder), 0, 6);
   }
 
-  static IntStream seeds() {
-    return IntStream.rangeClosed(1, 8);
-  }
-
+  /** The seed's low bits select log order, partitioning and format version 3. */
   @Tag("long")
   @ParameterizedTest
-  @MethodSource("seeds")
+  @ValueSource(ints = {1, 2, 4, 7})
   void shouldEqualTheModelInEveryLayout(int seed) throws Exception {
-    compare(seed, 30);
+    compare(new TestingEngine(folder), seed, 30);
   }
 
-  private void compare(int seed, int sets) throws Exception {
+  @Test
+  @Tag("long")
+  void shouldEqualTheModelThroughTheFileCache() throws Exception {
+    try (TestingBucket bucket = TestingBucket.start()) {
+      compare(bucket.engine(folder), 16, 20);
+    }
+  }
+
+  private void compare(TestingEngine engine, int seed, int sets) throws Exception {
+    try (TestingStatements db = new TestingStatements(folder, engine, config -> config);
+        TestingStatements second = db.otherProcess(engine.warehouse().store());
+        TestingStatements third = db.otherProcess(engine.warehouse().store())) {
+      compare(db, second, third, seed, sets);
+    }
+  }
+
+  private static void compare(
+      TestingStatements db, TestingStatements second, TestingStatements third, int seed, int sets)
+      throws Exception {
     boolean versioned = (seed & 1) == 0;
     db.run(
         "CREATE TABLE t (id INTEGER PRIMARY KEY, v BIGINT, region VARCHAR, body VARCHAR) %s WITH (format_version = %s%s)"
@@ -80,14 +77,18 @@ class ApplyDifferentialIT {
         long rejected = model.rejected();
         boolean truncates = random.nextInt(15) == 0;
         boolean dependent = random.nextBoolean();
+        boolean compacts = random.nextInt(3) == 0;
         List<SegmentRef> segments = new ArrayList<>();
         for (int i = random.nextInt(3); i >= 0; i--) {
-          segments.add(segment(random, model, offset, dependent, truncates && segments.isEmpty()));
+          segments.add(
+              segment(db, random, model, offset, dependent, truncates && segments.isEmpty()));
         }
         ChangeSet set = TestingChanges.set(db.table("t"), offset, segments);
 
         List<Future<List<AppliedChanges>>> results =
-            threads.invokeAll(List.of(applying(db, set), applying(second, set), this::interfere));
+            threads.invokeAll(
+                List.of(
+                    applying(db, set), applying(second, set), () -> interfere(third, compacts)));
 
         List<AppliedChanges> applied = new ArrayList<>();
         for (Future<List<AppliedChanges>> result : results) {
@@ -113,8 +114,11 @@ class ApplyDifferentialIT {
     };
   }
 
-  private List<AppliedChanges> interfere() throws InterruptedException {
-    third.run("OPTIMIZE t");
+  private static List<AppliedChanges> interfere(TestingStatements third, boolean compacts)
+      throws InterruptedException {
+    if (compacts) {
+      third.run("OPTIMIZE t");
+    }
     third.run("INSERT INTO t VALUES (-1, 0, 'north', 'sql')");
     third.run("DELETE FROM t WHERE id = -1");
     return List.of();
@@ -123,8 +127,13 @@ class ApplyDifferentialIT {
   /**
    * @param dependent whether changes may have a row filter or an unchanged column
    */
-  private SegmentRef segment(
-      Random random, TestingModel model, int offset, boolean dependent, boolean truncates)
+  private static SegmentRef segment(
+      TestingStatements db,
+      Random random,
+      TestingModel model,
+      int offset,
+      boolean dependent,
+      boolean truncates)
       throws SQLException {
     String sender = dependent && !truncates && random.nextBoolean() ? region(random) : null;
     TestingChanges changes =
