@@ -36,7 +36,7 @@ public final class BucketObjects {
    * table also hold its deleted rows and old versions, so a pattern must not select them.
    */
   private static final List<String> INTERNAL_PREFIXES =
-      List.of("warehouse/", "connections/", "jobs/", "rejects/", "results/");
+      List.of("warehouse/", "connections/", "holds/", "jobs/", "rejects/", "results/");
 
   private final ObjectStore store;
   private final UploadDirectory copies;

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
@@ -57,6 +58,10 @@ public final class DeletedRows {
   private static final Duration IDLE_EXPIRY = Duration.ofHours(2);
 
   private static final long BYTES_MAX = 1L << 30;
+
+  /** The size with which a small file counts, so that the number of entries is limited too. */
+  private static final int ENTRY_BYTES_MIN = 64 << 10;
+
   private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
   private static final String TABLE = "weir_positions";
 
@@ -67,6 +72,7 @@ public final class DeletedRows {
   private final FileIO io;
   private final Path directory;
   private final Cache<String, Positions> cache;
+  private final AtomicLong bytes = new AtomicLong();
 
   private DeletedRows(DuckEngine engine, DataFileLocator locator, FileIO io, Path directory) {
     this.engine = engine;
@@ -75,11 +81,13 @@ public final class DeletedRows {
     this.directory = directory;
     this.cache =
         Caffeine.newBuilder()
-            .maximumWeight(BYTES_MAX)
-            .weigher((String name, Positions positions) -> positions.bytes())
             .expireAfterAccess(IDLE_EXPIRY)
             .removalListener(
-                (String name, Positions positions, RemovalCause cause) -> delete(positions))
+                (String name, Positions positions, RemovalCause cause) -> {
+                  bytes.addAndGet(-positions.bytes());
+                  delete(positions);
+                })
+            .executor(Runnable::run)
             .build();
   }
 
@@ -112,10 +120,24 @@ public final class DeletedRows {
    *     CANCELLED
    */
   String pathOf(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
+    evictLeastRecentlyUsed();
     return cache
         .get(PlannedTable.liveRowsKey(file, deletes), cacheKey -> materialize(table, file, deletes))
         .file()
         .toString();
+  }
+
+  /**
+   * Caffeine's own size limit prefers frequently used entries. A streamed table adds new entries
+   * with every commit, and it would evict those while statements read them.
+   */
+  private void evictLeastRecentlyUsed() {
+    boolean evicted = true;
+    while (evicted && bytes.get() > BYTES_MAX) {
+      Set<String> oldest = cache.policy().expireAfterAccess().orElseThrow().oldest(1).keySet();
+      cache.invalidateAll(oldest);
+      evicted = !oldest.isEmpty();
+    }
   }
 
   private Positions materialize(ResolvedTable table, DataFile file, List<DeleteFile> deletes) {
@@ -296,7 +318,7 @@ public final class DeletedRows {
               + rowCount
               + " ORDER BY 1) TO "
               + SqlText.string(file.toString())
-              + " (FORMAT parquet)");
+              + " (FORMAT parquet, PARQUET_VERSION V2, COMPRESSION zstd)");
       statement.execute("DROP TABLE temp." + TABLE);
       usable = true;
     } finally {
@@ -305,7 +327,9 @@ public final class DeletedRows {
         Files.deleteIfExists(file);
       }
     }
-    return new Positions(file, Math.toIntExact(Files.size(file)));
+    int size = Math.max(ENTRY_BYTES_MIN, Math.toIntExact(Files.size(file)));
+    bytes.addAndGet(size);
+    return new Positions(file, size);
   }
 
   private static void append(DuckDBAppender rows, long position) {

@@ -35,6 +35,11 @@ public final class TieredPlanner {
   /** The share of deleted rows at which a file is rewritten on its own. */
   private static final double REWRITE_SHARE = 0.2;
 
+  /**
+   * The same for an idle table. It is low because any deleted row slows the scan of its whole file.
+   */
+  private static final double FINAL_REWRITE_SHARE = 0.002;
+
   private TieredPlanner() {}
 
   /** Returns the tiers in which a merge is due. */
@@ -74,14 +79,21 @@ public final class TieredPlanner {
     if (!merge.isEmpty()) {
       return merge;
     }
-    boolean writing = tier != CompactionTier.FINAL;
     return files.stream()
-        .filter(file -> file.deletedShare() >= (writing ? REWRITE_SHARE : RangeMerges.BENEFIT_MIN))
-        // The next merge of similar files includes a trivial file anyway.
-        .filter(file -> !writing || file.bytes() > targetBytes / TRIVIAL_DIVISOR)
+        .filter(file -> isRewriteDue(file, tier, targetBytes))
         .max(Comparator.comparingDouble(FileKeyRange::deletedShare))
         .stream()
         .toList();
+  }
+
+  private static boolean isRewriteDue(FileKeyRange file, CompactionTier tier, long targetBytes) {
+    if (tier != CompactionTier.FINAL) {
+      // The next merge of similar files includes a trivial file anyway.
+      return file.deletedShare() >= REWRITE_SHARE && file.bytes() > targetBytes / TRIVIAL_DIVISOR;
+    }
+    return tierOf(file, targetBytes) == CompactionTier.SMALL
+        ? file.deletedShare() > 0
+        : file.deletedShare() >= FINAL_REWRITE_SHARE;
   }
 
   private static CompactionTier tierOf(FileKeyRange file, long targetBytes) {
