@@ -129,7 +129,7 @@ public final class TableCommitter {
    * Refuses to remove a snapshot that has been tagged or made current since the client selected it.
    * The protocol has no requirement for this, and Iceberg would remove the reference as well.
    */
-  private static void requireUnreferenced(TableMetadata base, List<MetadataUpdate> updates) {
+  static void requireUnreferenced(TableMetadata base, List<MetadataUpdate> updates) {
     Map<String, Long> references = new HashMap<>();
     base.refs().forEach((name, ref) -> references.put(name, ref.snapshotId()));
     Set<Long> removed = new HashSet<>();
