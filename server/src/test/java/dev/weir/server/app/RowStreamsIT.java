@@ -160,7 +160,7 @@ class RowStreamsIT {
         () ->
             rows.send(
                 new RowBatch(ADMIN, "unused", "text/csv", Map.of()),
-                InputStream.nullInputStream()));
+                new ByteArrayInputStream(new byte[] {'1'})));
   }
 
   @Test

@@ -363,6 +363,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(132)
+  void shouldStreamRows() throws Exception {
+    StreamedRows.check(this);
+  }
+
+  @Test
   @Order(130)
   void shouldStoreTheValuesThatWereSent() throws Exception {
     StoredValues.check(admin);

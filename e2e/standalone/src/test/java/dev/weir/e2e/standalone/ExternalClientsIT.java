@@ -63,6 +63,27 @@ class ExternalClientsIT {
   }
 
   @Test
+  void shouldStreamRowsFromPyArrow() throws Exception {
+    weir.api()
+        .succeed(
+            "CREATE TABLE readings (sensor BIGINT PRIMARY KEY, celsius DOUBLE, measured_at TIMESTAMPTZ)"
+                + " WITH (commit_interval = '1s')");
+    Matcher snippet = BLOCK.matcher(Files.readString(clientsPage().resolveSibling("streaming.md")));
+    assertThat(snippet.find()).isTrue();
+    String documented =
+        snippet.group(2).replace("127.0.0.1:7410", "127.0.0.1:" + weir.flightPort());
+
+    assertThat(runPython(documented + resource("streaming_session.py")))
+        .endsWith("all steps passed\n");
+
+    assertThat(
+            weir.api()
+                .rows("SELECT sensor, celsius, epoch_us(measured_at) FROM readings ORDER BY 1"))
+        .hasToString("[[2,19.0,null],[3,0.25,1000001]]");
+    weir.api().succeed("DROP TABLE readings");
+  }
+
+  @Test
   void shouldServeAdbc() throws Exception {
     assertThat(runPython(withFlight("adbc_session.py"))).endsWith("all steps passed\n");
   }

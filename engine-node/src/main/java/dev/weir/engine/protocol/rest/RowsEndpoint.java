@@ -1,5 +1,7 @@
 package dev.weir.engine.protocol.rest;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.rows.ChannelStatus;
 import dev.weir.contracts.rows.RowBatch;
 import dev.weir.contracts.rows.RowReceipt;
@@ -97,6 +99,13 @@ public class RowsEndpoint {
               })
           InputStream body)
       throws IOException {
+    String encoding = request.getHeaderString(HttpHeaders.CONTENT_ENCODING);
+    if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "the Content-Encoding '" + encoding + "' is not supported",
+          "Send the rows without compression.");
+    }
     String mediaType =
         Objects.requireNonNullElse(request.getHeaderString(HttpHeaders.CONTENT_TYPE), "");
     return rows.send(

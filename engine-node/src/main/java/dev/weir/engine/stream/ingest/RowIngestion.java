@@ -90,10 +90,14 @@ public final class RowIngestion implements RowStreams, AutoCloseable {
         batch,
         Origin.Kind.REST,
         (target, operation, reservation) -> {
+          byte[] content = read(body, reservation);
+          if (content.length == 0) {
+            return;
+          }
           if (isArrow(batch.mediaType())) {
-            new ArrowRowDecoder(target).addStream(read(body, reservation), operation);
+            new ArrowRowDecoder(target).addStream(content, operation);
           } else {
-            new JsonRowDecoder(target).addLines(read(body, reservation), operation);
+            new JsonRowDecoder(target).addLines(content, operation);
           }
         });
   }

@@ -189,7 +189,7 @@ public final class ArrowRowDecoder {
       }
       target.add(
           row,
-          () -> "row " + (target.rows() + 1),
+          target::nextPosition,
           () -> JsonValues.format(new MapEntries(new ArrayList<>(names), fields)));
     }
   }

@@ -61,7 +61,7 @@ public final class JsonRowDecoder {
     int mark = BYTE_ORDER_MARK.length;
     int start =
         lines.length >= mark && Arrays.equals(lines, 0, mark, BYTE_ORDER_MARK, 0, mark) ? mark : 0;
-    Supplier<String> position = () -> "row " + (target.rows() + 1);
+    Supplier<String> position = target::nextPosition;
     while (start < lines.length) {
       int end = start;
       while (end < lines.length && lines[end] != '\n') {
@@ -70,7 +70,7 @@ public final class JsonRowDecoder {
       if (end - start > LINE_BYTES_MAX) {
         throw new WeirException(
             ErrorCode.BODY_TOO_LARGE,
-            position.get() + " is longer than " + (LINE_BYTES_MAX >> 20) + " MiB",
+            "row " + (target.rows() + 1) + " is longer than " + (LINE_BYTES_MAX >> 20) + " MiB",
             "No rows were accepted. Write one JSON object per line, or send large values as Arrow.");
       }
       if (!isBlank(lines, start, end)) {

@@ -32,6 +32,7 @@ public final class SegmentBuilder implements AutoCloseable {
   private static final int RESERVATION_BYTES = 256 << 10;
 
   private final SegmentSchema schema;
+  private final String source;
   private final long bytesMax;
   private final LongConsumer memory;
   private final BufferAllocator allocator = new RootAllocator();
@@ -60,6 +61,7 @@ public final class SegmentBuilder implements AutoCloseable {
   public SegmentBuilder(SegmentSchema schema, String source, long bytesMax, LongConsumer memory) {
     this.memory = memory;
     this.schema = schema;
+    this.source = source;
     this.bytesMax = bytesMax;
     this.output =
         new SegmentOutput(
@@ -133,6 +135,11 @@ public final class SegmentBuilder implements AutoCloseable {
 
   SegmentSchema schema() {
     return schema;
+  }
+
+  /** Returns the position of the next row of a batch whose rows have no position of their own. */
+  String nextPosition() {
+    return source + ", row " + (rows + 1);
   }
 
   long bytesMax() {

@@ -103,7 +103,9 @@ class SegmentTest {
     segments.load(segment);
     assertThat(segments.query("SELECT f1, position, raw FROM s ORDER BY seq"))
         .containsExactly(
-            Long.MAX_VALUE + "|null|null", "null|row 2|" + line, Long.MAX_VALUE + "|null|null");
+            Long.MAX_VALUE + "|null|null",
+            "null|test, row 2|" + line,
+            Long.MAX_VALUE + "|null|null");
   }
 
   @ParameterizedTest

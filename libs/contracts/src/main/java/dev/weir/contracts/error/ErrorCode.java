@@ -33,7 +33,7 @@ public enum ErrorCode {
   VALUE_ERROR(400),
   /** A view references itself, directly or through other views. */
   CYCLIC_VIEW(400),
-  /** Returned by earlier releases, which required a primary key. Stored query history has it. */
+  /** The operation needs a primary key, and the table has none. */
   PRIMARY_KEY_MISSING(400),
   /** A row has NULL in a primary key column. */
   PRIMARY_KEY_NULL(400),
