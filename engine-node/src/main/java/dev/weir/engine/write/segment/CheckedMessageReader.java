@@ -3,6 +3,7 @@ package dev.weir.engine.write.segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import org.apache.arrow.flatbuf.DictionaryBatch;
 import org.apache.arrow.flatbuf.Field;
 import org.apache.arrow.flatbuf.Message;
 import org.apache.arrow.flatbuf.MessageHeader;
@@ -65,8 +66,15 @@ final class CheckedMessageReader extends MessageChannelReader {
       for (int i = 0; i < schema.fieldsLength(); i++) {
         check(schema.fields(i), 1);
       }
-    } else if (message.headerType() == MessageHeader.RecordBatch
-        && ((RecordBatch) message.header(new RecordBatch())).compression() != null) {
+    } else if (message.headerType() == MessageHeader.RecordBatch) {
+      check((RecordBatch) message.header(new RecordBatch()));
+    } else if (message.headerType() == MessageHeader.DictionaryBatch) {
+      check(((DictionaryBatch) message.header(new DictionaryBatch())).data());
+    }
+  }
+
+  private static void check(RecordBatch batch) throws IOException {
+    if (batch.compression() != null) {
       throw new IOException("its buffers are compressed");
     }
   }
