@@ -80,6 +80,12 @@ export interface CellRun {
   rows?: unknown[][] | null;
 }
 
+export interface ChannelStatus {
+  channel: string;
+  offset?: number | null;
+  visible: boolean;
+}
+
 export interface ChartDataRequest {
   filters?: Record<string, FilterValue> | null;
   asOf?: string | null;
@@ -750,6 +756,11 @@ export interface ReadingUser {
   lastEpochMillis: number;
 }
 
+export interface RejectedRow {
+  row: number;
+  reason: string;
+}
+
 export type RelationType = "TABLE" | "VIEW";
 
 export interface Report {
@@ -912,6 +923,15 @@ export interface RoleResponse {
   name: string;
   members: string[];
   grants: GrantEntry[];
+}
+
+export interface RowReceipt {
+  accepted: number;
+  rejected: number;
+  rejections: RejectedRow[];
+  duplicate: boolean;
+  visible: boolean;
+  warning?: string | null;
 }
 
 export interface RowsResponse {
@@ -1516,6 +1536,12 @@ export interface Operations {
     body: undefined;
     response: StatusResponse;
   };
+  'GET /tables/{table}/channels/{channel}': {
+    path: { channel: string; table: string };
+    query: undefined;
+    body: undefined;
+    response: ChannelStatus;
+  };
   'GET /tokens': {
     path: undefined;
     query: undefined;
@@ -1659,6 +1685,12 @@ export interface Operations {
     query: undefined;
     body: SessionRequest;
     response: SessionResponse;
+  };
+  'POST /tables/{table}/rows': {
+    path: { table: string };
+    query: { channel?: string; offset?: number; operation?: "upsert" | "delete"; wait?: "visible"; timeoutMillis?: number };
+    body: undefined;
+    response: RowReceipt;
   };
   'POST /tokens': {
     path: undefined;
