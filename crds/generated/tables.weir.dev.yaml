@@ -24,6 +24,10 @@ spec:
       name: Rows
       priority: 0
       type: integer
+    - jsonPath: .status.dynamic.lagSeconds
+      name: Lag
+      priority: 1
+      type: integer
     - jsonPath: .status.bytes
       name: Bytes
       priority: 1
@@ -49,9 +53,10 @@ spec:
           spec:
             properties:
               columns:
-                description: Columns of the table, in order. Adding a column or widening
-                  a type here changes the table. Removing a column or any other type
-                  change is rejected, because data would be lost.
+                description: Columns of the table, in order; required unless `dynamic`
+                  is set. Adding a column or widening a type here changes the table.
+                  Removing a column or any other type change is rejected, because
+                  data would be lost.
                 items:
                   properties:
                     default:
@@ -102,6 +107,43 @@ spec:
                 description: Description of the table, shown in the catalog.
                 maxLength: 10000
                 type: string
+              dynamic:
+                description: Makes this a dynamic table, which stores the result of
+                  a query and refreshes it when a source changes.
+                properties:
+                  computeClusterRef:
+                    description: The ComputeCluster that runs the refreshes. Defaults
+                      to the Warehouse's default cluster.
+                    properties:
+                      name:
+                        description: Name of the object, in the same namespace.
+                        maxLength: 253
+                        minLength: 1
+                        pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                        type: string
+                    required:
+                    - name
+                    type: object
+                  query:
+                    description: The query. Unqualified names are in the namespace
+                      `default`. Changing it recomputes the table.
+                    maxLength: 60000
+                    minLength: 1
+                    type: string
+                  suspend:
+                    default: false
+                    description: Stops the refreshes. The table retains its rows.
+                    type: boolean
+                  targetLag:
+                    description: How far the rows may fall behind the sources, such
+                      as `30s` or `5 minutes`; from 1 second to 365 days.
+                    maxLength: 20
+                    pattern: ^[1-9][0-9]{0,7} ?(s|m|h|d|(second|minute|hour|day)s?)$
+                    type: string
+                required:
+                - query
+                - targetLag
+                type: object
               load:
                 description: Files with initial data. Each is loaded once, and only
                   if the table was empty before the first load.
@@ -348,22 +390,21 @@ spec:
                 - name
                 type: object
             required:
-            - columns
             - warehouseRef
             type: object
             x-kubernetes-validations:
             - message: primaryKey references a column that is not defined in columns
-              rule: '!has(self.primaryKey) || self.primaryKey.all(k, self.columns.exists(c,
-                c.name == k))'
+              rule: '!has(self.primaryKey) || !has(self.columns) || self.primaryKey.all(k,
+                self.columns.exists(c, c.name == k))'
             - message: primaryKey must not contain duplicates
               rule: '!has(self.primaryKey) || self.primaryKey.all(k, self.primaryKey.exists_one(o,
                 o == k))'
             - message: sortOrder references a column that is not defined in columns
-              rule: '!has(self.sortOrder) || self.sortOrder.all(s, self.columns.exists(c,
-                c.name == s.column))'
+              rule: '!has(self.sortOrder) || !has(self.columns) || self.sortOrder.all(s,
+                self.columns.exists(c, c.name == s.column))'
             - message: partitioning references a column that is not defined in columns
-              rule: '!has(self.partitioning) || self.partitioning.all(p, self.columns.exists(c,
-                c.name == p.column))'
+              rule: '!has(self.partitioning) || !has(self.columns) || self.partitioning.all(p,
+                self.columns.exists(c, c.name == p.column))'
             - message: primaryKey cannot be changed; create a new table and copy the
                 rows
               rule: has(self.primaryKey) == has(oldSelf.primaryKey) && (!has(self.primaryKey)
@@ -373,6 +414,15 @@ spec:
               rule: self.__namespace__ == oldSelf.__namespace__ && (has(self.tableName)
                 == has(oldSelf.tableName)) && (!has(self.tableName) || self.tableName
                 == oldSelf.tableName)
+            - message: specify either columns, or dynamic for a table whose columns
+                come from a query
+              rule: has(self.columns) != has(self.dynamic)
+            - message: a dynamic table cannot have primaryKey, load, streaming or
+                retention.rows, because its rows come only from its query
+              rule: '!has(self.dynamic) || !(has(self.primaryKey) || has(self.load)
+                || has(self.streaming) || (has(self.retention) && has(self.retention.rows)))'
+            - message: dynamic cannot be added or removed; create a new table
+              rule: has(self.dynamic) == has(oldSelf.dynamic)
           status:
             default:
               observedGeneration: -1
@@ -381,7 +431,8 @@ spec:
                 description: Total compressed size of the data files, in bytes.
                 type: integer
               conditions:
-                description: 'Current conditions: `Ready`, `Accepted` and `ResolvedRefs`.'
+                description: 'Current conditions: `Ready`, `Accepted`, `ResolvedRefs`
+                  and, for a dynamic table, `Degraded`.'
                 items:
                   properties:
                     lastTransitionTime:
@@ -413,6 +464,27 @@ spec:
                   - type
                   type: object
                 type: array
+              dynamic:
+                description: Lag and last refresh of a dynamic table.
+                properties:
+                  lagSeconds:
+                    description: Age of the oldest change that the rows lack, in seconds;
+                      0 if they are up to date.
+                    type: integer
+                  lastRefreshTime:
+                    description: When the last refresh finished, in RFC 3339 format.
+                    type: string
+                  refreshMode:
+                    description: '`INCREMENTAL` or `FULL`: how the last refresh computed
+                      the rows.'
+                    type: string
+                  refreshReason:
+                    description: Why the last refresh had that mode.
+                    type: string
+                  state:
+                    description: '`ACTIVE`, `SUSPENDED`, `FAILED` or `UPSTREAM_FAILED`.'
+                    type: string
+                type: object
               files:
                 description: Number of data files.
                 type: integer

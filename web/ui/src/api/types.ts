@@ -18,6 +18,7 @@ export type {
   DashboardSummary,
   DescriptionRequest as TableDescription,
   Detail as ErrorDetail,
+  DynamicTableInfo,
   ExportFormat,
   ExportRequest,
   FileEntry as DataFile,

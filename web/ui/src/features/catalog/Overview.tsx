@@ -6,6 +6,7 @@ import { LayoutDashboard, NotebookPen } from '../../ui/icons.ts';
 import { objectPath } from '../shell/sections.ts';
 import { Columns } from './Columns.tsx';
 import { Description } from './Description.tsx';
+import { Refresh } from './Refresh.tsx';
 import { Snapshots } from './Snapshots.tsx';
 
 /** The overview tab of a table: columns on the left; size, snapshots and dependents on the right. */
@@ -17,6 +18,7 @@ export function Overview({ namespace, info }: { namespace: string; info: TableIn
         <Columns info={info} />
       </div>
       <div className="overview-side">
+        {info.dynamic && <Refresh info={info.dynamic} />}
         <section className="card" aria-label="At a glance">
           <div className="card-head">
             <h2>At a glance</h2>

@@ -16,6 +16,8 @@ import { Usage } from './Usage.tsx';
 
 type TabName = 'overview' | 'columns' | 'snapshots' | 'files' | 'sample' | 'definition' | 'lineage' | 'usage';
 
+const DYNAMIC_POLL_MILLIS = 5_000;
+
 interface TablePageProps {
   namespace: string;
   table: string;
@@ -27,6 +29,7 @@ export function TablePage({ namespace, table, tab }: TablePageProps) {
   const info = useQuery({
     queryKey: ['table', namespace, table],
     queryFn: () => loadTable(namespace, table),
+    refetchInterval: (query) => (query.state.data?.dynamic ? DYNAMIC_POLL_MILLIS : false),
   });
   const [, navigate] = useLocation();
   if (info.error) {
@@ -41,8 +44,9 @@ export function TablePage({ namespace, table, tab }: TablePageProps) {
   const tabs = [
     { name: 'overview' as const, title: 'Overview' },
     { name: 'columns' as const, title: 'Columns', count: info.data.columns.length },
+    ...(view || info.data.dynamic ? [{ name: 'definition' as const, title: 'Definition' }] : []),
     ...(view
-      ? [{ name: 'definition' as const, title: 'Definition' }]
+      ? []
       : [
           { name: 'snapshots' as const, title: 'Snapshots', count: info.data.snapshots },
           { name: 'files' as const, title: 'Files', count: info.data.files },
@@ -88,7 +92,7 @@ function Panel({ name, namespace, info }: { name: TabName; namespace: string; in
     case 'definition':
       return (
         <section className="card note">
-          <Sql text={info.sql ?? ''} label={`Definition of ${info.name}`} />
+          <Sql text={info.sql ?? info.dynamic?.query ?? ''} label={`Definition of ${info.name}`} />
         </section>
       );
     default:

@@ -29,6 +29,7 @@ import dev.weir.queue.Coordination;
 import dev.weir.web.audit.AuditService;
 import dev.weir.web.catalog.CatalogAccess;
 import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.catalog.DynamicTableReader;
 import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.catalog.TableService;
 import dev.weir.web.console.ClusterService;
@@ -165,7 +166,15 @@ public final class WebNode implements AutoCloseable {
             ports.gateway(),
             reports.reader(),
             reports.writer());
-    this.tables = new TableService(catalog, ports.catalog(), ports.gateway(), visits, index, audit);
+    this.tables =
+        new TableService(
+            catalog,
+            ports.catalog(),
+            new DynamicTableReader(ports.meta()),
+            ports.gateway(),
+            visits,
+            index,
+            audit);
     this.home =
         new HomeService(
             marks, index, health, catalog, new NotebookCommentRepository(database), clock);

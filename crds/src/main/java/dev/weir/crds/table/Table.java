@@ -17,6 +17,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Table", jsonPath = ".status.table", type = Type.STRING)
 @AdditionalPrinterColumn(name = "Rows", jsonPath = ".status.rows", type = Type.INTEGER)
 @AdditionalPrinterColumn(
+    name = "Lag",
+    jsonPath = ".status.dynamic.lagSeconds",
+    type = Type.INTEGER,
+    priority = 1)
+@AdditionalPrinterColumn(
     name = "Bytes",
     jsonPath = ".status.bytes",
     type = Type.INTEGER,

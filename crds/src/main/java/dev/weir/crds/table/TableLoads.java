@@ -50,7 +50,8 @@ public final class TableLoads {
         status.files(),
         loaded,
         withWarnings(status.warnings(), load.source(), warnings),
-        status.lastError());
+        status.lastError(),
+        status.dynamic());
   }
 
   private static List<String> withWarnings(List<String> before, String source, List<String> added) {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** The desired state of a Table. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
-    value = "!has(self.primaryKey) || self.primaryKey.all(k, self.columns.exists(c, c.name == k))",
+    value =
+        "!has(self.primaryKey) || !has(self.columns) || self.primaryKey.all(k, self.columns.exists(c, c.name == k))",
     message = "primaryKey references a column that is not defined in columns")
 @ValidationRule(
     value =
@@ -26,11 +27,11 @@ import org.jspecify.annotations.Nullable;
     message = "primaryKey must not contain duplicates")
 @ValidationRule(
     value =
-        "!has(self.sortOrder) || self.sortOrder.all(s, self.columns.exists(c, c.name == s.column))",
+        "!has(self.sortOrder) || !has(self.columns) || self.sortOrder.all(s, self.columns.exists(c, c.name == s.column))",
     message = "sortOrder references a column that is not defined in columns")
 @ValidationRule(
     value =
-        "!has(self.partitioning) || self.partitioning.all(p, self.columns.exists(c, c.name =="
+        "!has(self.partitioning) || !has(self.columns) || self.partitioning.all(p, self.columns.exists(c, c.name =="
             + " p.column))",
     message = "partitioning references a column that is not defined in columns")
 @ValidationRule(
@@ -42,6 +43,17 @@ import org.jspecify.annotations.Nullable;
         "self.__namespace__ == oldSelf.__namespace__ && (has(self.tableName) == has(oldSelf.tableName)) &&"
             + " (!has(self.tableName) || self.tableName == oldSelf.tableName)",
     message = "namespace and tableName cannot be changed, because the data would not be moved")
+@ValidationRule(
+    value = "has(self.columns) != has(self.dynamic)",
+    message = "specify either columns, or dynamic for a table whose columns come from a query")
+@ValidationRule(
+    value =
+        "!has(self.dynamic) || !(has(self.primaryKey) || has(self.load) || has(self.streaming) || (has(self.retention) && has(self.retention.rows)))",
+    message =
+        "a dynamic table cannot have primaryKey, load, streaming or retention.rows, because its rows come only from its query")
+@ValidationRule(
+    value = "has(self.dynamic) == has(oldSelf.dynamic)",
+    message = "dynamic cannot be added or removed; create a new table")
 public record TableSpec(
     @Required @JsonPropertyDescription("The Warehouse that holds the table.")
         ObjectRef warehouseRef,
@@ -55,10 +67,9 @@ public record TableSpec(
         @Nullable String tableName,
     @Size(max = 10000) @JsonPropertyDescription("Description of the table, shown in the catalog.")
         @Nullable String description,
-    @Required
-        @Size(min = 1, max = 2000)
+    @Size(min = 1, max = 2000)
         @JsonPropertyDescription(
-            "Columns of the table, in order. Adding a column or widening a type here changes the table. Removing a column or any other type change is rejected, because data would be lost.")
+            "Columns of the table, in order; required unless `dynamic` is set. Adding a column or widening a type here changes the table. Removing a column or any other type change is rejected, because data would be lost.")
         List<Column> columns,
     @Size(min = 1, max = 16)
         @JsonPropertyDescription(
@@ -101,7 +112,10 @@ public record TableSpec(
         @JsonPropertyDescription(
             "Files with initial data. Each is loaded once, and only if the table was empty "
                 + "before the first load.")
-        List<LoadSource> load) {
+        List<LoadSource> load,
+    @JsonPropertyDescription(
+            "Makes this a dynamic table, which stores the result of a query and refreshes it when a source changes.")
+        @Nullable DynamicSpec dynamic) {
 
   public TableSpec {
     namespace = SpecDefaults.orElse(namespace, "default");

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** The observed state of a Table. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record TableStatus(
-    @JsonPropertyDescription("Current conditions: `Ready`, `Accepted` and `ResolvedRefs`.")
+    @JsonPropertyDescription(
+            "Current conditions: `Ready`, `Accepted`, `ResolvedRefs` and, for a dynamic table, `Degraded`.")
         List<Condition> conditions,
     @JsonPropertyDescription("The `metadata.generation` that this status describes.")
         @Nullable Long observedGeneration,
@@ -26,7 +27,9 @@ public record TableStatus(
     @JsonPropertyDescription(
             "At most 50 load warnings, such as rounded values. Each starts with its source.")
         List<String> warnings,
-    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
+    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError,
+    @JsonPropertyDescription("Lag and last refresh of a dynamic table.")
+        @Nullable DynamicStatus dynamic)
     implements WeirStatus {
 
   public TableStatus {

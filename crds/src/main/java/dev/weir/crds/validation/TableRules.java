@@ -5,6 +5,7 @@ import dev.weir.crds.table.Column;
 import dev.weir.crds.table.LoadLocation;
 import dev.weir.crds.table.LoadSource;
 import dev.weir.crds.table.TableSpec;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,10 +24,17 @@ final class TableRules {
       Pattern.compile(
           "(?i)DATETIME|TIMESTAMP[^\\[]*|U?(TINY|SMALL|BIG)?INT(EGER|\\d+)?|LONG|SHORT");
 
+  private static final Duration TARGET_LAG_MAX = Duration.ofDays(365);
+
   private TableRules() {}
 
   static List<Problem> check(TableSpec spec) {
     List<Problem> problems = new ArrayList<>();
+    if (spec.dynamic() != null) {
+      return spec.dynamic().parseTargetLag().compareTo(TARGET_LAG_MAX) > 0
+          ? List.of(Problem.of("spec.dynamic.targetLag", "must be at most 365 days", null))
+          : List.of();
+    }
     Set<String> names = new HashSet<>();
     for (int i = 0; i < spec.columns().size(); i++) {
       Column column = spec.columns().get(i);

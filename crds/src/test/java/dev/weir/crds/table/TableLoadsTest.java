@@ -33,12 +33,13 @@ class TableLoadsTest {
         null,
         null,
         null,
-        load);
+        load,
+        null);
   }
 
   private static TableStatus status(long rows, String... loaded) {
     return new TableStatus(
-        List.of(), 1L, "default.t", "u", rows, 0L, 0, List.of(loaded), List.of(), null);
+        List.of(), 1L, "default.t", "u", rows, 0L, 0, List.of(loaded), List.of(), null, null);
   }
 
   @Test

@@ -17,7 +17,9 @@ import dev.weir.engine.stream.meta.MetaRecords;
 import dev.weir.queue.TestingWait;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -127,14 +129,12 @@ class DynamicTableIT {
       TestingWait.until(
           "the table has caught up", () -> other.rows("SELECT z FROM b_all").equals(rows));
       awaitShown("b_all", "ACTIVE,1 second,0");
-      assertThat(
-              gateway
-                  .metrics()
-                  .getSampleValue(
-                      "weir_dynamic_table_target_lag_seconds",
-                      new String[] {"table"},
-                      new String[] {"default.b_all"}))
-          .isEqualTo(1);
+      String reference = Files.readString(Path.of("../docs/reference/metrics.md"));
+      assertThat(Collections.list(gateway.metrics().metricFamilySamples()))
+          .filteredOn(family -> family.name.startsWith("weir_dynamic_table_"))
+          .hasSize(4)
+          .allMatch(family -> !family.samples.isEmpty())
+          .allSatisfy(family -> assertThat(reference).contains(family.name, family.help));
     }
 
     for (Snapshot snapshot : warehouse.table("b_all").snapshots()) {

@@ -54,6 +54,8 @@ class MetricsReferenceIT {
   private static Set<String> documented() throws IOException {
     return Files.readAllLines(Path.of("../docs/reference/metrics.md")).stream()
         .filter(line -> line.startsWith("| `weir_"))
+        // DynamicTableIT checks these.
+        .filter(line -> !line.startsWith("| `weir_dynamic_table_"))
         // Exclude the metrics of other components: the operator, and the web servers that run jobs.
         .filter(line -> !line.startsWith("| `weir_operator_") && !line.startsWith("| `weir_job"))
         .filter(line -> !line.startsWith("| `weir_backup_"))

@@ -1,5 +1,6 @@
 package dev.weir.web.api;
 
+import dev.weir.contracts.dynamic.DynamicTableInfo;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param properties Iceberg table properties, such as file sizes, retention and completed loads;
  *     empty for a view
  * @param sql the view definition; null for a table
+ * @param dynamic the query and refresh status; null unless the table is dynamic
  */
 public record TableResponse(
     String namespace,
@@ -52,4 +54,5 @@ public record TableResponse(
     long updatedEpochMillis,
     List<UsedBy> usedBy,
     Map<String, String> properties,
-    @Nullable String sql) {}
+    @Nullable String sql,
+    @Nullable DynamicTableInfo dynamic) {}

@@ -1,5 +1,6 @@
 package dev.weir.web.catalog;
 
+import dev.weir.contracts.dynamic.DynamicTableInfo;
 import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.web.api.TableColumn;
 import dev.weir.web.api.TableResponse;
@@ -29,7 +30,8 @@ final class TableDescription {
       VisibleRelation relation,
       RelationMetadata metadata,
       TableProfile profile,
-      List<UsedBy> usedBy) {
+      List<UsedBy> usedBy,
+      @Nullable DynamicTableInfo dynamic) {
     List<String> key = metadata.primaryKey();
     List<TableColumn> columns =
         metadata.schema().columns().stream()
@@ -38,7 +40,7 @@ final class TableDescription {
     Table table = metadata.table();
     return table == null
         ? ofView(relation, metadata.view(), columns, usedBy)
-        : ofTable(relation, table, columns, key, usedBy);
+        : ofTable(relation, table, columns, key, usedBy, dynamic);
   }
 
   private static TableResponse ofTable(
@@ -46,7 +48,8 @@ final class TableDescription {
       Table table,
       List<TableColumn> columns,
       List<String> key,
-      List<UsedBy> usedBy) {
+      List<UsedBy> usedBy,
+      @Nullable DynamicTableInfo dynamic) {
     Snapshot snapshot = table.currentSnapshot();
     Map<String, String> summary = snapshot == null ? Map.of() : snapshot.summary();
     return new TableResponse(
@@ -72,7 +75,8 @@ final class TableDescription {
         updated(table),
         usedBy,
         new TreeMap<>(table.properties()),
-        null);
+        null,
+        dynamic);
   }
 
   private static TableResponse ofView(
@@ -107,7 +111,8 @@ final class TableDescription {
         view.currentVersion().timestampMillis(),
         usedBy,
         Map.of(),
-        definition == null ? null : definition.sql());
+        definition == null ? null : definition.sql(),
+        null);
   }
 
   private static TableColumn column(

@@ -35,6 +35,7 @@ public final class TableService {
 
   private final CatalogService catalog;
   private final DescriptionWriter descriptions;
+  private final DynamicTableReader dynamicTables;
   private final QueryGateway gateway;
   private final VisitLog visits;
   private final ContentIndex content;
@@ -45,12 +46,14 @@ public final class TableService {
   public TableService(
       CatalogService catalog,
       CatalogAccess access,
+      DynamicTableReader dynamicTables,
       QueryGateway gateway,
       VisitLog visits,
       ContentIndex content,
       AuditLog audit) {
     this.catalog = catalog;
     this.descriptions = new DescriptionWriter(access);
+    this.dynamicTables = dynamicTables;
     this.gateway = gateway;
     this.visits = visits;
     this.content = content;
@@ -160,7 +163,11 @@ public final class TableService {
             ? TableProfile.EMPTY
             : profiles.get(relation.metadataLocation(), unused -> TableProfiler.profile(table));
     return TableDescription.of(
-        relation, loaded.metadata(), profile, content.listUsedBy(caller, relation.qualifiedName()));
+        relation,
+        loaded.metadata(),
+        profile,
+        content.listUsedBy(caller, relation.qualifiedName()),
+        dynamicTables.find(caller, relation, loaded.metadata().properties()).orElse(null));
   }
 
   /** Lists the snapshots, newest first. Returns an empty list for a view. */

@@ -369,6 +369,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(230)
+  void shouldRefreshDynamicTables() throws Exception {
+    DynamicTables.verify(this);
+  }
+
+  @Test
   @Order(130)
   void shouldStoreTheValuesThatWereSent() throws Exception {
     StoredValues.check(admin);

@@ -36,8 +36,10 @@ final class RefreshScheduler implements LeasedWork {
   @Override
   public void run(String name) throws InterruptedException {
     Map<String, Future<?>> running = new HashMap<>();
+    // Platform threads, because calls into DuckDB would pin the carriers of virtual threads.
     ExecutorService threads =
-        Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("weir-dynamic-table").factory());
+        Executors.newThreadPerTaskExecutor(
+            Thread.ofPlatform().daemon().name("weir-dynamic-table").factory());
     try {
       while (true) {
         Set<String> ids = listIds().orElse(Set.copyOf(running.keySet()));

@@ -136,6 +136,7 @@ public final class InitialTableLoader {
         status.files(),
         status.loaded(),
         status.warnings(),
-        lastError);
+        lastError,
+        status.dynamic());
   }
 }

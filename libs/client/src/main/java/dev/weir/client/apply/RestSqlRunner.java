@@ -22,35 +22,43 @@ final class RestSqlRunner {
    * @throws WeirException the statement's failure, or DEADLINE_EXCEEDED if it times out
    */
   static void run(RestClient api, String sql) {
-    String unused = submitAndWait(api, sql);
+    run(api, sql, TIMEOUT);
+  }
+
+  /** Like {@link #run(RestClient, String)}, for a statement that may take longer. */
+  static void run(RestClient api, String sql, Duration timeout) {
+    String unused = submitAndWait(api, sql, timeout);
   }
 
   /** Runs {@code sql} and returns its warnings. Fails like {@link #run}. */
   static List<String> runForWarnings(RestClient api, String sql) {
-    JsonNode status = api.get("/api/v1/queries/" + RestClient.encode(submitAndWait(api, sql)));
+    JsonNode status =
+        api.get("/api/v1/queries/" + RestClient.encode(submitAndWait(api, sql, TIMEOUT)));
     return status.path("warnings").valueStream().map(JsonNode::asText).toList();
   }
 
   /** Runs {@code sql} and returns the first row of its result. Fails like {@link #run}. */
   static JsonNode queryFirstRow(RestClient api, String sql) {
     return api.get(
-            "/api/v1/queries/" + RestClient.encode(submitAndWait(api, sql)) + "/rows?limit=1")
+            "/api/v1/queries/"
+                + RestClient.encode(submitAndWait(api, sql, TIMEOUT))
+                + "/rows?limit=1")
         .path("rows")
         .path(0);
   }
 
   /** Submits the statement, polls until it has succeeded, and returns its query ID. */
-  private static String submitAndWait(RestClient api, String sql) {
+  private static String submitAndWait(RestClient api, String sql, Duration timeout) {
     ObjectNode body = RestClient.object();
-    body.put("sql", sql).put("cache", false).put("timeoutMillis", TIMEOUT.toMillis());
+    body.put("sql", sql).put("cache", false).put("timeoutMillis", timeout.toMillis());
     JsonNode status = api.post("/api/v1/queries", body);
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     long pause = FIRST_PAUSE_MILLIS;
     while (!isFinal(status)) {
       if (System.nanoTime() > deadline) {
         throw new WeirException(
             ErrorCode.DEADLINE_EXCEEDED,
-            "the statement did not finish within " + TIMEOUT + ": " + sql,
+            "the statement did not finish within " + timeout + ": " + sql,
             null);
       }
       sleep(pause);

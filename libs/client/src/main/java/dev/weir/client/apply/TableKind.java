@@ -5,9 +5,12 @@ import dev.weir.client.RestClient;
 import dev.weir.crds.DeletionPolicy;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.kind.Kind;
+import dev.weir.crds.table.DynamicSpec;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableLoads;
 import dev.weir.crds.table.TableStatus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +25,17 @@ final class TableKind implements KindApplier<Table, TableStatus> {
 
   @Override
   public List<Reference> references(Table resource) {
-    return Reference.of(resource.getSpec().warehouseRef(), null);
+    List<Reference> references =
+        new ArrayList<>(Reference.of(resource.getSpec().warehouseRef(), null));
+    DynamicSpec dynamic = resource.getSpec().dynamic();
+    if (dynamic != null && dynamic.computeClusterRef() != null) {
+      references.add(
+          new Reference(
+              "spec.dynamic.computeClusterRef",
+              Kind.COMPUTE_CLUSTER,
+              dynamic.computeClusterRef().name()));
+    }
+    return references;
   }
 
   @Override
@@ -34,20 +47,25 @@ final class TableKind implements KindApplier<Table, TableStatus> {
       return rejected(resource, stored, plan);
     }
     for (String statement : plan.statements()) {
-      RestSqlRunner.run(api, statement);
+      if (resource.getSpec().dynamic() == null) {
+        RestSqlRunner.run(api, statement);
+      } else {
+        RestSqlRunner.run(api, statement, DynamicTablePlan.TIMEOUT);
+      }
     }
     boolean changed = stored == null || !plan.statements().isEmpty();
     JsonNode now = changed ? api.get(path) : stored;
     if (changed) {
       // Settings that refer to column IDs can be set only after the columns exist.
-      for (String statement : TablePlan.of(resource, now).statements()) {
-        RestSqlRunner.run(api, statement);
-      }
+      List<String> remaining = TablePlan.of(resource, now).statements();
+      remaining.forEach(statement -> RestSqlRunner.run(api, statement));
+      // A new dynamic table is suspended by one of them.
+      now = remaining.isEmpty() || resource.getSpec().dynamic() == null ? now : api.get(path);
     }
     TableStatus facts = facts(resource, now);
     int toLoad = TableLoads.pending(resource.getSpec(), facts).size();
     return toLoad == 0
-        ? counted(facts)
+        ? DynamicTablePlan.describe(counted(facts), now)
         : new ApplyOutcome<>(facts, null, Reason.LOADING, toLoad + " files remain to be loaded");
   }
 
@@ -62,7 +80,8 @@ final class TableKind implements KindApplier<Table, TableStatus> {
 
   /** Returns the current row, byte and file counts of an applied table, without changing it. */
   static ApplyOutcome<TableStatus> count(RestClient api, Table resource) {
-    return counted(facts(resource, api.get(path(resource))));
+    JsonNode stored = api.get(path(resource));
+    return DynamicTablePlan.describe(counted(facts(resource, stored)), stored);
   }
 
   private static ApplyOutcome<TableStatus> counted(TableStatus facts) {
@@ -105,7 +124,8 @@ final class TableKind implements KindApplier<Table, TableStatus> {
         at.path("files").asInt(),
         loaded(at),
         warnings(resource, stored),
-        null);
+        null,
+        DynamicTablePlan.status(at));
   }
 
   /**
@@ -150,7 +170,8 @@ final class TableKind implements KindApplier<Table, TableStatus> {
         known.files(),
         known.loaded(),
         known.warnings(),
-        lastError);
+        lastError,
+        known.dynamic());
   }
 
   @Override

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.table.Column;
+import dev.weir.crds.table.DynamicSpec;
 import dev.weir.crds.table.PartitionTransform;
 import dev.weir.crds.table.SortDirection;
 import dev.weir.crds.table.SortField;
@@ -42,7 +43,7 @@ record TablePlan(List<String> statements, List<String> problems) {
     if (moved.isPresent()) {
       return new TablePlan(List.of(), List.of(moved.get()));
     }
-    return stored == null ? create(table) : change(table, stored);
+    return stored == null ? create(table, false) : change(table, stored);
   }
 
   /** Returns {@code namespace.table}, as reported in the status. */
@@ -79,22 +80,19 @@ record TablePlan(List<String> statements, List<String> problems) {
     return name == null ? table.getMetadata().getName() : name;
   }
 
-  private static TablePlan create(Table table) {
+  /**
+   * @param replace whether to replace an existing dynamic table
+   */
+  private static TablePlan create(Table table, boolean replace) {
     TableSpec spec = table.getSpec();
     List<String> statements = new ArrayList<>();
     if (!spec.namespace().equals(ApiGroup.DEFAULT_NAMESPACE)) {
       statements.add("CREATE NAMESPACE IF NOT EXISTS " + SqlText.name(spec.namespace()));
     }
-    StringBuilder sql = new StringBuilder("CREATE TABLE IF NOT EXISTS ").append(quotedName(table));
-    sql.append(" (\n");
-    List<String> lines = new ArrayList<>();
-    spec.columns()
-        .forEach(
-            column -> lines.add("  " + ColumnPlan.definition(column, isRequired(spec, column))));
-    if (!spec.primaryKey().isEmpty()) {
-      lines.add("  PRIMARY KEY (" + names(spec.primaryKey()) + ")");
-    }
-    sql.append(String.join(",\n", lines)).append("\n)");
+    DynamicSpec dynamic = spec.dynamic();
+    StringBuilder sql =
+        new StringBuilder(
+            dynamic == null ? header(table) : DynamicTablePlan.header(table, dynamic, replace));
     if (!spec.partitioning().isEmpty()) {
       sql.append("\nPARTITION BY (").append(partitioning(spec, SqlText::name)).append(")");
     }
@@ -106,7 +104,39 @@ record TablePlan(List<String> statements, List<String> problems) {
     if (spec.description() != null) {
       sql.append("\nCOMMENT ").append(SqlText.string(spec.description()));
     }
+    if (dynamic != null) {
+      sql.append("\nAS ").append(DynamicTablePlan.query(dynamic));
+    }
     statements.add(sql.toString());
+    return new TablePlan(statements, List.of());
+  }
+
+  /** Returns the start of the CREATE statement, up to the table's layout. */
+  private static String header(Table table) {
+    TableSpec spec = table.getSpec();
+    StringBuilder sql = new StringBuilder("CREATE TABLE IF NOT EXISTS ").append(quotedName(table));
+    sql.append(" (\n");
+    List<String> lines = new ArrayList<>();
+    spec.columns()
+        .forEach(
+            column -> lines.add("  " + ColumnPlan.definition(column, isRequired(spec, column))));
+    if (!spec.primaryKey().isEmpty()) {
+      lines.add("  PRIMARY KEY (" + names(spec.primaryKey()) + ")");
+    }
+    return sql.append(String.join(",\n", lines)).append("\n)").toString();
+  }
+
+  /** A dynamic table is derived from its sources, so replacing it loses no data. */
+  private static TablePlan changeDynamic(Table table, DynamicSpec dynamic, JsonNode stored) {
+    List<String> layoutChanges = new ArrayList<>();
+    checkKeyAndOrder(table.getSpec(), stored, layoutChanges);
+    if (!layoutChanges.isEmpty()
+        || !stored.path("dynamic").path("query").asText().equals(DynamicTablePlan.query(dynamic))) {
+      return create(table, true);
+    }
+    List<String> statements =
+        new ArrayList<>(DynamicTablePlan.alter(table, dynamic, stored.path("dynamic")));
+    set(table, TableSettings.changed(table.getSpec(), stored)).ifPresent(statements::add);
     return new TablePlan(statements, List.of());
   }
 
@@ -117,6 +147,15 @@ record TablePlan(List<String> statements, List<String> problems) {
     if (!stored.path("kind").asText("TABLE").equals("TABLE")) {
       return new TablePlan(
           List.of(), List.of("a view with the table's name exists; drop or rename the view"));
+    }
+    if (stored.path("dynamic").isObject() != (spec.dynamic() != null)) {
+      String kind = spec.dynamic() == null ? "a dynamic table" : "an ordinary table";
+      return new TablePlan(
+          List.of(),
+          List.of(kind + " with this name exists; drop or rename it, or choose another tableName"));
+    }
+    if (spec.dynamic() != null) {
+      return changeDynamic(table, spec.dynamic(), stored);
     }
     Map<String, JsonNode> present = new HashMap<>();
     stored

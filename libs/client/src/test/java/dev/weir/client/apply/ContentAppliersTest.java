@@ -273,7 +273,17 @@ class ContentAppliersTest {
     // And a status that lists loads that the table does not record is ignored
     table.setStatus(
         new TableStatus(
-            List.of(), 1L, "default.flights", "u-0", 5L, 9L, 1, List.of(source), List.of(), null));
+            List.of(),
+            1L,
+            "default.flights",
+            "u-0",
+            5L,
+            9L,
+            1,
+            List.of(source),
+            List.of(),
+            null,
+            null));
     server.set(FLIGHTS, catalog(0, ""));
     assertReady(appliers.apply(table, LATER), "Unknown", "Loading");
     server.set(FLIGHTS, filled.formatted(source));

@@ -234,7 +234,7 @@ class TablePlanTest {
         Table moved = table(changed);
         moved.setStatus(
             new TableStatus(
-                List.of(), 1L, "we\"b.Views", "u", 1L, 1L, 1, List.of(), List.of(), null));
+                List.of(), 1L, "we\"b.Views", "u", 1L, 1L, 1, List.of(), List.of(), null, null));
 
         // When
         TablePlan plan = TablePlan.of(moved, stored);
