@@ -346,6 +346,23 @@ export interface Detail {
   queryId?: string | null;
 }
 
+export interface DynamicTableInfo {
+  state: DynamicTableState;
+  query: string;
+  targetLagSeconds: number;
+  lagSeconds: number;
+  suspended: boolean;
+  cluster?: string | null;
+  author: string;
+  lastRefreshEpochMillis?: number | null;
+  refreshMillis?: number | null;
+  refreshMode?: RefreshMode | null;
+  refreshReason?: string | null;
+  error?: string | null;
+}
+
+export type DynamicTableState = "ACTIVE" | "SUSPENDED" | "FAILED" | "UPSTREAM_FAILED";
+
 export interface ErrorBody {
   error: Detail;
 }
@@ -756,6 +773,8 @@ export interface ReadingUser {
   lastEpochMillis: number;
 }
 
+export type RefreshMode = "INCREMENTAL" | "FULL";
+
 export interface RejectedRow {
   row: number;
   reason: string;
@@ -1084,6 +1103,7 @@ export interface TableResponse {
   usedBy: UsedBy[];
   properties: Record<string, string>;
   sql?: string | null;
+  dynamic?: DynamicTableInfo | null;
 }
 
 export interface TextPart {
