@@ -27,7 +27,9 @@ it('shows the mode and the reason of an up-to-date table', () => {
 });
 
 it('shows the error and the lag of a failing table', () => {
-  render(<Refresh info={{ ...ACTIVE, state: 'FAILED', lagSeconds: 300, error: 'VALUE_ERROR: not a number' }} />);
+  render(
+    <Refresh info={{ ...ACTIVE, state: 'FAILED', lagSeconds: 300, error: 'VALUE_ERROR: not a number' }} />,
+  );
 
   expect(screen.getByRole('alert').textContent).toContain('not a number');
   expect(screen.getByRole('region').textContent).toContain('above the target');
