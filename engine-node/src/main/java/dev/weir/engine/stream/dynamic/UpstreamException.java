@@ -12,7 +12,11 @@ final class UpstreamException extends RuntimeException {
   private final ErrorCode code;
 
   private UpstreamException(DynamicTableDefinition upstream, ErrorCode code, String state) {
-    super("it depends on the dynamic table " + RefreshTask.tableOf(upstream) + ", which " + state);
+    super(
+        "the table depends on the dynamic table "
+            + RefreshTask.tableOf(upstream)
+            + ", which "
+            + state);
     this.code = code;
   }
 
@@ -28,7 +32,7 @@ final class UpstreamException extends RuntimeException {
   WeirException toWeirException() {
     return new WeirException(
         code,
-        "the table cannot be refreshed: " + getMessage(),
+        String.valueOf(getMessage()),
         "Run SHOW DYNAMIC TABLES to see that table's state, then fix or resume it.");
   }
 }
