@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
@@ -196,6 +197,15 @@ class DynamicTableIT {
             "ALTER DYNAMIC TABLE dynamic SUSPEND")) {
       assertFails(sql, ErrorCode.STATEMENT_NOT_SUPPORTED, "dynamic table");
     }
+    Caller session = TestingRestWarehouse.ADMIN.withSession(UUID.randomUUID().toString());
+    Caller inTransaction =
+        session.withTransaction(gateway.rows(session, "BEGIN").replaceAll("[\\[\\]]", ""));
+    assertFails(
+        inTransaction,
+        "ALTER DYNAMIC TABLE d SUSPEND",
+        ErrorCode.STATEMENT_NOT_SUPPORTED,
+        "transaction");
+    assertFails(inTransaction, "DELETE FROM d", ErrorCode.STATEMENT_NOT_SUPPORTED, "dynamic table");
     assertFails("ALTER DYNAMIC REFRESH '{}'", ErrorCode.STATEMENT_NOT_SUPPORTED, "internal");
     assertFails(
         "ALTER DYNAMIC TABLE d SET TARGET_LAG = '10 ms'", ErrorCode.BAD_REQUEST, "TARGET_LAG");

@@ -16,7 +16,6 @@ import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.command.CommandResults;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.transaction.ScopeRules;
 import dev.weir.engine.write.DynamicTableGuard;
 import dev.weir.engine.write.TableAccess;
 import java.util.List;
@@ -70,9 +69,9 @@ final class DynamicTableCommands implements CommandRunner {
 
   private CommandResult runOwn(DynamicTableCommand command, QueryContext context, Progress progress)
       throws InterruptedException {
-    if (!(command instanceof DynamicTableCommand.Show
-        || command instanceof DynamicTableCommand.Drop)) {
-      ScopeRules.require(command, context, access);
+    if (command instanceof DynamicTableCommand.Write
+        || command instanceof DynamicTableCommand.Alter) {
+      requireNoTransaction(context);
     }
     return switch (command) {
       case DynamicTableCommand.Create create -> {
@@ -138,12 +137,7 @@ final class DynamicTableCommands implements CommandRunner {
     if (relation == null || definition == null) {
       return others.run(command, context, progress);
     }
-    if (context.caller().inTransaction()) {
-      throw new WeirException(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "a dynamic table cannot be renamed in a transaction",
-          "Run the statement after COMMIT or ROLLBACK.");
-    }
+    requireNoTransaction(context);
     CommandResult result = others.run(command, context, progress);
     TableIdentifier name =
         rename.newName().hasNamespace()
@@ -152,6 +146,16 @@ final class DynamicTableCommands implements CommandRunner {
                 TableAccess.identifier(relation).namespace(), rename.newName().name());
     store.bind(definition.id(), name, relation.getUuid());
     return result;
+  }
+
+  /** A definition is stored outside the catalog, so ROLLBACK could not restore it. */
+  private static void requireNoTransaction(QueryContext context) {
+    if (context.caller().inTransaction()) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "a dynamic table cannot be created, altered or renamed in a transaction",
+          "Run the statement after COMMIT or ROLLBACK.");
+    }
   }
 
   private Optional<Relation> findMarked(TableIdentifier name, QueryContext context) {

@@ -36,6 +36,7 @@ record TableSettings(String option, @Nullable String property, String value, Str
   private static final String MANAGED = "weir.managed";
 
   private static final String ROW_RETENTION_DAYS = "weir.row-retention.days";
+  private static final Streaming NO_STREAMING = new Streaming(null, null, null, null);
   private static final TableSettings NO_ROW_RETENTION = rowRetentionDays(0);
 
   TableSettings(String option, @Nullable String property, String value) {
@@ -57,8 +58,7 @@ record TableSettings(String option, @Nullable String property, String value, Str
    * stored value, because older warehouses reject these options.
    */
   private static List<TableSettings> resettable(TableSpec spec) {
-    Streaming streaming =
-        Objects.requireNonNullElse(spec.streaming(), new Streaming(null, null, null, null));
+    Streaming streaming = Objects.requireNonNullElse(spec.streaming(), NO_STREAMING);
     ObjectRef cluster = streaming.clusterRef();
     return List.of(
         optional("replication", "weir.replication", spec.replication()),

@@ -271,19 +271,10 @@ class ContentAppliersTest {
     assertThat(TableLoads.pending(table.getSpec(), (TableStatus) half.status())).hasSize(1);
 
     // And a status that lists loads that the table does not record is ignored
+    List<String> loaded = List.of(source);
     table.setStatus(
         new TableStatus(
-            List.of(),
-            1L,
-            "default.flights",
-            "u-0",
-            5L,
-            9L,
-            1,
-            List.of(source),
-            List.of(),
-            null,
-            null));
+            List.of(), 1L, "default.flights", "u-0", 5L, 9L, 1, loaded, List.of(), null, null));
     server.set(FLIGHTS, catalog(0, ""));
     assertReady(appliers.apply(table, LATER), "Unknown", "Loading");
     server.set(FLIGHTS, filled.formatted(source));
