@@ -139,8 +139,9 @@ class RowConflictsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"PRIMARY KEY, 2", "PRIMARY KEY, 3", "'', 2"})
-  void shouldCarryConcurrentChangesThroughACompaction(String key, int version) throws Exception {
+  @CsvSource({"PRIMARY KEY, 2, 5, 2", "PRIMARY KEY, 3, 5, 2", "'', 2, 2, 1"})
+  void shouldCarryConcurrentChangesThroughACompaction(
+      String key, int version, long replaced, long written) throws Exception {
     create(key, version);
     ObjectStore store = db.engine().warehouse().store();
     AtomicBoolean first = new AtomicBoolean(true);
@@ -158,7 +159,8 @@ class RowConflictsIT {
                 });
 
     try (TestingStatements other = db.otherProcess(overtaken)) {
-      assertThat(other.run("OPTIMIZE TABLE t").rows().getFirst()).startsWith(2L, 1L);
+      // With a key, the result overlaps the two concurrent files, and a second merge follows.
+      assertThat(other.run("OPTIMIZE TABLE t").rows().getFirst()).startsWith(replaced, written);
     }
 
     assertThat(db.rows("SELECT count(*), count(DISTINCT id), sum(n) FROM t"))
