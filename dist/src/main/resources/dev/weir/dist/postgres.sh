@@ -1,5 +1,5 @@
 #!/bin/sh
-# Starts PostgreSQL like its official image, with the same variables. An empty PGDATA is initialized first.
+# Starts PostgreSQL like its official image, with the same variables and options. An empty PGDATA is initialized first.
 set -eu
 : "${POSTGRES_USER:=postgres}" "${POSTGRES_DB:=$POSTGRES_USER}" "${PGDATA:=/var/lib/postgresql/data}"
 export PGDATA
@@ -21,7 +21,7 @@ if [ ! -s "$PGDATA/PG_VERSION" ]; then
   [ "$POSTGRES_DB" = postgres ] || echo "CREATE DATABASE \"$POSTGRES_DB\"" | "$bin/postgres" --single -D "$PGDATA" postgres >/dev/null
 fi
 # The official image has STOPSIGNAL SIGINT. After SIGTERM, PostgreSQL would wait for every pooled connection to close.
-"$bin/postgres" -c listen_addresses='*' -c unix_socket_directories=/tmp &
+"$bin/postgres" -c listen_addresses='*' -c unix_socket_directories=/tmp "$@" &
 server=$!
 trap 'kill -INT "$server"' TERM
 wait "$server" || wait "$server"

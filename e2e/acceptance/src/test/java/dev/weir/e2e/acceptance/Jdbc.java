@@ -8,7 +8,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs JDBC queries that return one integer column. */
+/** Runs JDBC queries that return one column. */
 final class Jdbc {
   private Jdbc() {}
 
@@ -18,12 +18,16 @@ final class Jdbc {
   }
 
   static List<Long> longs(String url, String sql) throws SQLException {
+    return strings(url, sql).stream().map(Long::valueOf).toList();
+  }
+
+  static List<String> strings(String url, String sql) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {
-      List<Long> values = new ArrayList<>();
+      List<String> values = new ArrayList<>();
       while (rows.next()) {
-        values.add(rows.getLong(1));
+        values.add(rows.getString(1));
       }
       return values;
     }

@@ -132,6 +132,21 @@ final class OperatedCluster {
     return binaries;
   }
 
+  /**
+   * Forwards a loopback port to a Service's address, which remains valid when pods are replaced.
+   */
+  int forward(String namespace, String service, int port) {
+    return cluster.forward(
+        client
+            .services()
+            .inNamespace(namespace)
+            .withName(service)
+            .require()
+            .getSpec()
+            .getClusterIP(),
+        port);
+  }
+
   OperatorPod operator() {
     return new OperatorPod(
         client,

@@ -136,13 +136,7 @@ final class PodTarget implements AcceptanceTarget {
   }
 
   List<Pod> pods(String component) {
-    return cluster
-        .client()
-        .pods()
-        .inNamespace(NAMESPACE)
-        .withLabel("app.kubernetes.io/component", component)
-        .list()
-        .getItems();
+    return stack.pods(component);
   }
 
   @Override

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.e2e.cluster.TestCluster;
 import dev.weir.operator.runtime.Eventually;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -33,7 +32,7 @@ final class Stack {
   static final String CLUSTER = "default";
 
   private final KubernetesClient client;
-  private final TestCluster cluster;
+  private final OperatedCluster operated;
   private final String namespace;
   private final String warehouse;
 
@@ -45,7 +44,7 @@ final class Stack {
   /** Creates a stack for a Warehouse that the caller applies. */
   Stack(OperatedCluster on, String namespace, String warehouse) {
     this.client = on.client();
-    this.cluster = on.cluster();
+    this.operated = on;
     this.namespace = namespace;
     this.warehouse = warehouse;
   }
@@ -59,7 +58,7 @@ final class Stack {
     String host =
         client
             .nodes()
-            .withName(cluster.nodes().getFirst())
+            .withName(operated.cluster().nodes().getFirst())
             .require()
             .getMetadata()
             .getLabels()
@@ -77,15 +76,9 @@ final class Stack {
 
   /** Returns a URL of the web Service that remains valid while pods are replaced. */
   URI webService() {
-    String address =
-        client
-            .services()
-            .inNamespace(namespace)
-            .withName(warehouse + "-web")
-            .require()
-            .getSpec()
-            .getClusterIP();
-    return URI.create("http://127.0.0.1:" + cluster.forward(address, PodEnvironment.HTTP_PORT));
+    return URI.create(
+        "http://127.0.0.1:"
+            + operated.forward(namespace, warehouse + "-web", PodEnvironment.HTTP_PORT));
   }
 
   <T extends HasMetadata> void patch(Class<T> kind, String name, String json) {
@@ -134,6 +127,15 @@ final class Stack {
                         .collect(Collectors.joining(","))));
   }
 
+  List<Pod> pods(String component) {
+    return client
+        .pods()
+        .inNamespace(namespace)
+        .withLabel("app.kubernetes.io/component", component)
+        .list()
+        .getItems();
+  }
+
   /**
    * Returns the resource versions of the Warehouse and the ComputeCluster, which change on every
    * write.
@@ -153,15 +155,7 @@ final class Stack {
 
   /** Returns the node on which a component's first pod runs. */
   String node(String component) {
-    return client
-        .pods()
-        .inNamespace(namespace)
-        .withLabel("app.kubernetes.io/component", component)
-        .list()
-        .getItems()
-        .getFirst()
-        .getSpec()
-        .getNodeName();
+    return pods(component).getFirst().getSpec().getNodeName();
   }
 
   void awaitPods(String component, int ready) {
