@@ -99,7 +99,8 @@ class ConditionsTest {
             Reason.INVALID_SPEC,
             Reason.QUERY_INVALID,
             Reason.NOT_YET_SUPPORTED,
-            Reason.INCOMPATIBLE_CHANGE);
+            Reason.INCOMPATIBLE_CHANGE,
+            Reason.STREAM_FAILED);
     assertThat(isStalled(notReady(List.of(), Reason.LOAD_FAILED, 0).markPermanent())).isTrue();
   }
 
