@@ -29,18 +29,18 @@ spec:
       encoding: { value: orders }
       format: { kind: Number, decimals: 0 }
     - name: recent
-      title: Orders by status
+      title: Orders by region
       subtitle: per five seconds, in the last three minutes
       type: TimeSeries
       sql: |
-        SELECT period, status, sum(orders) AS orders
+        SELECT period, region, sum(orders) AS orders
         FROM sales
         -- The latest period is incomplete.
         WHERE period < (SELECT max(period) FROM sales)
           AND period >= (SELECT max(period) FROM sales) - INTERVAL 3 MINUTE
         GROUP BY ALL
-        ORDER BY period, status
-      encoding: { x: period, "y": [orders], series: status }
+        ORDER BY period, region
+      encoding: { x: period, "y": [orders], series: region }
       format: { kind: Number, decimals: 0 }
     - name: regions
       title: Revenue by region
