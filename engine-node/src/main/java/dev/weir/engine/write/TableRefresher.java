@@ -172,7 +172,7 @@ public final class TableRefresher {
         return recompute(table, "rows of the source were updated or deleted");
       }
       LocationGuard guard = new LocationGuard(sourceName, source.metadata().location());
-      WriteResult result = apply(table, history.addedFiles(guard, table.io()));
+      WriteResult result = apply(table, history.addedFiles(guard, source.metadata(), table.io()));
       return result == null
           ? recompute(table, "the table's columns differ from the query's")
           : result;

@@ -8,8 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a dynamic table's rows were computed from. It is a table property that each refresh compares
- * and sets in the commit of the rows, so a change of a source is never applied twice. Immutable.
+ * The inputs from which a dynamic table's rows were computed. It is a table property that each
+ * refresh compares and sets in the commit of the rows, so a change of a source is never applied
+ * twice. Immutable.
  *
  * @param fingerprint see {@link RefreshQuery#fingerprint}
  * @param sources the snapshot that was read of each source, by qualified name

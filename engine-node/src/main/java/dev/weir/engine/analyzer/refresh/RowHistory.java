@@ -4,12 +4,16 @@ import dev.weir.storage.iceberg.LocationGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataOperations;
 import org.apache.iceberg.ManifestContent;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotChanges;
 import org.apache.iceberg.SnapshotSummary;
+import org.apache.iceberg.StaticTableOperations;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
@@ -106,11 +110,16 @@ public record RowHistory(List<Snapshot> changes, boolean complete, boolean onlyA
    * Returns the data files that the changes added. A compaction may have replaced them since, but
    * they exist as long as the snapshots that added them.
    */
-  public List<DataFile> addedFiles(LocationGuard guard, FileIO io) {
+  public List<DataFile> addedFiles(LocationGuard guard, TableMetadata source, FileIO io) {
+    Table table = new BaseTable(new StaticTableOperations(source, io), source.uuid());
     List<DataFile> files = new ArrayList<>();
     for (Snapshot snapshot : changes.reversed()) {
       guard.requireManifests(snapshot, io);
-      snapshot.addedDataFiles(io).forEach(files::add);
+      SnapshotChanges.builderFor(table)
+          .snapshot(snapshot)
+          .build()
+          .addedDataFiles()
+          .forEach(files::add);
     }
     files.forEach(file -> guard.require(file.location()));
     return files;

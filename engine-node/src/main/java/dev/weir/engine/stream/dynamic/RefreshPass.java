@@ -43,7 +43,7 @@ final class RefreshPass {
       Caffeine.newBuilder().weakValues().build(id -> new ReentrantLock(true));
 
   /**
-   * What to refresh.
+   * The scope of a refresh.
    *
    * @param creation null if the table exists
    * @param scheduled whether a failing upstream table is left to its own retries
