@@ -16,6 +16,8 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
+    <!-- Only the Trino server of the tests. -->
+    <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type></dependency>
     <!-- Only RestClient, which needs none of the libraries of the appliers. -->
     <dependency>
       <groupId>dev.weir</groupId>

@@ -29,6 +29,11 @@
       <!-- OpenAPI annotations on these records. -->
       <plugin><groupId>io.smallrye</groupId><artifactId>jandex-maven-plugin</artifactId></plugin>
       <plugin>
+        <!-- Always compile the tests, because the benchmarks use TestingTrino. -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions><execution><id>default-testCompile</id><configuration><skip>false</skip></configuration></execution></executions>
+      </plugin>
+      <plugin>
         <!-- TestingPorts, for the tests of other modules. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions><execution><goals><goal>test-jar</goal></goals></execution></executions>

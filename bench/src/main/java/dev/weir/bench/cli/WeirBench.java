@@ -21,6 +21,7 @@ import dev.weir.bench.measurement.StreamBenchmark;
 import dev.weir.bench.measurement.SustainedIngestBenchmark;
 import dev.weir.bench.measurement.TpcdsBenchmark;
 import dev.weir.bench.measurement.TpchBenchmark;
+import dev.weir.bench.measurement.TrinoBenchmark;
 import dev.weir.bench.measurement.WritesBenchmark;
 import dev.weir.bench.weir.WeirBuild;
 import java.io.IOException;
@@ -73,6 +74,7 @@ public final class WeirBench implements Callable<Integer> {
           new ExternalJoinBenchmark(),
           new BucketBenchmark(),
           new SmallCacheBenchmark(),
+          new TrinoBenchmark(),
           new CloneBenchmark(false),
           new CloneBenchmark(true));
 
@@ -85,7 +87,7 @@ public final class WeirBench implements Callable<Integer> {
       description = {
         "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup.",
         "On request: writes, ingest, ingest-sustained, tpcds, planning, peers, outside, bucket, "
-            + "small-cache, clone, clone-empty."
+            + "small-cache, trino, clone, clone-empty."
       })
   List<String> only = List.of();
 

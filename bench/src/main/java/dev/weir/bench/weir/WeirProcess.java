@@ -190,6 +190,13 @@ public final class WeirProcess implements AutoCloseable {
     return "http://127.0.0.1:" + httpPort;
   }
 
+  /** Applies a YAML file and waits until its resources are ready. */
+  public void apply(Path file) throws IOException {
+    List<String> command =
+        List.of(build.launcher(), "apply", "--data", data.toString(), "-f", file.toString());
+    ExternalCommand.run(build.root(), UP_SECONDS_MAX, command, ENVIRONMENT);
+  }
+
   /** Returns the root directory of the object store. */
   public Path objects() {
     return data.resolve("objects");

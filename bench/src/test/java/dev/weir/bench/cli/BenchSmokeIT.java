@@ -74,6 +74,11 @@ class BenchSmokeIT {
     assertResultsAreEqual(measure("small-cache"), 2);
   }
 
+  @Test
+  void shouldRunTrinoBenchmark() throws Exception {
+    assertResultsAreEqual(measure("trino"), 1);
+  }
+
   private static BenchReport measure(String benchmarks) throws Exception {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     BenchReport report = new BenchReport(new PrintStream(printed, true, StandardCharsets.UTF_8));

@@ -29,12 +29,17 @@ public final class TestingTrino implements AutoCloseable {
   private final Path folder;
   private final Map<String, Map<String, String>> files;
   private final boolean separateWorkers;
+  private final List<String> jvmOptions;
   private final int port = TestingPorts.findFree();
   private final String secret = UUID.randomUUID().toString();
   private final List<Node> nodes = new ArrayList<>();
 
   private TestingTrino(
-      Path folder, Map<String, Map<String, String>> files, boolean separateWorkers) {
+      Path folder,
+      Map<String, Map<String, String>> files,
+      boolean separateWorkers,
+      List<String> jvmOptions) {
+    this.jvmOptions = jvmOptions;
     this.folder = folder;
     this.files = files;
     this.separateWorkers = separateWorkers;
@@ -57,7 +62,15 @@ public final class TestingTrino implements AutoCloseable {
    */
   public static TestingTrino start(Path folder, Map<String, Map<String, String>> files, int workers)
       throws Exception {
-    TestingTrino trino = new TestingTrino(folder, files, workers > 0);
+    return start(
+        folder, files, workers, List.of("-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+  }
+
+  /** Starts a cluster whose JVMs have the given options for the heap, collector and compiler. */
+  public static TestingTrino start(
+      Path folder, Map<String, Map<String, String>> files, int workers, List<String> jvmOptions)
+      throws Exception {
+    TestingTrino trino = new TestingTrino(folder, files, workers > 0, jvmOptions);
     try {
       trino.launch(true);
       for (int i = 0; i < workers; i++) {
@@ -119,6 +132,7 @@ public final class TestingTrino implements AutoCloseable {
     node.write(
         TrinoProperties.ACCESS_CONTROL,
         coordinator ? files.getOrDefault(TrinoProperties.ACCESS_CONTROL, allowAll) : allowAll);
+    Files.write(node.folder.resolve("etc/jvm.config"), jvmOptions);
     node.launch();
     nodes.add(node);
     return node;
@@ -153,9 +167,7 @@ public final class TestingTrino implements AutoCloseable {
       process =
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-Xmx1g",
-                  "-XX:+UseSerialGC",
-                  "-XX:TieredStopAtLevel=1",
+                  "@etc/jvm.config",
                   "-XX:ReservedCodeCacheSize=256M",
                   "--add-modules=jdk.incubator.vector",
                   "--enable-native-access=ALL-UNNAMED",
