@@ -1,15 +1,13 @@
 package dev.weir.engine.gateway;
 
-import dev.weir.contracts.query.QueryStage;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.result.BatchSink;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.DoubleSupplier;
 
 /** One attempt to run a query, which records its statistics. Used once, by one thread. */
-final class QueryAttempt implements StatementRunner.Watcher {
+final class QueryAttempt extends MeteringWatcher {
   private final TrackedQuery query;
   private final StatementRunner runner;
   private final StatementTask task;
@@ -29,6 +27,7 @@ final class QueryAttempt implements StatementRunner.Watcher {
       StatementTask task,
       long rowsMax,
       int columnsMax) {
+    super(query);
     this.query = query;
     this.runner = runner;
     this.task = task;
@@ -53,29 +52,12 @@ final class QueryAttempt implements StatementRunner.Watcher {
   }
 
   @Override
-  public QueryCanceller canceller() {
-    return query.canceller();
-  }
-
-  @Override
   public void planned(PlanTotals totals, DoubleSupplier percent) {
     query.meter().plan(totals);
     totals.warnings().forEach(query::warn);
     query.meter().planned(System.nanoTime() - planStart);
-    query.meter().watch(percent);
+    super.planned(totals, percent);
     query.moveTo(QueryState.RUNNING);
     runStart = System.nanoTime();
-  }
-
-  @Override
-  public void completed(RunTotals totals) {
-    query.meter().profile(totals);
-  }
-
-  @Override
-  public void progressed(RunTotals totals, List<QueryStage> stages, List<String> warnings) {
-    completed(totals);
-    query.meter().stages(stages);
-    warnings.forEach(query::warn);
   }
 }

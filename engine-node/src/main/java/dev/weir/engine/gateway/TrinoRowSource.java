@@ -3,7 +3,6 @@ package dev.weir.engine.gateway;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.PinnedTable;
-import dev.weir.contracts.query.QueryStage;
 import dev.weir.engine.analyzer.lineage.QuerySources;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
@@ -14,7 +13,6 @@ import dev.weir.engine.session.SessionOpener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import org.apache.arrow.memory.BufferAllocator;
 
@@ -65,7 +63,7 @@ final class TrinoRowSource implements RowSource {
     StatementTask task =
         new StatementTask(query.context(), statement, resolution, 0, query.limits().definition());
     try (ParquetSink files = new ParquetSink(allocator, newFile)) {
-      trino.run(task, new Watcher(), files, FILE_BYTES);
+      trino.run(task, new MeteringWatcher(query), files, FILE_BYTES);
       List<String> tables = resolution.pinned().stream().map(PinnedTable::name).distinct().toList();
       // The rest of the write must be interruptible again.
       query.canceller().enterWait();
@@ -80,30 +78,6 @@ final class TrinoRowSource implements RowSource {
           e);
     } finally {
       query.meter().watch(null);
-    }
-  }
-
-  private final class Watcher implements StatementRunner.Watcher {
-    @Override
-    public QueryCanceller canceller() {
-      return query.canceller();
-    }
-
-    @Override
-    public void planned(PlanTotals totals, DoubleSupplier percent) {
-      query.meter().watch(percent);
-    }
-
-    @Override
-    public void completed(RunTotals totals) {
-      query.meter().profile(totals);
-    }
-
-    @Override
-    public void progressed(RunTotals totals, List<QueryStage> stages, List<String> warnings) {
-      completed(totals);
-      query.meter().stages(stages);
-      warnings.forEach(query::warn);
     }
   }
 }
