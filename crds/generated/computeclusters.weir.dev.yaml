@@ -64,6 +64,12 @@ spec:
                 description: Lets Weir scale the number of nodes with the query load.
                   Mutually exclusive with `replicas`.
                 properties:
+                  activeMin:
+                    description: Minimum number of nodes while the cluster has queries;
+                      1 if unset. On a Trino cluster, queries wait for this many workers.
+                    maximum: 1000.0
+                    minimum: 1.0
+                    type: integer
                   max:
                     description: Maximum number of nodes.
                     maximum: 1000.0
@@ -97,6 +103,8 @@ spec:
                 x-kubernetes-validations:
                 - message: min must not be more than max
                   rule: self.min <= self.max
+                - message: activeMin must not be more than max
+                  rule: '!has(self.activeMin) || self.activeMin <= self.max'
               cache:
                 description: Local disk cache of each node.
                 properties:

@@ -8,8 +8,8 @@ metadata:
 spec:
   warehouseRef: { name: lake }
   engine: Trino
-  # One worker per running or queued query.
-  autoscaling: { min: 0, max: 8, targetConcurrentQueries: 1, suspendAfter: 30m }
+  # Four workers for the first query, and one per query above four queries.
+  autoscaling: { min: 0, activeMin: 4, max: 8, targetConcurrentQueries: 1, suspendAfter: 30m }
   node:
     resources:
       requests: { cpu: "4", memory: 16Gi }

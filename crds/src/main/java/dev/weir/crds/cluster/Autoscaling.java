@@ -10,10 +10,14 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import org.jspecify.annotations.Nullable;
 
 /** Scales the number of nodes with the query load, between a minimum and a maximum. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(value = "self.min <= self.max", message = "min must not be more than max")
+@ValidationRule(
+    value = "!has(self.activeMin) || self.activeMin <= self.max",
+    message = "activeMin must not be more than max")
 public record Autoscaling(
     @Default("0")
         @Min(0)
@@ -33,11 +37,21 @@ public record Autoscaling(
         @JsonPropertyDescription(
             "Idle time after which a cluster with `min` 0 scales to zero, such as "
                 + "`10m`. The next query resumes the cluster and waits for a node.")
-        String suspendAfter) {
+        String suspendAfter,
+    @Min(1)
+        @Max(1000)
+        @JsonPropertyDescription(
+            "Minimum number of nodes while the cluster has queries; 1 if unset. On a Trino cluster, queries wait for this many workers.")
+        @Nullable Integer activeMin) {
 
   public Autoscaling {
     min = SpecDefaults.orElse(min, 0);
     targetConcurrentQueries = SpecDefaults.orElse(targetConcurrentQueries, 4);
     suspendAfter = SpecDefaults.orElse(suspendAfter, "10m");
+  }
+
+  /** Returns the number of nodes that a single query needs. */
+  public int activeMinOrDefault() {
+    return SpecDefaults.orElse(activeMin, 1);
   }
 }

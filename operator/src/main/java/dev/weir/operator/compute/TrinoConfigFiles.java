@@ -2,6 +2,7 @@ package dev.weir.operator.compute;
 
 import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.trino.TrinoProperties;
+import dev.weir.crds.cluster.Autoscaling;
 import dev.weir.crds.cluster.TrinoPropertyFile;
 import dev.weir.crds.warehouse.S3Storage;
 import dev.weir.crds.warehouse.S3WebIdentity;
@@ -62,6 +63,10 @@ final class TrinoConfigFiles {
     server.put("node-scheduler.include-coordinator", "false");
     server.put("http-server.https.keystore.path", WORK_FOLDER + "/keystore.pem");
     server.put("query.min-expire-age", "1m");
+    if (model.spec().autoscaling() instanceof Autoscaling scaling && scaling.activeMin() != null) {
+      // A join or an aggregation stays on the workers that exist when it starts.
+      server.put("query-manager.required-workers", String.valueOf(scaling.activeMin()));
+    }
     int splits =
         SPLITS_PER_CORE
             * TrinoSizing.ofWorker(model.spec(), model.warehouse().getSpec().podTemplate()).cores();

@@ -25,7 +25,8 @@ final class ScalingRule {
    */
   static int needed(Autoscaling settings, AggregateDemand demand) {
     int perNode = settings.targetConcurrentQueries();
-    return (demand.activeQueries() + perNode - 1) / perNode;
+    int nodes = Math.ceilDiv(demand.activeQueries(), perNode);
+    return nodes == 0 ? 0 : Math.max(nodes, settings.activeMinOrDefault());
   }
 
   /**
@@ -53,7 +54,7 @@ final class ScalingRule {
     if (enough == 0 && current > 0) {
       Duration until = Durations.parse(settings.suspendAfter());
       if (demand.idle().compareTo(until) < 0) {
-        enough = 1;
+        enough = settings.activeMinOrDefault();
       } else {
         return new Decision(0, "idle for " + settings.suspendAfter());
       }
@@ -69,6 +70,7 @@ final class ScalingRule {
 
   private static String describeDemand(Autoscaling settings, AggregateDemand demand) {
     return "%d queries running and %d queued, target %d per node"
-        .formatted(demand.running(), demand.queued(), settings.targetConcurrentQueries());
+            .formatted(demand.running(), demand.queued(), settings.targetConcurrentQueries())
+        + (settings.activeMin() == null ? "" : ", activeMin " + settings.activeMin());
   }
 }

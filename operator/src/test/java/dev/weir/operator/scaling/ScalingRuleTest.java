@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ScalingRuleTest {
-  private static final Autoscaling SETTINGS = new Autoscaling(0, 4, 4, "10m");
+  private static final Autoscaling SETTINGS = new Autoscaling(0, 4, 4, "10m", null);
 
   private static AggregateDemand demand(int queued, int running) {
     return new AggregateDemand(queued, running, Duration.ZERO, true, true);
@@ -81,8 +81,23 @@ class ScalingRuleTest {
   }
 
   @Test
+  void shouldRunActiveMinNodesUntilTheClusterIsSuspended() {
+    Autoscaling three = new Autoscaling(0, 5, 1, "10m", 3);
+
+    assertThat(ScalingRule.decide(three, 0, demand(0, 0), 0).nodes()).isZero();
+    assertThat(ScalingRule.decide(three, 0, demand(1, 0), 0))
+        .isEqualTo(
+            new ScalingRule.Decision(
+                3, "0 queries running and 1 queued, target 1 per node, activeMin 3"));
+    assertThat(ScalingRule.decide(three, 3, demand(0, 4), 3).nodes()).isEqualTo(4);
+    assertThat(ScalingRule.decide(three, 4, idle(Duration.ofMinutes(9)), 0).nodes()).isEqualTo(3);
+    assertThat(ScalingRule.decide(three, 1, idle(Duration.ofMinutes(9)), 0).nodes()).isEqualTo(1);
+    assertThat(ScalingRule.decide(three, 3, idle(Duration.ofMinutes(10)), 0).nodes()).isZero();
+  }
+
+  @Test
   void shouldRespectChangedBounds() {
-    Autoscaling two = new Autoscaling(2, 3, 4, "10m");
+    Autoscaling two = new Autoscaling(2, 3, 4, "10m", null);
     assertThat(ScalingRule.decide(two, 0, demand(0, 0), null).nodes()).isEqualTo(2);
     assertThat(ScalingRule.decide(two, 4, demand(99, 0), null).nodes()).isEqualTo(3);
     assertThat(ScalingRule.decide(two, 2, idle(Duration.ofHours(1)), 0).nodes()).isEqualTo(2);
@@ -97,7 +112,7 @@ class ScalingRuleTest {
       @ForAll @IntRange(max = 2) int min,
       @ForAll @IntRange(min = 2, max = 9) int max,
       @ForAll @IntRange(min = 1, max = 8) int each) {
-    Autoscaling settings = new Autoscaling(min, max, each, "1s");
+    Autoscaling settings = new Autoscaling(min, max, each, "1s", null);
     int nodes = ScalingRule.decide(settings, now, demand(queued, running), peak).nodes();
 
     assertThat(nodes).isBetween(min, max);
