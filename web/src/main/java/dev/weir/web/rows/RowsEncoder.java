@@ -1,5 +1,6 @@
 package dev.weir.web.rows;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -14,7 +15,6 @@ import dev.weir.contracts.query.ResultColumn;
 import dev.weir.web.api.Freshness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -52,19 +52,24 @@ public final class RowsEncoder {
     QueryStatus status = handle.status();
     QueryStats stats = status.stats();
     LimitedBytes out = new LimitedBytes(RESPONSE_BYTES_MAX);
-    try {
-      text(out, "{\"columns\":");
-      out.write(COLUMNS.writeValueAsBytes(status.columns().toArray(ResultColumn[]::new)));
-      text(out, ",\"rows\":");
+    try (JsonGenerator json = MAPPER.createGenerator(out)) {
+      json.writeStartObject();
+      json.writeFieldName("columns");
+      COLUMNS.writeValue(json, status.columns().toArray(ResultColumn[]::new));
+      json.writeFieldName("rows");
+      // An empty raw value stands for the rows, which bypass the generator.
+      json.writeRawValue("");
+      json.flush();
       handle.writeJsonRows(0, rowsMax, out);
-      text(out, ",\"truncated\":" + stats.truncated());
-      text(out, ",\"totalRows\":" + totalRows + ",\"stats\":");
-      out.write(STATS.writeValueAsBytes(stats));
-      text(out, ",\"queryId\":");
-      out.write(MAPPER.writeValueAsBytes(handle.id()));
-      text(out, ",\"freshness\":");
-      out.write(FRESHNESS.writeValueAsBytes(freshness(stats)));
-      text(out, "}");
+      json.writeBooleanField("truncated", stats.truncated());
+      json.writeFieldName("totalRows");
+      json.writeRawValue(String.valueOf(totalRows));
+      json.writeFieldName("stats");
+      STATS.writeValue(json, stats);
+      json.writeStringField("queryId", handle.id());
+      json.writeFieldName("freshness");
+      FRESHNESS.writeValue(json, freshness(stats));
+      json.writeEndObject();
     } catch (LimitedBytes.Overflow e) {
       throw new WeirException(
           ErrorCode.RESULT_TOO_LARGE,
@@ -90,13 +95,9 @@ public final class RowsEncoder {
     return new Freshness(newest, stats.cacheHit());
   }
 
-  private static void text(LimitedBytes out, String text) throws IOException {
-    out.write(text.getBytes(StandardCharsets.UTF_8));
-  }
-
   /** An in-memory output stream with a size limit. */
   private static final class LimitedBytes extends java.io.OutputStream {
-    private static final int INITIAL_CAPACITY = 16 * 1024;
+    private static final int INITIAL_CAPACITY = 2 * 1024;
     private final int limit;
     private byte[] bytes = new byte[INITIAL_CAPACITY];
     private int length;
@@ -131,7 +132,10 @@ public final class RowsEncoder {
         throw new Overflow();
       }
       if (length + count > bytes.length) {
-        bytes = Arrays.copyOf(bytes, Math.min(limit, Math.max(length + count, bytes.length * 2)));
+        bytes =
+            Arrays.copyOf(
+                bytes,
+                Math.min(limit, Math.max(length + count + INITIAL_CAPACITY, bytes.length * 2)));
       }
     }
   }
