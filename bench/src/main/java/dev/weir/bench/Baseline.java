@@ -35,6 +35,11 @@ public final class Baseline {
     long measure(WeirInstance weir) throws Exception;
   }
 
+  /** Returns whether the run has a baseline. */
+  public boolean exists() {
+    return weir != null;
+  }
+
   /** Runs a step on the baseline. */
   public void run(Step step) throws InterruptedException {
     if (weir == null || failure != null) {

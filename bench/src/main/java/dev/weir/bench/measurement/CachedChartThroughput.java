@@ -23,6 +23,10 @@ import java.util.stream.IntStream;
 /** Measures the throughput of cached responses from the chart endpoint with eight clients. */
 final class CachedChartThroughput {
   private static final int CLIENTS = 8;
+
+  /** On two busy cores, the JIT compiler needs about a minute to compile the request path. */
+  private static final int WARMUP_TURNS = 20;
+
   private static final Map<String, Target> TARGETS = Map.of("9262949", Target.atLeast(1.2));
 
   private final BenchRun run;
@@ -38,7 +42,7 @@ final class CachedChartThroughput {
   void compare(WeirInstance weir, Baseline baseline) throws Exception {
     List<Samples> samples =
         InterleavedTimer.collect(
-            run.choose(5, 0),
+            baseline.exists() ? run.choose(WARMUP_TURNS, 0) : run.choose(5, 0),
             run.choose(5, 1),
             List.of(() -> turn(weir), baseline.probe(this::turn)));
     baseline.report(

@@ -16,10 +16,13 @@ import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.WeirInstance;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Compares the 22 TPC-H queries, run with warm caches through Flight SQL, with plain DuckDB. The
@@ -33,11 +36,10 @@ public final class TpchBenchmark implements Benchmark {
   private static final int ROUNDS = 5;
   private static final int WARMUP_CALLS = 1_000;
 
-  /**
-   * Warm-up ends after this many passes over the remaining cold queries in which no data was added
-   * to the hot tier.
-   */
-  private static final int IDLE_PASSES_MAX = 15;
+  /** A build whose hot tier is still empty after this many passes has none. */
+  private static final int EMPTY_PASSES_MAX = 60;
+
+  private static final Duration POPULATE_TIME_MAX = Duration.ofMinutes(2);
 
   @Override
   public String name() {
@@ -125,27 +127,25 @@ public final class TpchBenchmark implements Benchmark {
     }
   }
 
-  /** Repeats the queries until their data is in the hot tier or no more data is promoted. */
+  /**
+   * Explains the queries until their data is in the hot tier. EXPLAIN counts as a read, and some
+   * columns are loaded only after hundreds of reads.
+   */
   private static void populateHotTier(
       BenchRun run, WeirInstance weir, Map<String, String> statements) throws Exception {
-    QuerySetTimer.Engine engine = QuerySetTimer.uncached(weir.flight(), statements);
-    List<String> cold = listColdQueries(weir.rest(), statements);
+    Instant end = Instant.now().plus(run.quick() ? Duration.ZERO : POPULATE_TIME_MAX);
+    Map<String, String> cold = new TreeMap<>(statements);
     int passes = 0;
-    for (int idle = 0; !cold.isEmpty() && idle < run.choose(IDLE_PASSES_MAX, 1); idle++) {
-      for (String name : cold) {
-        engine.run(name);
-      }
+    do {
+      cold.keySet().retainAll(listColdQueries(weir.rest(), cold));
       passes++;
-      List<String> left = listColdQueries(weir.rest(), statements);
-      idle = left.size() < cold.size() ? 0 : idle;
-      cold = left;
-    }
-    if (passes > 0) {
-      run.report()
-          .progress(
-              "%s: after %d passes, %d queries still read data files %s"
-                  .formatted(weir.build().name(), passes, cold.size(), cold));
-    }
+    } while (!cold.isEmpty()
+        && Instant.now().isBefore(end)
+        && (passes < EMPTY_PASSES_MAX || weir.rest().metric("weir_hot_bytes") > 0));
+    run.report()
+        .progress(
+            "%s: after %d passes, %d queries still read data files %s"
+                .formatted(weir.build().name(), passes, cold.size(), cold.keySet()));
   }
 
   private static List<String> listColdQueries(BenchApi rest, Map<String, String> statements)

@@ -88,11 +88,12 @@ public final class TrinoBenchmark implements Benchmark {
           MaterializedResult result = gateway.query(statements.get(name));
           return result.differenceTo(result.parse(direct.query(statements.get(name))));
         });
+    // The comparison of the results has warmed up both sides.
     List<Quantity> sums =
         QuerySetTimer.sumOfMedians(
             run,
             statements.keySet(),
-            1,
+            0,
             3,
             List.of(
                 QuerySetTimer.uncached(gateway, statements),
