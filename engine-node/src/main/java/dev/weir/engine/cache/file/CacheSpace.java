@@ -43,6 +43,7 @@ final class CacheSpace {
       Set<FileFetch> pendingFetches,
       @Nullable ScanWindow window) {}
 
+  private final long configuredBytes;
   private final CacheDirectory folder;
   private final Executor threads;
   private final PeerCacheReader near;
@@ -72,6 +73,7 @@ final class CacheSpace {
       Executor threads,
       PeerCacheReader near,
       FileCacheMetrics metrics) {
+    this.configuredBytes = bytesMax;
     this.index = new CacheIndex(bytesMax);
     this.folder = folder;
     this.threads = threads;
@@ -125,6 +127,12 @@ final class CacheSpace {
 
   long bytesMax() {
     return locked(index::bytesMax);
+  }
+
+  /** Returns the size limit for an error message, with the reason if it is reduced. */
+  String describeLimit() {
+    long limit = bytesMax();
+    return limit + " bytes" + (limit < configuredBytes ? " while its disk is nearly full" : "");
   }
 
   boolean has(Collection<FilePart> parts) {
@@ -360,7 +368,7 @@ final class CacheSpace {
                   "the statement reads "
                       + totalBytes
                       + " bytes of a single row group, but the node's data file cache holds only "
-                      + index.bytesMax()
+                      + describeLimit()
                       + (totalBytes > index.bytesMax() ? "" : ", of which too much is in use"),
                   "Read fewer columns, rewrite the table with a smaller row_group_rows, or give the"
                       + " cluster a larger cache.");

@@ -297,8 +297,7 @@ final class FileCache implements DataFileLocator, FileStreamer, AutoCloseable {
 
   private void requireFitting(List<MappedFile> desired) {
     long total = bytesOf(desired);
-    long limit = capacityBytes();
-    if (total > limit) {
+    if (total > capacityBytes()) {
       throw new WeirException(
           ErrorCode.DISK_FULL,
           "the statement reads "
@@ -306,8 +305,7 @@ final class FileCache implements DataFileLocator, FileStreamer, AutoCloseable {
               + " bytes of "
               + desired.size()
               + " data files, but the node's data file cache holds only "
-              + limit
-              + (limit < bytesMax ? " while its disk is nearly full" : ""),
+              + space.describeLimit(),
           "Read fewer columns, filter on the primary key or another column, or give the"
               + " cluster a larger cache.");
     }
