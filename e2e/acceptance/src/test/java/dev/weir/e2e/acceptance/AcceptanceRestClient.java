@@ -85,6 +85,17 @@ final class AcceptanceRestClient implements AutoCloseable {
     return call("POST", QUERIES, body).path("id").asText();
   }
 
+  /** Submits a statement to a ComputeCluster and returns the query ID. */
+  String submit(String statement, String cluster) throws IOException, InterruptedException {
+    String body = JSON.createObjectNode().put("sql", statement).put("cluster", cluster).toString();
+    return call("POST", QUERIES, body).path("id").asText();
+  }
+
+  /** Returns the statistics of a query. */
+  JsonNode stats(String id) throws IOException, InterruptedException {
+    return call("GET", QUERIES + "/" + id, null).path("stats");
+  }
+
   /** Returns the state of a query. */
   String state(String id) throws IOException, InterruptedException {
     return call("GET", QUERIES + "/" + id, null).path("state").asText();

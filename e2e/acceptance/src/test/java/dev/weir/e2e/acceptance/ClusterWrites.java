@@ -105,9 +105,7 @@ final class ClusterWrites {
   }
 
   private static String submit(AcceptanceSuite suite, String sql) throws Exception {
-    String request =
-        AcceptanceSuite.JSON.createObjectNode().put("sql", sql).put("cluster", CLUSTER).toString();
-    return suite.admin.call("POST", "/api/v1/queries", request).path("id").asText();
+    return suite.admin.submit(sql, CLUSTER);
   }
 
   private static void patch(PodTarget pods, String spec) {

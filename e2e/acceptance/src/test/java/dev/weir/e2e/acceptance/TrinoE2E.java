@@ -147,7 +147,7 @@ class TrinoE2E {
 
   @Test
   @Order(10)
-  void shouldWakeFromZero() throws Exception {
+  void shouldWakeFromZeroAndReturnTheRowsOfDuckDbForQ9OnTwoWorkers() throws Exception {
     // Given
     awaitReady("SuspendedByUser");
     patch("{\"suspend\":false}");
@@ -157,11 +157,23 @@ class TrinoE2E {
     double begun = operated.seconds();
 
     // When
-    JsonNode rows = admin.rows(submit(admin, "SELECT count(n_name), 1 / 2 FROM nation"));
+    String id = submit(admin, Q9);
+    JsonNode rows = admin.rows(id);
 
-    // Then the integer division shows that Trino ran the query
-    operated.printDuration("suspended Trino cluster to its first row", begun);
-    assertThat(rows).hasToString("[[25,0]]");
+    // Then
+    operated.printDuration("suspended Trino cluster to the result of Q9", begun);
+    assertThat(
+            rows.valueStream()
+                .map(
+                    row ->
+                        "%s %s %s"
+                            .formatted(
+                                row.get(0).asText(),
+                                row.get(1).asText(),
+                                new BigDecimal(row.get(2).asText()).setScale(4))))
+        .hasSizeGreaterThan(100)
+        .containsExactlyElementsOf(q9InDuckDb());
+    assertThat(admin.stats(id).path("stages").findValuesAsText("nodes")).contains("2");
   }
 
   @Test
@@ -170,6 +182,7 @@ class TrinoE2E {
     // Given a scan that outlasts the start of a worker
     patch("{\"suspend\":false,\"autoscaling\":null,\"replicas\":1}");
     awaitReady("AsSpecified");
+    stack.awaitPods(WORKER, 1);
     calibrate();
     String first = pods.names(WORKER).getFirst();
     Scan scan = scan(80);
@@ -184,34 +197,6 @@ class TrinoE2E {
     for (String worker : pods.names(WORKER)) {
       assertThat(pods.queries(worker)).as(worker).contains(query);
     }
-  }
-
-  @Test
-  @Order(30)
-  void shouldReturnTheRowsOfDuckDbForQ9OnTwoWorkers() throws Exception {
-    // Given
-    List<String> workers = pods.names(WORKER);
-    assertThat(workers).hasSize(2);
-    Set<String> earlier = pods.queries(workers.getFirst());
-
-    // When
-    JsonNode rows = admin.rows(submit(admin, Q9));
-
-    // Then
-    assertThat(
-            rows.valueStream()
-                .map(
-                    row ->
-                        "%s %s %s"
-                            .formatted(
-                                row.get(0).asText(),
-                                row.get(1).asText(),
-                                new BigDecimal(row.get(2).asText()).setScale(4))))
-        .hasSizeGreaterThan(100)
-        .containsExactlyElementsOf(q9InDuckDb());
-    assertThat(pods.queries(workers.getFirst()))
-        .filteredOn(query -> !earlier.contains(query))
-        .containsAnyElementsOf(pods.queries(workers.getLast()));
   }
 
   @Test
@@ -342,8 +327,7 @@ class TrinoE2E {
   }
 
   private static String submit(AcceptanceRestClient user, String sql) throws Exception {
-    String body = Serialization.asJson(Map.of("sql", sql, "cluster", TRINO));
-    return user.call("POST", "/api/v1/queries", body).path("id").asText();
+    return user.submit(sql, TRINO);
   }
 
   private static List<String> q9InDuckDb() throws SQLException {

@@ -138,7 +138,7 @@ class WakeUpE2E {
     double result = operated.seconds() - submitted;
 
     assertThat(rows).hasToString("[[" + (ROWS + round) + "]]");
-    JsonNode stats = web.call("GET", "/api/v1/queries/" + id, null).path("stats");
+    JsonNode stats = web.stats(id);
     assertThat(stats.path("cacheHit").asBoolean(true)).isFalse();
     return new WakeUp(
         scaled.get(1, TimeUnit.MINUTES) - submitted,

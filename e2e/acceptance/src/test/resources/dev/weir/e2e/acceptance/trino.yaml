@@ -7,7 +7,7 @@ spec:
   trino: {image: "TRINO_IMAGE"}
   # A new cluster would otherwise start once before it is idle.
   suspend: true
-  autoscaling: {min: 0, max: 2}
+  autoscaling: {min: 0, activeMin: 2, max: 2}
   cache: {size: 1Gi}
   node: {resources: {requests: {cpu: 200m, memory: 1280Mi}, limits: {memory: 1280Mi}}}
   podTemplate:
