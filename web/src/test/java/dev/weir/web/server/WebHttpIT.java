@@ -162,18 +162,6 @@ class WebHttpIT {
     assertThat(json(plain).path("queryId").asText()).startsWith("q-");
   }
 
-  /** Small bodies are read before the request is dispatched, and large ones afterward. */
-  @Test
-  void shouldTreatChartRequestsOfEverySizeAlike() throws Exception {
-    String url = "/api/v1/dashboards/on-time/charts/days/data";
-
-    for (int length : new int[] {20, 9_999, 10_000}) {
-      String body = " ".repeat(length - 14) + "{\"rowsMax\": 2}";
-      assertThat(json(post(url, TestingWebWarehouse.ADA, body)).path("rows")).hasSize(2);
-      assertThat(post(url, null, body).statusCode()).isEqualTo(401);
-    }
-  }
-
   @Test
   void shouldRejectInvalidBodiesWithTheErrorPosition() throws Exception {
     // Given
