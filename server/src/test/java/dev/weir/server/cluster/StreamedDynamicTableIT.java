@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.StorageConfig;
 import dev.weir.storage.s3.TestingS3Server;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,10 +29,7 @@ class StreamedDynamicTableIT {
         plain.withCaches(plain.caches().withFileBytesMax(CACHE_BYTES).withHotBytesMax(0));
     try (TestingS3Server s3 = TestingS3Server.start();
         TestingRestWarehouse warehouse =
-            new TestingRestWarehouse(
-                root,
-                StorageConfig.s3(s3.createBucket("tables", "")),
-                TestingS3Server.ENVIRONMENT);
+            new TestingRestWarehouse(root, bucket(s3, root), Map.of());
         TestingDynamicGateway gateway =
             new TestingDynamicGateway(warehouse, root.resolve("node"), config, false)) {
       gateway.run(
@@ -51,6 +51,27 @@ class StreamedDynamicTableIT {
       assertThat(gateway.rows("SELECT sum(c)::INT FROM sums")).isEqualTo("[[99900]]");
       assertThat(gateway.difference("sums", QUERY)).isEqualTo("[]");
     }
+  }
+
+  /** Returns a bucket whose credentials are in files, where the catalog's client finds them too. */
+  private static StorageConfig bucket(TestingS3Server s3, Path root) throws IOException {
+    Path keys = Files.createDirectories(root.resolve("keys"));
+    Files.writeString(keys.resolve("access-key-id"), TestingS3Server.ACCESS_KEY);
+    Files.writeString(keys.resolve("secret-access-key"), TestingS3Server.SECRET_KEY);
+    StorageConfig.S3 bucket = s3.createBucket("tables", "");
+    return StorageConfig.s3(
+        new StorageConfig.S3(
+            bucket.endpoint(),
+            bucket.region(),
+            bucket.bucket(),
+            "",
+            true,
+            "file:" + keys,
+            2_000,
+            10_000,
+            2,
+            bucket.partBytes(),
+            0));
   }
 
   private static double streamed(TestingDynamicGateway gateway) {
