@@ -42,7 +42,7 @@ final class CachedChartThroughput {
   void compare(WeirInstance weir, Baseline baseline) throws Exception {
     List<Samples> samples =
         InterleavedTimer.collect(
-            baseline.exists() ? run.choose(WARMUP_TURNS, 0) : run.choose(5, 0),
+            run.choose(baseline.exists() ? WARMUP_TURNS : 3, 0),
             run.choose(5, 1),
             List.of(() -> turn(weir), baseline.probe(this::turn)));
     baseline.report(

@@ -2,6 +2,7 @@
 // Arguments: the URL, the number of charts, and the height of the viewport in screens.
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 
 const { chromium } = createRequire(join(process.env.WEIR_PLAYWRIGHT, 'package.json'))('playwright-core');
 const url = new URL(process.argv[2]);
@@ -11,6 +12,20 @@ const browser = await chromium.launch({
   args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-sync',
     '--disable-background-networking', '--disable-component-update'],
 });
+
+// Waits up to five seconds until the browser has finished starting, which would otherwise count as the page's time.
+async function awaitIdle() {
+  const session = await browser.newBrowserCDPSession();
+  let before = 0;
+  for (let poll = 0; poll < 25; poll++) {
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+    const seconds = processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+    if (poll > 0 && seconds - before <= 0.02) return;
+    before = seconds;
+    await setTimeout(200);
+  }
+}
+
 try {
   const context = await browser.newContext({ viewport: { width: 1440, height: 1600 * screens }, locale: 'en-US' });
   // Create the session without loading a page, so that the browser cache stays empty.
@@ -34,6 +49,7 @@ try {
   network.on('Network.loadingFinished', (event) => {
     if (scripts.has(event.requestId)) scriptBytes += event.encodedDataLength;
   });
+  await awaitIdle();
   await page.goto(url.href, { waitUntil: 'commit' });
   // A chart is complete once its query has returned (data-cache) and, if it is graphical, it has been
   // rendered (data-drawn). A chart whose code is still loading has no picture yet, so the page must also remain
