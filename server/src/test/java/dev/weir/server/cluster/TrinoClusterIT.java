@@ -18,6 +18,7 @@ import dev.weir.contracts.query.TableUse;
 import dev.weir.engine.gateway.DemandSnapshot;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Arrays;
@@ -353,6 +354,9 @@ class TrinoClusterIT {
         "UPDATE typed SET d = 1 / 2",
         "DELETE FROM typed",
         "OPTIMIZE TABLE typed",
+        "MERGE INTO typed USING numbers ON id = n WHEN MATCHED THEN DELETE",
+        "COPY typed FROM 'bucket:incoming/a.csv' (FORMAT csv)",
+        "CREATE DYNAMIC TABLE d TARGET_LAG = '1 minute' AS SELECT 1 / 2 AS half FROM typed",
         "INSERT INTO typed (id) VALUES (1) ON CONFLICT DO NOTHING",
         "CREATE VIEW v AS SELECT 1 / 2 AS half"
       })
@@ -394,9 +398,14 @@ class TrinoClusterIT {
     big.fail(request("SELECT 43"), ErrorCode.QUEUE_FULL, "queueMax");
     assertThat(big.runningInTrino()).isPositive();
 
+    long start = System.nanoTime();
     running.cancel();
 
     assertThat(running.await().state()).isEqualTo(QueryState.CANCELLED);
+    System.out.println(
+        "FIGURE cancel of a Trino query: "
+            + Duration.ofNanos(System.nanoTime() - start).toMillis()
+            + " ms");
     assertThat(queued.await().error()).isNull();
     TestingCluster.await(() -> big.runningInTrino() == 0);
   }
