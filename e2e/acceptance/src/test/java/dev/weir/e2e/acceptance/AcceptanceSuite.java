@@ -489,6 +489,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(217)
+  void shouldScanATableThatExceedsTheCache() throws Exception {
+    LargeTables.scan(admin, target instanceof PodTarget);
+  }
+
+  @Test
   @Order(220)
   void shouldApplyTheLimitsOfTheChosenComputeClusterToAWrite() throws Exception {
     ClusterWrites.applyTheMemoryLimit(this);

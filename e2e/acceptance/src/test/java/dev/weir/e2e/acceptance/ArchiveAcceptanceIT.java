@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the acceptance suite on the unpacked release archive. */
@@ -18,6 +19,13 @@ class ArchiveAcceptanceIT extends AcceptanceSuite {
   @Order(290)
   void shouldBackUpToABucket() throws Exception {
     BackupResources.checkInStandaloneMode(this);
+  }
+
+  @Test
+  @Tag("long") // starts Trino
+  @Order(280)
+  void shouldRunAQueryOnAnAttachedTrino() throws Exception {
+    AttachedTrino.query(this);
   }
 
   @Test

@@ -4,6 +4,6 @@ metadata: { name: limited, namespace: default }
 spec:
   warehouseRef: { name: shop }
   replicas: 1
-  cache: { size: 1Gi }
+  cache: { size: 96Mi }
   node: { resources: { requests: { cpu: 100m, memory: 1Gi }, limits: { memory: 1Gi } } }
   limits: { resultRowsMax: 10, statementTimeout: 20s }
