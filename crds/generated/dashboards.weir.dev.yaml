@@ -348,6 +348,11 @@ spec:
                       description: Initial selection. If omitted, the filter initially
                         matches all rows.
                       properties:
+                        exclude:
+                          description: Whether a Values filter initially matches all
+                            rows except those with one of the `values`. Rows in which
+                            the column is NULL match.
+                          type: boolean
                         max:
                           description: Inclusive upper bound or last day; unbounded
                             if omitted.
@@ -406,6 +411,14 @@ spec:
                       minLength: 1
                       pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                       type: string
+                    required:
+                      description: Whether the filter must have a value. Until it
+                        has one, the charts that do not list it in `ignoreFilters`
+                        run no query.
+                      type: boolean
+                    single:
+                      description: Whether a Values filter accepts only one value.
+                      type: boolean
                     targets:
                       description: Table columns that the filter applies to. The selectable
                         values come from the first column.
@@ -446,6 +459,9 @@ spec:
                   - targets
                   - type
                   type: object
+                  x-kubernetes-validations:
+                  - message: single applies only to a filter of type Values
+                    rule: '!has(self.single) || !self.single || self.type == ''Values'''
                 maxItems: 30
                 type: array
               folder:

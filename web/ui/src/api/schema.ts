@@ -126,17 +126,25 @@ export interface ComponentStatus {
   detail: string;
 }
 
+export interface ConsoleParameter {
+  name: string;
+  type: "Text" | "Number" | "Date" | "Boolean" | "Null";
+  value: string;
+}
+
 export interface ConsoleTab {
   id: string;
   name: string;
   sql: string;
   savedQuery?: string | null;
+  parameters: ConsoleParameter[];
 }
 
 export interface ConsoleTabRequest {
   name: string;
   sql: string;
   savedQuery?: string | null;
+  parameters?: ConsoleParameter[] | null;
 }
 
 export interface ContentItem {
@@ -258,6 +266,7 @@ export interface DashboardSpec {
   description?: string;
   filters?: {
     default?: {
+      exclude?: boolean;
       max?: string;
       min?: string;
       values?: string[];
@@ -269,6 +278,8 @@ export interface DashboardSpec {
       unit?: string;
     };
     name: string;
+    required?: boolean;
+    single?: boolean;
     targets: {
       column: string;
       table: string;
@@ -376,6 +387,7 @@ export interface ExportRequest {
   name?: string | null;
   namespace?: string | null;
   cluster?: string | null;
+  parameters?: (string | number | boolean | null)[] | null;
 }
 
 export interface ExportedFile {
@@ -433,6 +445,7 @@ export interface FilterValue {
   values?: (string | number | boolean | null)[] | null;
   min?: string | number | boolean | null;
   max?: string | number | boolean | null;
+  exclude?: boolean | null;
 }
 
 export interface FrequentQuery {
@@ -979,12 +992,14 @@ export interface SavedQueryRequest {
   title: string;
   sql: string;
   shared: boolean;
+  parameters?: ConsoleParameter[] | null;
 }
 
 export interface SavedQueryResponse {
   id: string;
   title: string;
   sql: string;
+  parameters: ConsoleParameter[];
   shared: boolean;
   owner: string;
   editable: boolean;

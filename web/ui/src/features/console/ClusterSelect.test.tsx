@@ -29,7 +29,7 @@ async function show() {
   return screen.getByRole<HTMLSelectElement>('combobox', { name: 'Cluster' });
 }
 
-const run = (sql: string) => act(() => startRun('tab', sql, 100));
+const run = (sql: string) => act(() => startRun('tab', sql, [], 100));
 
 beforeEach(() => {
   names = ['etl', 'main'];

@@ -14,7 +14,7 @@ import { SavedQueries } from './SavedQueries.tsx';
 import { SchemaTree } from './SchemaTree.tsx';
 import { ConfirmRollback, TransactionMark } from './TransactionBar.tsx';
 import { isTransactionOpen, sessionOf } from './tabSession.ts';
-import { addTab, editTab, linkTab, type TabsState } from './tabs.ts';
+import { addTab, editTab, linkTab, setParameters, type TabsState } from './tabs.ts';
 import { useTabs } from './useTabs.ts';
 import { Workbench } from './Workbench.tsx';
 import './console.css';
@@ -108,6 +108,7 @@ function Console({ user, tab: id, saved }: ConsolePageProps & { user: string }) 
               editor={editor}
               catalog={catalog.data}
               onEdit={(sql) => change((old) => editTab(old, tab.id, sql))}
+              onParameters={(inputs) => change((old) => setParameters(old, tab.id, inputs))}
               onSaved={(query) => change((old) => linkTab(old, tab.id, query))}
             />
           )}

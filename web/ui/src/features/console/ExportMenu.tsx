@@ -24,7 +24,12 @@ async function save(result: RunResult, format: ExportFormat) {
   // A worker runs the statement again, outside the session.
   if (result.sessionOnly) throw new Error('only CSV is available in a transaction or with temporary tables');
   const cluster = selectedCluster();
-  const job = await exportQuery({ sql: result.statement, format, ...(cluster && { cluster }) });
+  const job = await exportQuery({
+    sql: result.statement,
+    format,
+    ...(result.parameters.length > 0 && { parameters: result.parameters }),
+    ...(cluster && { cluster }),
+  });
   Object.assign(document.createElement('a'), { href: exportFileUrl(job.id), download: '' }).click();
 }
 

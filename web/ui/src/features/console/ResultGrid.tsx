@@ -103,12 +103,18 @@ function cellText(cell: unknown, type: string, format: NumberFormat | null): str
   return text === '' ? EMPTY_TEXT : text;
 }
 
+interface ResultGridProps {
+  result: RunResult;
+  /** The rows that match the user's filter, shown instead of the result's rows. */
+  matches: unknown[][] | undefined;
+}
+
 /**
  * The result grid. Small results are held in memory and sortable; large results are paged from the server.
  */
-export function ResultGrid({ result }: { result: RunResult }) {
+export function ResultGrid({ result, matches }: ResultGridProps) {
   const columns = useMemo(() => columnDefs(result), [result]);
-  const held = result.rowCount <= HELD_ROWS_MAX;
+  const held = result.rowCount <= HELD_ROWS_MAX || matches !== undefined;
   const source = useMemo(
     () => ({
       rowCount: result.rowCount,
@@ -143,7 +149,7 @@ export function ResultGrid({ result }: { result: RunResult }) {
   return (
     <div className="result-grid" data-testid="grid" data-rows={result.rowCount}>
       {held ? (
-        <AgGridReact key={result.status.id} {...common} rowData={result.rows} />
+        <AgGridReact key={`${result.status.id} held`} {...common} rowData={matches ?? result.rows} />
       ) : (
         <AgGridReact
           key={result.status.id}

@@ -15,10 +15,13 @@ import { QueryProfile } from '../queries/QueryProfile.tsx';
 import { ExportMenu } from './ExportMenu.tsx';
 import { delimited } from './export.ts';
 import { HistoryList } from './HistoryList.tsx';
+import { type Parameter, parameterValues } from './parameters.ts';
 import { isRunning, type Run, type RunResult } from './runs.ts';
 import { stillContains } from './statements.ts';
 
-const ResultGrid = lazy(() => import('./ResultGrid.tsx').then((m) => ({ default: m.ResultGrid })));
+const FilteredResult = lazy(() =>
+  import('./FilteredResult.tsx').then((m) => ({ default: m.FilteredResult })),
+);
 const QuickChart = lazy(() => import('./QuickChart.tsx').then((m) => ({ default: m.QuickChart })));
 
 const AddToDashboard = lazy(() =>
@@ -37,6 +40,8 @@ interface ResultsProps {
   run: Run | undefined;
   /** The current editor text, to detect whether it was edited after the run. */
   sql: string;
+  /** The current parameter inputs, for the same purpose. */
+  inputs: Parameter[] | undefined;
   /** The name of the query. */
   title: string;
   wide: boolean;
@@ -45,7 +50,7 @@ interface ResultsProps {
 }
 
 /** Shows the latest run: its progress, rows, chart and profile, or its error. */
-export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsProps) {
+export function Results({ run, sql, inputs, title, wide, onCancel, onChoose }: ResultsProps) {
   const [tab, setTab] = useState<TabName>('rows');
   const [displayedChart, setDisplayedChart] = useState<ChartSpec | null>(null);
   const running = isRunning(run);
@@ -83,11 +88,13 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
         {result && (
           <ResultSummary
             result={result}
-            edited={!stillContains(sql, result.sql.replace(/^EXPLAIN /, ''))}
+            edited={
+              !stillContains(sql, result.sql.replace(/^EXPLAIN /, '')) || !hasSameValues(result, inputs)
+            }
             stale={failed || running}
           />
         )}
-        {result && result.columns.length > 0 && !result.sessionOnly && (
+        {result && result.columns.length > 0 && !result.sessionOnly && result.parameters.length === 0 && (
           <>
             <Link className="btn small" href={`/explore?sql=${encodeURIComponent(result.statement)}`}>
               Create chart
@@ -140,6 +147,14 @@ export function Results({ run, sql, title, wide, onCancel, onChoose }: ResultsPr
   );
 }
 
+function hasSameValues({ statement, parameters }: RunResult, inputs: Parameter[] | undefined): boolean {
+  try {
+    return parameterValues(statement, inputs).every((value, i) => value === parameters[i]);
+  } catch {
+    return parameters.length === 0;
+  }
+}
+
 /** Renders a confirmation for a write, plain text for EXPLAIN, and a grid for all other results. */
 function Rows({ result }: { result: RunResult }) {
   const outcome = TRANSACTION_OUTCOMES[result.status.statementKind ?? ''];
@@ -155,7 +170,7 @@ function Rows({ result }: { result: RunResult }) {
       </section>
     );
   }
-  return <ResultGrid result={result} />;
+  return <FilteredResult result={result} />;
 }
 
 function ResultSummary({ result, edited, stale }: { result: RunResult; edited: boolean; stale: boolean }) {

@@ -6,6 +6,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { Save } from '../../ui/icons.ts';
 import { Popover } from '../../ui/Popover.tsx';
+import { type Parameter, usedParameters } from './parameters.ts';
 import type { QueryTab } from './tabs.ts';
 
 export const SAVED_KEY = ['saved-queries'];
@@ -13,6 +14,9 @@ export const useSavedQueries = () => useQuery({ queryKey: SAVED_KEY, queryFn: li
 
 /** Returns the shareable URL of a saved query. */
 export const savedQueryUrl = (id: string) => `${window.location.origin}/sql/saved/${id}`;
+
+const inputsText = (inputs: Parameter[] = []) =>
+  JSON.stringify(inputs.map(({ name, type, value }) => [name, type, value]));
 
 interface SaveQueryProps {
   tab: QueryTab;
@@ -23,13 +27,15 @@ interface SaveQueryProps {
 export function SaveQuery({ tab, onSaved }: SaveQueryProps) {
   const client = useQueryClient();
   const saved = useSavedQueries().data?.find((query) => query.id === tab.savedQuery);
+  const parameters = usedParameters(tab.sql, tab.parameters);
   const update = useMutation({
     mutationFn: (query: SavedQuery) =>
-      putSavedQuery(query.id, { title: query.title, sql: tab.sql, shared: query.shared }),
+      putSavedQuery(query.id, { title: query.title, sql: tab.sql, parameters, shared: query.shared }),
     onSuccess: () => client.invalidateQueries({ queryKey: SAVED_KEY }),
   });
   const own = saved?.editable ? saved : undefined;
-  const changed = own !== undefined && own.sql !== tab.sql;
+  const changed =
+    own !== undefined && (own.sql !== tab.sql || inputsText(own.parameters) !== inputsText(parameters));
   useHotkeys([
     {
       keys: 'ctrl+s',
@@ -94,7 +100,8 @@ function NameForm({ tab, onSaved }: SaveQueryProps) {
   const [title, setTitle] = useState(tab.name);
   const [shared, setShared] = useState(false);
   const save = useMutation({
-    mutationFn: () => addSavedQuery({ title, sql: tab.sql, shared }),
+    mutationFn: () =>
+      addSavedQuery({ title, sql: tab.sql, parameters: usedParameters(tab.sql, tab.parameters), shared }),
     onSuccess: async (query) => {
       await client.invalidateQueries({ queryKey: SAVED_KEY });
       onSaved(query);

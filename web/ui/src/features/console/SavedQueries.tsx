@@ -63,7 +63,13 @@ function SavedRow({ query, onChoose }: { query: SavedQuery; onChoose: () => void
   const client = useQueryClient();
   const [deleting, setDeleting] = useState(false);
   const share = useMutation({
-    mutationFn: () => putSavedQuery(query.id, { title: query.title, sql: query.sql, shared: !query.shared }),
+    mutationFn: () =>
+      putSavedQuery(query.id, {
+        title: query.title,
+        sql: query.sql,
+        parameters: query.parameters,
+        shared: !query.shared,
+      }),
     onSuccess: () => client.invalidateQueries({ queryKey: SAVED_KEY }),
   });
   return (

@@ -7,6 +7,9 @@ import { CircleAlert, CircleCheck, Play } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import type { EditorHandle } from '../editor/Editor.tsx';
 import { ClusterSelect } from './ClusterSelect.tsx';
+import { FormatButton } from './FormatButton.tsx';
+import { ParameterBar } from './ParameterBar.tsx';
+import type { Parameter } from './parameters.ts';
 import { Results } from './Results.tsx';
 import { cancelRun, isRunning, startRun, useRun } from './runs.ts';
 import { SaveQuery } from './SaveQuery.tsx';
@@ -41,11 +44,12 @@ interface WorkbenchProps {
   editor: React.RefObject<EditorHandle | null>;
   catalog: Parameters<typeof Editor>[0]['catalog'];
   onEdit: (sql: string) => void;
+  onParameters: (inputs: Parameter[]) => void;
   onSaved: (query: SavedQuery) => void;
 }
 
 /** One console tab: its toolbar, editor and results. */
-export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchProps) {
+export function Workbench({ tab, editor, catalog, onEdit, onParameters, onSaved }: WorkbenchProps) {
   const run = useRun(tab.id);
   const running = isRunning(run);
   const session = useTabSession(tab.id);
@@ -57,7 +61,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
   // The server validates only single statements. The errors of a script are reported when it runs.
   const description = useDescription(statementsOf(tab.sql).length > 1 ? '' : tab.sql, session);
   const start = (sql: string, job = false) => {
-    if (sql.trim() !== '') void startRun(tab.id, sql, rowsMax, job);
+    if (sql.trim() !== '') void startRun(tab.id, sql, tab.parameters, rowsMax, job);
   };
   useFreshCatalog(run?.result?.status.statementKind, run?.result?.status.id);
   const cancel = () => void cancelRun(tab.id);
@@ -114,6 +118,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
         >
           Run in the background
         </button>
+        <FormatButton sql={tab.sql} onFormatted={(sql) => editor.current?.replace(sql)} />
         <SaveQuery tab={tab} onSaved={onSaved} />
         <label className="row sm">
           <span className="mut">Rows</span>
@@ -134,6 +139,13 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
         <Validity description={description} />
       </div>
       <TransactionBar session={session} disabled={running} onRun={start} />
+      <ParameterBar
+        sql={tab.sql}
+        inputs={tab.parameters ?? []}
+        inferredTypes={description.state === 'valid' ? description.description.parameterTypes : []}
+        onChange={onParameters}
+        onRun={() => start(chosen)}
+      />
       <div className="editor-box">
         <Suspense fallback={<Loading label="Loading the editor" />}>
           <Editor
@@ -151,6 +163,7 @@ export function Workbench({ tab, editor, catalog, onEdit, onSaved }: WorkbenchPr
       <Results
         run={run}
         sql={tab.sql}
+        inputs={tab.parameters}
         title={tab.name}
         wide={wide}
         onCancel={cancel}

@@ -10,6 +10,7 @@ import {
 } from '../../api/index.ts';
 import type { QueryStatus, ResultColumn } from '../../api/types.ts';
 import { selectCluster, selectedCluster } from './cluster.ts';
+import { type Parameter, type ParameterValue, parameterValues } from './parameters.ts';
 import { statementsOf } from './statements.ts';
 import { hasPrivateData, sessionFields, sessionOf, trackStatement } from './tabSession.ts';
 
@@ -36,6 +37,8 @@ export interface RunResult {
   /** The text that was run; `statement` is the part of it that produced this result. */
   sql: string;
   statement: string;
+  /** The values that were bound to the statement. */
+  parameters: ParameterValue[];
   columns: ResultColumn[];
   rowCount: number;
   /** All rows of a small result, or the first rows of a large one. */
@@ -69,7 +72,10 @@ export const isRunning = (run: Run | undefined) =>
   run.error === undefined &&
   (run.status === undefined || !isFinal(run.status.state) || run.result?.status.id !== run.status.id);
 
-async function loadResult(status: QueryStatus, sql: string, statement: string): Promise<RunResult> {
+/** One statement of a run, with its values. */
+type BoundStatement = Pick<RunResult, 'statement' | 'parameters'>;
+
+async function loadResult(status: QueryStatus, sql: string, bound: BoundStatement): Promise<RunResult> {
   const first = await loadRows(status.id, 0, HELD_ROWS_MAX);
   const rows = first.rows;
   while (first.rowCount <= HELD_ROWS_MAX && rows.length < first.rowCount) {
@@ -77,31 +83,49 @@ async function loadResult(status: QueryStatus, sql: string, statement: string): 
     if (page.rows.length === 0) break;
     rows.push(...page.rows);
   }
-  return { status, sql, statement, columns: first.columns, rowCount: first.rowCount, rows };
+  return { status, sql, ...bound, columns: first.columns, rowCount: first.rowCount, rows };
 }
 
 /**
  * Runs the statements of a script in order until one fails, and shows the last result. Responses to a
  * superseded run are ignored. With `job`, a started statement keeps running after the user leaves the page.
  */
-export async function startRun(tab: string, sql: string, rowsMax: number, job = false) {
-  const statements = statementsOf(sql);
+export async function startRun(
+  tab: string,
+  sql: string,
+  inputs: Parameter[] | undefined,
+  rowsMax: number,
+  job = false,
+) {
   const runId = Symbol('run');
   latest.set(tab, runId);
+  let statements: BoundStatement[];
+  try {
+    // Bind all statements first, so that a missing value does not stop a script halfway.
+    statements = statementsOf(sql).map((statement) => ({
+      statement,
+      parameters: parameterValues(statement, inputs),
+    }));
+  } catch (error) {
+    const result = runs.get(tab)?.result;
+    set(tab, { sql, startedAt: Date.now(), error, ...(result && { result }) });
+    return;
+  }
   // Read the selected cluster once, so that selecting another one in a different tab does not affect the rest
   // of this script.
   let cluster = selectedCluster();
-  for (const [i, statement] of statements.entries()) {
+  for (const [i, bound] of statements.entries()) {
     const part = statements.length > 1 ? { at: i + 1, of: statements.length } : undefined;
     const submit = () =>
       submitQuery({
-        sql: statement,
+        sql: bound.statement,
+        ...(bound.parameters.length > 0 && { parameters: bound.parameters }),
         rowsMax,
         ...(cluster && { cluster }),
         ...(job ? { async: true } : sessionFields(sessionOf(tab))),
       });
     const warnings = (i > 0 && runs.get(tab)?.warnings) || [];
-    await runOne(tab, { sql, startedAt: Date.now(), warnings, ...(part && { part }) }, statement, submit);
+    await runOne(tab, { sql, startedAt: Date.now(), warnings, ...(part && { part }) }, bound, submit);
     if (latest.get(tab) !== runId || runs.get(tab)?.error !== undefined) return;
     const result = runs.get(tab)?.result;
     if (result?.status.statementKind === 'USE CLUSTER') {
@@ -116,11 +140,11 @@ const latest = new Map<string, symbol>();
 /** Shows a query that was started elsewhere, such as a background job, in the given console tab. */
 export function openRun(tab: string, sql: string, id: string) {
   latest.set(tab, Symbol('run'));
-  return runOne(tab, { sql, startedAt: Date.now() }, sql, () => loadQuery(id));
+  return runOne(tab, { sql, startedAt: Date.now() }, { statement: sql, parameters: [] }, () => loadQuery(id));
 }
 
 /** Runs one statement. Resolves once its rows have loaded or it has failed. */
-async function runOne(tab: string, initial: Run, statement: string, start: () => Promise<QueryStatus>) {
+async function runOne(tab: string, initial: Run, bound: BoundStatement, start: () => Promise<QueryStatus>) {
   const previous = runs.get(tab)?.result;
   const run: Run = { ...initial, ...(previous && { result: previous }) };
   set(tab, run);
@@ -142,11 +166,11 @@ async function runOne(tab: string, initial: Run, statement: string, start: () =>
             reject,
           ),
         );
-    await trackStatement(tab, statement, status);
+    await trackStatement(tab, bound.statement, status);
     if (status.state !== 'SUCCEEDED') fail(failureOf(status));
     else {
       const warnings = [...new Set([...(run.warnings ?? []), ...(status.warnings ?? [])])];
-      const result = await loadResult(status, run.sql, statement);
+      const result = await loadResult(status, run.sql, bound);
       update({ result: { ...result, sessionOnly: hasPrivateData(sessionOf(tab)) }, warnings });
     }
   } catch (error) {

@@ -1,4 +1,4 @@
-import type { ConsoleTab } from '../../api/types.ts';
+import type { Parameter } from './parameters.ts';
 
 /** A console tab. Stored on the server, and in localStorage until the server has it. */
 export interface QueryTab {
@@ -7,6 +7,8 @@ export interface QueryTab {
   sql: string;
   /** The ID of the saved query that the tab was opened from. */
   savedQuery?: string | null;
+  /** The inputs of the named parameters. */
+  parameters?: Parameter[];
 }
 
 export interface TabsState {
@@ -45,15 +47,25 @@ const withUnsent = (state: TabsState, id: string): TabsState => ({
   unsent: [...new Set([...(state.unsent ?? []), id])],
 });
 
-export function addTab(state: TabsState, sql: string, saved?: { id: string; title: string }): TabsState {
+export function addTab(
+  state: TabsState,
+  sql: string,
+  saved?: { id: string; title: string; parameters?: Parameter[] },
+): TabsState {
   const name = saved?.title ?? nameOf(sql, `Query ${state.tabs.length + 1}`);
-  const tab: QueryTab = { id: newId(), name, sql, ...(saved && { savedQuery: saved.id }) };
+  const tab: QueryTab = {
+    id: newId(),
+    name,
+    sql,
+    ...(saved && { savedQuery: saved.id }),
+    ...(saved?.parameters && { parameters: saved.parameters }),
+  };
   const next = { ...state, tabs: [...state.tabs, tab].slice(-TABS_MAX), last: tab.id };
   return sql === '' ? next : withUnsent(next, tab.id);
 }
 
 /** Merges the server's tabs with the local ones. Unsent local changes take precedence. */
-export function mergeTabs(local: TabsState, stored: ConsoleTab[]): TabsState {
+export function mergeTabs(local: TabsState, stored: QueryTab[]): TabsState {
   // A stored state without `unsent` comes from a release that kept tabs only in the browser, so all its tabs
   // must be sent to the server.
   const unsent = local.unsent ?? local.tabs.filter((tab) => tab.sql !== '').map((tab) => tab.id);
@@ -99,6 +111,9 @@ export function editTab(state: TabsState, id: string, sql: string): TabsState {
   const tabs = state.tabs.map((tab) => (tab.id === id ? { ...tab, sql, name: name(tab) } : tab));
   return withUnsent({ ...state, tabs }, id);
 }
+
+export const setParameters = (state: TabsState, id: string, parameters: Parameter[]): TabsState =>
+  withUnsent({ ...state, tabs: state.tabs.map((tab) => (tab.id === id ? { ...tab, parameters } : tab)) }, id);
 
 export function loadTabs(user: string): TabsState {
   try {

@@ -79,8 +79,13 @@ function useServerSync(state: TabsState, change: (next: Change) => void): boolea
     const unsent = state.tabs.filter((tab) => state.unsent?.includes(tab.id));
     if (!ready || unsent.length === 0) return;
     const send = async (tab: QueryTab) => {
-      const { name, sql, savedQuery } = tab;
-      await putConsoleTab(tab.id, { name, sql, ...(savedQuery && { savedQuery }) });
+      const { name, sql, savedQuery, parameters } = tab;
+      await putConsoleTab(tab.id, {
+        name,
+        sql,
+        ...(savedQuery && { savedQuery }),
+        ...(parameters?.length && { parameters }),
+      });
       change((old) => markSent(old, tab));
     };
     // A tab that fails to save is sent again with the next change.

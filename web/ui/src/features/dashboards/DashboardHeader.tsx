@@ -11,7 +11,7 @@ import { Markdown } from '../../ui/Markdown.tsx';
 import { Popover } from '../../ui/Popover.tsx';
 import { DashboardMenu } from './DashboardMenu.tsx';
 
-const AsOfPicker = lazy(() => import('./pickers.tsx').then((m) => ({ default: m.AsOfPicker })));
+const AsOfPicker = lazy(() => import('./AsOfPicker.tsx').then((m) => ({ default: m.AsOfPicker })));
 
 interface DashboardHeaderProps {
   dashboard: DashboardResponse;

@@ -1,15 +1,10 @@
-import { lazy, Suspense } from 'react';
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
 import { dateTime, zone } from '../../ui/format.ts';
-import { ChevronDown, CircleCheck, TriangleAlert, X } from '../../ui/icons.ts';
-import { Loading } from '../../ui/Loading.tsx';
-import { Popover } from '../../ui/Popover.tsx';
-import { choiceText } from './filterLabels.ts';
+import { CircleCheck, TriangleAlert } from '../../ui/icons.ts';
+import type { Choices } from '../filters/choice.ts';
+import { FilterChip } from '../filters/FilterChip.tsx';
+import { optionsOfDashboard } from '../filters/options.ts';
 import type { Freshness } from './freshness.ts';
-import { type Choices, isSet } from './urlState.ts';
-import { ValuesFilter } from './ValuesFilter.tsx';
-
-const RangeFilter = lazy(() => import('./pickers.tsx').then((m) => ({ default: m.RangeFilter })));
 
 interface FilterBarProps {
   slug: string;
@@ -24,58 +19,15 @@ interface FilterBarProps {
 export function FilterBar({ slug, filters, choices, freshness, charts, onChange }: FilterBarProps) {
   return (
     <div className="filter-bar" role="toolbar" aria-label="Filters">
-      {filters.map((filter) => {
-        const choice = choices[filter.name];
-        const on = isSet(choice);
-        const title = filter.title ?? filter.name;
-        return (
-          <span key={filter.name} className={`chip-group ${on ? 'on' : ''}`}>
-            <Popover
-              title={`Filter ${title}`}
-              width={filter.type === 'Values' ? 280 : 320}
-              buttonClass={`chip ${on ? 'on' : ''}`}
-              button={
-                <>
-                  <span className="chip-name">{title}</span>
-                  <span className="ell">{choiceText(filter, choice)}</span>
-                  {!on && <ChevronDown size={14} aria-hidden="true" />}
-                </>
-              }
-            >
-              {() =>
-                filter.type === 'Values' ? (
-                  <ValuesFilter
-                    slug={slug}
-                    filter={filter}
-                    choice={choice}
-                    onChange={(next) => onChange(filter, next)}
-                  />
-                ) : (
-                  <Suspense fallback={<Loading lines={2} />}>
-                    <RangeFilter
-                      slug={slug}
-                      filter={filter}
-                      choice={choice}
-                      onChange={(next) => onChange(filter, next)}
-                    />
-                  </Suspense>
-                )
-              }
-            </Popover>
-            {on && (
-              <button
-                type="button"
-                className="chip-clear"
-                aria-label={`Clear ${title}`}
-                title="Clear"
-                onClick={() => onChange(filter, undefined)}
-              >
-                <X size={14} aria-hidden="true" />
-              </button>
-            )}
-          </span>
-        );
-      })}
+      {filters.map((filter) => (
+        <FilterChip
+          key={filter.name}
+          filter={filter}
+          choice={choices[filter.name]}
+          loadOptions={optionsOfDashboard(slug, filter)}
+          onChange={(next) => onChange(filter, next)}
+        />
+      ))}
       <span className="grow" />
       <FreshnessLine freshness={freshness} charts={charts} />
     </div>

@@ -1,7 +1,8 @@
 import { loadChartData } from '../../api/index.ts';
 import type { ChartData, ChartSpec } from '../../api/types.ts';
 import { rowsToRender } from '../charts/rowsToRender.ts';
-import { type Choices, choicesFor } from './urlState.ts';
+import type { Choices } from '../filters/choice.ts';
+import { choicesFor } from './urlState.ts';
 
 /** The dashboard state that determines the data of its charts. */
 export interface ChartContext {

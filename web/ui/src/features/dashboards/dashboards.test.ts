@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { ChartData, ChartSpec, FilterSpec } from '../../api/types.ts';
 import { completeLayout } from '../dashboard-model/layout.ts';
+import { choiceText, describeChoices } from '../filters/filterLabels.ts';
+import { dayOf, isDay } from '../filters/relativeDates.ts';
 import { choiceOfMark } from './crossFilter.ts';
 import { steps } from './DetailsPanel.tsx';
 import { filteredSql } from './filteredSql.ts';
-import { choiceText, describeChoices } from './filterLabels.ts';
 import { summarizeFreshness } from './freshness.ts';
-import { dayOf, isDay } from './relativeDates.ts';
 import { choicesFor, readUrlState, writeChoice } from './urlState.ts';
 import { tablesRead } from './useReloadOnNewData.ts';
 
@@ -49,7 +49,8 @@ describe('filters in the URL', () => {
     );
     const urlState = readUrlState([departure, distance, origin], search);
     expect(urlState.asOf).toBeNull();
-    expect(urlState.choices).toEqual({ origin: { values: ['ORD'] } });
+    // The server applies the default in place of an invalid value, so the page must show it.
+    expect(urlState.choices).toEqual({ origin: { values: ['ORD'] }, distance: { min: '100' } });
     expect(urlState.problems).toEqual([
       '“zzz” is not a valid timestamp, so the latest data is shown.',
       'Departure: “banana” is not a valid date.',
@@ -57,6 +58,24 @@ describe('filters in the URL', () => {
       'This dashboard has no filter “gone”.',
     ]);
     expect(urlState.invalidKeys).toEqual(['asof', 'f.departure', 'f.distance', 'f.gone']);
+  });
+
+  it('should hold excluded values and the chart that set a value', () => {
+    const excluded = writeChoice(new URLSearchParams('f.origin=ORD'), origin, {
+      values: [null],
+      exclude: true,
+    });
+    expect(excluded.toString()).toBe('f.origin.not=%5CN');
+    expect(readChoices([origin], excluded)).toEqual({ origin: { values: [null], exclude: true } });
+    const clicked = writeChoice(excluded, origin, { values: ['ORD'] }, 'bars');
+    expect(readUrlState([origin], clicked)).toMatchObject({ sources: { origin: 'bars' }, problems: [] });
+    expect(writeChoice(clicked, origin, { values: ['JFK'] }).toString()).toBe('f.origin=JFK');
+  });
+
+  it.each(['f.origin=a&f.origin=b', 'f.origin.not=a'])('should reject %s for a single choice', (search) => {
+    const state = readUrlState([{ ...origin, single: true }], new URLSearchParams(search));
+    expect(state.choices).toEqual({});
+    expect(state.invalidKeys).toEqual([search.split('=')[0]]);
   });
 
   it('should omit the filters that a chart ignores', () => {

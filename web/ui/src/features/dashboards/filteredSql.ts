@@ -1,22 +1,23 @@
 import type { FilterSpec } from '../../api/types.ts';
 import { quoteIdentifier, stringLiteral, tableName } from '../../ui/sql.ts';
-import { type Choices, isSet } from './urlState.ts';
+import { type Choices, isSet } from '../filters/choice.ts';
 
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
 
 /** Returns the predicates of a filter on a column, equivalent to those that the server applies. */
 function conditions(filter: FilterSpec, column: string, choices: Choices): string[] {
-  const { values = [], min, max } = choices[filter.name] ?? {};
+  const { values = [], min, max, exclude } = choices[filter.name] ?? {};
   const name = quoteIdentifier(column);
   const named = values.filter((value) => value !== null);
   const either = [
     named.length > 0 && `${name} IN (${named.map(stringLiteral).join(', ')})`,
     values.includes(null) && `${name} IS NULL`,
   ].filter(Boolean);
+  const matches = either.length > 1 ? `(${either.join(' OR ')})` : either[0];
   const bound = (value: string) => (filter.type === 'Range' ? value : stringLiteral(value));
   const wholeDay = max != null && filter.type === 'DateRange' && DAY.test(max);
   return [
-    either.length > 1 ? `(${either.join(' OR ')})` : either[0],
+    exclude ? `NOT coalesce(${either.join(' OR ')}, false)` : matches,
     min != null && `${name} >= ${bound(min)}`,
     max != null && (wholeDay ? `${name} < DATE ${stringLiteral(max)} + 1` : `${name} <= ${bound(max)}`),
   ].filter((part): part is string => typeof part === 'string');

@@ -3,8 +3,9 @@ import { useRef } from 'react';
 import { loadChartCsv, loadChartData, loadWorkbook } from '../../api/index.ts';
 import type { ChartData, ChartSpec } from '../../api/types.ts';
 import { rowsToRender } from '../charts/rowsToRender.ts';
+import { isSet } from '../filters/choice.ts';
 import { type ChartContext, type ChartResult, chartKey, chartQuery } from './chartQuery.ts';
-import { choicesFor, isSet } from './urlState.ts';
+import { choicesFor } from './urlState.ts';
 
 /** All rows of a chart's query as a file, including those that the chart omits. */
 export const loadRowsFile = (

@@ -33,6 +33,7 @@ import {
 import { tags } from '@lezer/highlight';
 import type { Catalog, ErrorDetail } from '../../api/types.ts';
 import { FUNCTIONS, KEYWORDS } from '../../ui/sql.ts';
+import { columnCompletion } from './columnCompletion.ts';
 
 const colors = HighlightStyle.define([
   { tag: [tags.keyword, tags.operatorKeyword, tags.modifier], color: 'var(--code-kw)', fontWeight: '600' },
@@ -132,13 +133,15 @@ const DIALECT = SQLDialect.define({
 });
 
 const language = new Compartment();
-const sqlLanguage = (catalog: Catalog | undefined) =>
+const sqlLanguage = (catalog: Catalog | undefined) => [
   sql({
     dialect: DIALECT,
     schema: completionSchema(catalog),
     defaultSchema: 'default',
     upperCaseKeywords: true,
-  });
+  }),
+  DIALECT.language.data.of({ autocomplete: columnCompletion(catalog) }),
+];
 
 export interface EditorCallbacks {
   change: (text: string) => void;

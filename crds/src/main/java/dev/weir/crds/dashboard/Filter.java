@@ -9,11 +9,15 @@ import dev.weir.crds.chart.ValueFormat;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A dashboard control that filters the tables that the dashboard's queries read. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@ValidationRule(
+    value = "!has(self.single) || !self.single || self.type == 'Values'",
+    message = "single applies only to a filter of type Values")
 public record Filter(
     @Required
         @Pattern(Patterns.ELEMENT_NAME)
@@ -38,6 +42,11 @@ public record Filter(
         @JsonPropertyDescription(
             "Initial selection. If omitted, the filter initially matches all rows.")
         @Nullable FilterDefault initial,
+    @JsonPropertyDescription(
+            "Whether the filter must have a value. Until it has one, the charts that do not list it in `ignoreFilters` run no query.")
+        @Nullable Boolean required,
+    @JsonPropertyDescription("Whether a Values filter accepts only one value.")
+        @Nullable Boolean single,
     @JsonPropertyDescription("Display format of the filter's values.")
         @Nullable ValueFormat format) {
 

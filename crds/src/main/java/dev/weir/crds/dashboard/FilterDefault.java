@@ -21,7 +21,10 @@ public record FilterDefault(
         @Nullable String min,
     @Size(max = 100)
         @JsonPropertyDescription("Inclusive upper bound or last day; unbounded if omitted.")
-        @Nullable String max) {
+        @Nullable String max,
+    @JsonPropertyDescription(
+            "Whether a Values filter initially matches all rows except those with one of the `values`. Rows in which the column is NULL match.")
+        @Nullable Boolean exclude) {
 
   public FilterDefault {
     values = SpecDefaults.copyOf(values);

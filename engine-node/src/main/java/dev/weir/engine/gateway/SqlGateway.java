@@ -191,10 +191,13 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
 
   private TrackedQuery track(QueryRequest request) {
     ClusterLimits limits = validate(request);
+    NamedParameters named = NamedParameters.of(request.sql());
+    named.requireValues(request);
     StatementUsage use = new StatementUsage();
     TrackedQuery query =
         new TrackedQuery(
-            context(request, limits),
+            context(named.applyTo(request), limits),
+            request.sql(),
             limits,
             new QueryCanceller(timer),
             use,
@@ -303,7 +306,7 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   @Override
   public String kind(QueryRequest request) {
     statements.checkSize(request.sql());
-    return execution.kind(request);
+    return execution.kind(numbered(request));
   }
 
   @Override
@@ -314,13 +317,17 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   @Override
   public boolean supportsBatch(QueryRequest request) {
     statements.checkSize(request.sql());
-    return execution.supportsBatch(request);
+    return execution.supportsBatch(numbered(request));
   }
 
   @Override
   public StatementDescription describe(QueryRequest request) {
     ClusterLimits limits = validate(request);
-    return execution.describe(context(request, limits), limits);
+    return execution.describe(context(numbered(request), limits), limits);
+  }
+
+  private static QueryRequest numbered(QueryRequest request) {
+    return NamedParameters.of(request.sql()).applyTo(request);
   }
 
   /** Returns the current demand on each cluster. */

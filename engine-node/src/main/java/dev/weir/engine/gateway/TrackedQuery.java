@@ -73,12 +73,14 @@ final class TrackedQuery implements QueryHandle {
   /**
    * Creates a query in the QUEUED state.
    *
+   * @param sql the statement as submitted, which the status and the history show
    * @param use collects the query's table usage, which is complete before the query finishes
    * @param onFinished records the final status before subscribers are notified, so that a client
    *     that sees the final state also finds the record; must not throw
    */
   TrackedQuery(
       QueryContext context,
+      String sql,
       ClusterLimits limits,
       QueryCanceller canceller,
       StatementUsage use,
@@ -89,7 +91,6 @@ final class TrackedQuery implements QueryHandle {
     this.canceller = canceller;
     this.onFinished = onFinished;
     this.access = OutputAccess.personal(context.caller());
-    String sql = context.request().sql();
     this.shownSql = sql.length() <= SQL_CHARS_MAX ? sql : sql.substring(0, SQL_CHARS_MAX);
   }
 

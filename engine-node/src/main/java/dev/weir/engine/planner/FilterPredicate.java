@@ -30,7 +30,7 @@ final class FilterPredicate {
       case IN -> in(filter, column);
       case IS_NULL -> Expressions.isNull(column.name());
       case IS_NOT_NULL -> Expressions.notNull(column.name());
-      case NE, NOT_IN -> Expressions.alwaysTrue();
+      case NE, NOT_IN, NONE_OF -> Expressions.alwaysTrue();
     };
   }
 

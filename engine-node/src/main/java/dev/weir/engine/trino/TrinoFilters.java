@@ -93,6 +93,7 @@ final class TrinoFilters {
       case BETWEEN -> name + " BETWEEN " + operands(filter, column, 2);
       case IN -> membership(filter, column);
       case NOT_IN -> "NOT (" + membership(filter, column) + ")";
+      case NONE_OF -> "NOT coalesce(" + membership(filter, column) + ", false)";
       case IS_NULL -> name + " IS NULL";
       case IS_NOT_NULL -> name + " IS NOT NULL";
     };

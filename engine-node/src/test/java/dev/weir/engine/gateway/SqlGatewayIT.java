@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -233,6 +234,18 @@ class SqlGatewayIT {
   }
 
   @Test
+  void shouldExcludeNullOnlyIfItIsAmongTheExcludedValues() {
+    assertThat(idsWithNoneOf("a")).isEqualTo("[[2],[3]]");
+    assertThat(idsWithNoneOf("a", null)).isEqualTo("[[2]]");
+  }
+
+  private static String idsWithNoneOf(@Nullable Object... values) {
+    TableFilter filter =
+        new TableFilter("t", "s", TableFilter.Operator.NONE_OF, Arrays.asList(values));
+    return json(node.run(request("SELECT id FROM t ORDER BY 1").withFilters(List.of(filter))));
+  }
+
+  @Test
   void shouldBindParametersOfEveryType() {
     QueryHandle handle =
         node.run(
@@ -252,6 +265,31 @@ class SqlGatewayIT {
     assertThat(json(handle))
         .isEqualTo(
             "[[\"é\",1,1.5,\"2.50\",true,null,\"2026-01-02\",\"2026-01-02T03:04:00\",\"2026-01-02T03:04:05Z\"]]");
+  }
+
+  @Test
+  void shouldBindNamedParametersInTheOrderOfTheirFirstOccurrence() {
+    String sql = "SELECT id, '$s' /* $x */ FROM t WHERE s = $s OR id > $Min + $min ORDER BY 1";
+
+    QueryHandle handle = node.run(with(sql, List.of("a", 1L), 0));
+
+    assertThat(json(handle)).isEqualTo("[[1,\"$s\"],[3,\"$s\"]]");
+    assertThat(handle.status().sql()).isEqualTo(sql);
+    assertThat(json(node.run(with(sql, List.of("a' OR true --", 5L), 0)))).isEqualTo("[]");
+    assertThat(node.gateway().describe(request(sql)).parameterTypes()).hasSize(2);
+  }
+
+  @Test
+  void shouldNameAParameterWithoutAValue() {
+    assertThatThrownBy(() -> node.gateway().run(with("SELECT $a,\n $state", List.of(1L), 0)))
+        .isInstanceOfSatisfying(
+            WeirException.class,
+            e -> {
+              assertThat(e.code()).isEqualTo(ErrorCode.BAD_REQUEST);
+              assertThat(e).hasMessage("the parameter $state has no value");
+              assertThat(e.position()).isEqualTo(new SourcePosition(2, 2, 6));
+            });
+    assertFails(with("SELECT ?, $state", List.of(1L, 2L), 0), ErrorCode.BAD_REQUEST);
   }
 
   @Test

@@ -84,6 +84,11 @@ class TrackedQueryTest {
     QueryContext context = new QueryContext("q", request, now, now.plusSeconds(1));
     ClusterLimits limits = new ClusterLimits("default", null, new EngineConfig.Admission(1, 1, 1));
     return new TrackedQuery(
-        context, limits, new QueryCanceller(timer), new StatementUsage(), last -> {});
+        context,
+        context.request().sql(),
+        limits,
+        new QueryCanceller(timer),
+        new StatementUsage(),
+        last -> {});
   }
 }

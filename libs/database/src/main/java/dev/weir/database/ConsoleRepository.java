@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Stores saved queries and users' SQL console tabs. Thread-safe. */
 public final class ConsoleRepository {
-  private static final String QUERY = "id, title, statement, owner, shared, updated_at";
+  private static final String QUERY = "id, title, statement, parameters, owner, shared, updated_at";
   private static final String BY_ID = " WHERE tenant = ? AND id = ?";
   private static final String BY_TAB = " WHERE tenant = ? AND principal = ? AND id = ?";
 
@@ -60,13 +60,14 @@ public final class ConsoleRepository {
   /** Inserts or updates a query. An update never changes the owner. */
   public void putQuery(StoredQuery query) {
     database.put(
-        "UPDATE saved_query SET title = ?, statement = ?, shared = ?, updated_at = ?"
+        "UPDATE saved_query SET title = ?, statement = ?, parameters = ?, shared = ?, updated_at = ?"
             + BY_ID
             + " AND owner = ?",
-        "INSERT INTO saved_query (title, statement, shared, updated_at, tenant, id, owner)"
-            + " VALUES (?, ?, ?, ?, ?, ?, ?)",
+        "INSERT INTO saved_query (title, statement, parameters, shared, updated_at, tenant, id, owner)"
+            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
         query.title(),
         query.statement(),
+        query.parameters(),
         query.shared() ? 1 : 0,
         query.updatedEpochMillis(),
         query.tenant(),
@@ -87,7 +88,7 @@ public final class ConsoleRepository {
         connection ->
             JdbcStatements.list(
                 connection,
-                "SELECT id, title, statement, saved_query, opened_at FROM console_tab"
+                "SELECT id, title, statement, parameters, saved_query, opened_at FROM console_tab"
                     + " WHERE tenant = ? AND principal = ? ORDER BY opened_at, id",
                 row ->
                     new StoredTab(
@@ -95,7 +96,8 @@ public final class ConsoleRepository {
                         row.getString(2),
                         row.getString(3),
                         row.getString(4),
-                        row.getLong(5)),
+                        row.getString(5),
+                        row.getLong(6)),
                 caller.tenant(),
                 caller.id()));
   }
@@ -108,9 +110,11 @@ public final class ConsoleRepository {
             connection ->
                 JdbcStatements.update(
                         connection,
-                        "UPDATE console_tab SET title = ?, statement = ?, saved_query = ?" + BY_TAB,
+                        "UPDATE console_tab SET title = ?, statement = ?, parameters = ?, saved_query = ?"
+                            + BY_TAB,
                         tab.title(),
                         tab.statement(),
+                        tab.parameters(),
                         tab.savedQuery(),
                         key[0],
                         key[1],
@@ -118,13 +122,14 @@ public final class ConsoleRepository {
                     > 0);
     if (!exists) {
       database.put(
-          "UPDATE console_tab SET title = ?, statement = ?, saved_query = ?, opened_at = ?"
+          "UPDATE console_tab SET title = ?, statement = ?, parameters = ?, saved_query = ?, opened_at = ?"
               + BY_TAB,
           "INSERT INTO console_tab"
-              + " (title, statement, saved_query, opened_at, tenant, principal, id)"
-              + " VALUES (?, ?, ?, ?, ?, ?, ?)",
+              + " (title, statement, parameters, saved_query, opened_at, tenant, principal, id)"
+              + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
           tab.title(),
           tab.statement(),
+          tab.parameters(),
           tab.savedQuery(),
           tab.openedEpochMillis(),
           key[0],
@@ -147,6 +152,7 @@ public final class ConsoleRepository {
         row.getString("id"),
         row.getString("title"),
         row.getString("statement"),
+        row.getString("parameters"),
         row.getString("owner"),
         row.getInt("shared") != 0,
         row.getLong("updated_at"));

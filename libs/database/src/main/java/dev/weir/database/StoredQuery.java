@@ -1,5 +1,7 @@
 package dev.weir.database;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A query that a user saved in the SQL console.
  *
@@ -7,6 +9,7 @@ package dev.weir.database;
  * @param id unique within the tenant
  * @param title the display title
  * @param statement one or more SQL statements
+ * @param parameters the inputs of its named parameters as JSON; null if there are none
  * @param owner ID of the user who first saved it
  * @param shared whether all users can see it
  * @param updatedEpochMillis time of the last change
@@ -16,6 +19,7 @@ public record StoredQuery(
     String id,
     String title,
     String statement,
+    @Nullable String parameters,
     String owner,
     boolean shared,
     long updatedEpochMillis) {}

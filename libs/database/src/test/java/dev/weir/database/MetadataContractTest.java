@@ -227,7 +227,7 @@ abstract class MetadataContractTest {
 
   @Test
   void shouldRefuseNulInUserContent() {
-    StoredTab tab = new StoredTab("t1", "Tab", "SELECT '\0'", null, 1);
+    StoredTab tab = new StoredTab("t1", "Tab", "SELECT '\0'", null, null, 1);
 
     assertThatThrownBy(() -> new ConsoleRepository(database).putTab(ADA, tab))
         .isInstanceOfSatisfying(
@@ -237,7 +237,7 @@ abstract class MetadataContractTest {
 
   @Test
   void shouldRefuseAValueThatIsTooLongAsABadRequest() {
-    StoredTab tab = new StoredTab("t1", "x".repeat(5_000), "SELECT 1", null, 1);
+    StoredTab tab = new StoredTab("t1", "x".repeat(5_000), "SELECT 1", null, null, 1);
 
     assertThatThrownBy(() -> new ConsoleRepository(database).putTab(ADA, tab))
         .isInstanceOfSatisfying(

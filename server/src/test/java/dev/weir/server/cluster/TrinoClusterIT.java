@@ -149,6 +149,7 @@ class TrinoClusterIT {
     return Stream.of(
         filter("s", Operator.IN, "it's 😀", null),
         filter("S", Operator.NOT_IN, ""),
+        filter("s", Operator.NONE_OF, ""),
         filter("id", Operator.IN, "1", 3L),
         filter("id", Operator.GE, new BigDecimal("1.5")),
         filter("flag", Operator.EQ, "true"),

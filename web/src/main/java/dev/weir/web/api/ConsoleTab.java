@@ -1,5 +1,6 @@
 package dev.weir.web.api;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,5 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param name the tab label
  * @param sql the editor content
  * @param savedQuery ID of the saved query from which the tab was opened, or null
+ * @param parameters the inputs of the named parameters
  */
-public record ConsoleTab(String id, String name, String sql, @Nullable String savedQuery) {}
+public record ConsoleTab(
+    String id,
+    String name,
+    String sql,
+    @Nullable String savedQuery,
+    List<ConsoleParameter> parameters) {}

@@ -1,10 +1,13 @@
 package dev.weir.web.api;
 
+import java.util.List;
+
 /**
  * A saved query of the SQL console.
  *
  * @param id identifier used in URLs
  * @param sql one or more statements
+ * @param parameters the inputs of the named parameters
  * @param shared whether all users can find and open the query; otherwise only its owner can
  * @param owner the user who first saved the query
  * @param editable whether the caller may change and delete the query
@@ -13,6 +16,7 @@ public record SavedQueryResponse(
     String id,
     String title,
     String sql,
+    List<ConsoleParameter> parameters,
     boolean shared,
     String owner,
     boolean editable,

@@ -11,6 +11,7 @@ import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ExportFormat;
 import dev.weir.contracts.query.ExportedFile;
+import dev.weir.contracts.query.JsonParameters;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryGateway;
@@ -81,7 +82,7 @@ public final class ExportService {
         new QueryRequest(
             caller,
             sql,
-            List.of(),
+            JsonParameters.convert(request.parameters()),
             List.of(),
             request.namespace(),
             Origin.of(Origin.Kind.REST),

@@ -100,7 +100,14 @@ public final class ConsoleService {
   /** Lists the caller's tabs in order. */
   public List<ConsoleTab> listTabs(Caller caller) {
     return repository.listTabs(caller).stream()
-        .map(tab -> new ConsoleTab(tab.id(), tab.title(), tab.statement(), tab.savedQuery()))
+        .map(
+            tab ->
+                new ConsoleTab(
+                    tab.id(),
+                    tab.title(),
+                    tab.statement(),
+                    tab.savedQuery(),
+                    ConsoleParameters.decode(tab.parameters())))
         .toList();
   }
 
@@ -133,7 +140,13 @@ public final class ConsoleService {
     }
     repository.putTab(
         caller,
-        new StoredTab(id, request.name(), request.sql(), request.savedQuery(), clock.millis()));
+        new StoredTab(
+            id,
+            request.name(),
+            request.sql(),
+            ConsoleParameters.encode(request.parameters()),
+            request.savedQuery(),
+            clock.millis()));
   }
 
   /** Deletes one of the caller's tabs if it exists. */
@@ -149,6 +162,7 @@ public final class ConsoleService {
             id,
             validated.title().strip(),
             validated.sql(),
+            ConsoleParameters.encode(validated.parameters()),
             owner,
             validated.shared(),
             clock.millis());
@@ -214,6 +228,7 @@ public final class ConsoleService {
         query.id(),
         query.title(),
         query.statement(),
+        ConsoleParameters.decode(query.parameters()),
         query.shared(),
         Ids.name(query.owner()),
         isEditable(caller, query),

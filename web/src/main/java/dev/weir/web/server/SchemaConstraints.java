@@ -35,7 +35,9 @@ final class SchemaConstraints {
     }
     for (Schema list :
         Arrays.asList(
-            find(schemas, "SubmitQuery", "parameters"), find(schemas, "FilterValue", "values"))) {
+            find(schemas, "SubmitQuery", "parameters"),
+            find(schemas, "ExportRequest", "parameters"),
+            find(schemas, "FilterValue", "values"))) {
       if (list != null) {
         list.setItems(OASFactory.createSchema().type(SCALAR));
       }

@@ -37,6 +37,7 @@ final class FilterSql {
         String members = membership(filter, column);
         yield members.equals("false") ? "true" : "NOT (" + members + ")";
       }
+      case NONE_OF -> "NOT coalesce(" + membership(filter, column) + ", false)";
       case IS_NULL -> column + " IS NULL";
       case IS_NOT_NULL -> column + " IS NOT NULL";
     };

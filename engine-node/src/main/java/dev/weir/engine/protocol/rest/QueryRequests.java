@@ -3,15 +3,13 @@ package dev.weir.engine.protocol.rest;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.JsonParameters;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.script.SqlScript;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -76,7 +74,7 @@ final class QueryRequests {
     return new QueryRequest(
         inSession(caller, body.session(), body.transaction()),
         requireSql(body.sql()),
-        parameters(body.parameters()),
+        JsonParameters.convert(body.parameters()),
         List.of(),
         body.namespace(),
         origin(body.origin()),
@@ -150,33 +148,6 @@ final class QueryRequests {
           ErrorCode.BAD_REQUEST, "The field 'sql' is missing.", "Set 'sql' to a single statement.");
     }
     return sql;
-  }
-
-  /**
-   * Converts JSON parameter values to the types that the gateway expects: Long, Double or
-   * BigDecimal for numbers.
-   */
-  private static List<@Nullable Object> parameters(@Nullable List<@Nullable Object> values) {
-    List<@Nullable Object> converted = new ArrayList<>();
-    for (Object value : values == null ? List.of() : values) {
-      converted.add(
-          switch (value) {
-            case null -> null;
-            case Integer number -> number.longValue();
-            case BigInteger number -> new BigDecimal(number);
-            case List<?> ignored -> throw notScalar();
-            case java.util.Map<?, ?> ignored -> throw notScalar();
-            default -> value;
-          });
-    }
-    return converted;
-  }
-
-  private static WeirException notScalar() {
-    return new WeirException(
-        ErrorCode.BAD_REQUEST,
-        "A parameter value cannot be a list or an object.",
-        "Use strings, numbers, booleans or null. Expand a list into IN (?, ?).");
   }
 
   private static Origin origin(@Nullable String kind) {

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * A request to run a statement.
  *
  * @param sql a single statement
- * @param parameters values of the {@code ?} placeholders in order: strings, numbers, booleans or
- *     null; null for none
+ * @param parameters values of the {@code ?} placeholders in order, or of the {@code $name}
+ *     placeholders in the order of their first occurrence: strings, numbers, booleans or null; null
+ *     for none
  * @param namespace the namespace of unqualified names; null for {@code default}
  * @param cluster name of the ComputeCluster; null for the default cluster
  * @param asOf ISO 8601 instant to which every table is pinned; null for now

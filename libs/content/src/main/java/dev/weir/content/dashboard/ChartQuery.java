@@ -82,10 +82,8 @@ public final class ChartQuery {
       if (chart.ignoreFilters().contains(filter.name())) {
         continue;
       }
-      FilterValue value = values.get(filter.name());
-      all.addAll(
-          FilterValues.toTableFilters(
-              filter, value == null ? FilterValues.initial(filter) : value));
+      FilterValue value = FilterValues.effective(filter, values.get(filter.name()));
+      all.addAll(FilterValues.toTableFilters(filter, value));
     }
     return all;
   }

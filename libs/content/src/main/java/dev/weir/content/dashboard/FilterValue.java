@@ -9,6 +9,31 @@ import org.jspecify.annotations.Nullable;
  * @param values for a Values filter, the values to match; null or empty for no restriction
  * @param min inclusive lower bound for Range and DateRange; null if unbounded
  * @param max inclusive upper bound for Range and DateRange; null if unbounded
+ * @param exclude for a Values filter, true to match all rows except those with one of the values;
+ *     NULL is excluded only if it is one of them
  */
 public record FilterValue(
-    @Nullable List<@Nullable Object> values, @Nullable Object min, @Nullable Object max) {}
+    @Nullable List<@Nullable Object> values,
+    @Nullable Object min,
+    @Nullable Object max,
+    @Nullable Boolean exclude) {
+
+  /** Creates a value that excludes nothing. */
+  public FilterValue(
+      @Nullable List<@Nullable Object> values, @Nullable Object min, @Nullable Object max) {
+    this(values, min, max, null);
+  }
+
+  /** Returns whether the value restricts any rows. */
+  public boolean restricts() {
+    return !selected().isEmpty() || min != null || max != null;
+  }
+
+  List<@Nullable Object> selected() {
+    return values == null ? List.of() : values;
+  }
+
+  boolean excludes() {
+    return Boolean.TRUE.equals(exclude);
+  }
+}

@@ -17,6 +17,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,30 @@ public final class FilterValues {
     FilterDefault initial = filter.initial();
     return initial == null
         ? new FilterValue(null, null, null)
-        : new FilterValue(List.copyOf(initial.values()), initial.min(), initial.max());
+        : new FilterValue(
+            List.copyOf(initial.values()), initial.min(), initial.max(), initial.exclude());
+  }
+
+  /** Returns the filter's label. */
+  static String title(Filter filter) {
+    return Objects.requireNonNullElse(filter.title(), filter.name());
+  }
+
+  /**
+   * Returns the value with which a filter applies to a chart.
+   *
+   * @param requested the request's value; null for the default
+   * @throws WeirException BAD_REQUEST if the filter is required and the value restricts no rows
+   */
+  public static FilterValue effective(Filter filter, @Nullable FilterValue requested) {
+    FilterValue value = requested == null ? initial(filter) : requested;
+    if (Boolean.TRUE.equals(filter.required()) && !value.restricts()) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The filter '" + title(filter) + "' is required and has no value.",
+          "Choose a value for the filter '" + filter.name() + "', or give it a default.");
+    }
+    return value;
   }
 
   /**
@@ -83,11 +107,14 @@ public final class FilterValues {
     if (value.values().size() > VALUES_MAX) {
       throw invalidValue(filter, "accepts at most " + VALUES_MAX + " values");
     }
+    if (Boolean.TRUE.equals(filter.single()) && (value.values().size() > 1 || value.excludes())) {
+      throw invalidValue(filter, "accepts a single value and cannot exclude it");
+    }
     List<@Nullable Object> scalars = new ArrayList<>();
     for (Object one : value.values()) {
       scalars.add(one == null ? null : scalar(filter, one));
     }
-    return List.of(new Condition(Operator.IN, scalars));
+    return List.of(new Condition(value.excludes() ? Operator.NONE_OF : Operator.IN, scalars));
   }
 
   private static List<Condition> range(Filter filter, FilterValue value) {
@@ -173,6 +200,9 @@ public final class FilterValues {
   private static void requireNoValues(Filter filter, FilterValue value) {
     if (value.values() != null && !value.values().isEmpty()) {
       throw invalidValue(filter, "accepts 'min' and 'max', not 'values'");
+    }
+    if (value.excludes()) {
+      throw invalidValue(filter, "accepts 'min' and 'max', not 'exclude'");
     }
   }
 

@@ -32,6 +32,8 @@ class FilterValuesTest {
             FilterType.VALUES,
             List.of(new FilterTarget("flights", "origin"), new FilterTarget("a.b", "code")),
             null,
+            null,
+            null,
             null);
 
     // When
@@ -114,12 +116,51 @@ class FilterValuesTest {
             null,
             FilterType.RANGE,
             List.of(new FilterTarget("t", "c")),
-            new FilterDefault(List.of(), "5", null),
+            new FilterDefault(List.of(), "5", null, null),
+            null,
+            null,
             null);
 
     // Then
     assertThat(FilterValues.toTableFilters(filter, FilterValues.initial(filter)))
         .containsExactly(new TableFilter("t", "c", Operator.GE, List.of(new BigDecimal("5"))));
+  }
+
+  @Test
+  void shouldExcludeOnlyTheValuesOfAValuesFilter() {
+    assertThat(
+            FilterValues.toTableFilters(
+                filter(FilterType.VALUES), new FilterValue(List.of("a"), null, null, true)))
+        .containsExactly(new TableFilter("t", "c", Operator.NONE_OF, List.of("a")));
+    assertRejected(FilterType.RANGE, new FilterValue(null, 1, null, true));
+  }
+
+  @Test
+  void shouldEnforceARequiredSingleChoice() {
+    Filter filter =
+        new Filter(
+            "f",
+            "State",
+            FilterType.VALUES,
+            List.of(new FilterTarget("t", "c")),
+            null,
+            true,
+            true,
+            null);
+    FilterValue one = new FilterValue(List.of("a"), null, null);
+
+    assertThat(FilterValues.effective(filter, one)).isEqualTo(one);
+    for (FilterValue none : Arrays.asList(null, new FilterValue(List.of(), null, null, true))) {
+      assertThatThrownBy(() -> FilterValues.effective(filter, none))
+          .hasMessage("The filter 'State' is required and has no value.");
+    }
+    for (FilterValue several :
+        List.of(
+            new FilterValue(List.of("a", "b"), null, null),
+            new FilterValue(List.of("a"), null, null, true))) {
+      assertThatThrownBy(() -> FilterValues.toTableFilters(filter, several))
+          .hasMessageContaining("single value");
+    }
   }
 
   private static List<TableFilter> restrict(FilterType type, Object min, Object max) {
@@ -138,6 +179,6 @@ class FilterValuesTest {
   }
 
   private static Filter filter(FilterType type) {
-    return new Filter("f", null, type, List.of(new FilterTarget("t", "c")), null, null);
+    return new Filter("f", null, type, List.of(new FilterTarget("t", "c")), null, null, null, null);
   }
 }

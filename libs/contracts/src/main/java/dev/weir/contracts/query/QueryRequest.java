@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param caller the principal that runs the statement
  * @param sql a single statement
- * @param parameters values for {@code ?} and {@code $1}, in order; of the types of {@link
- *     TableFilter#values()}, or LocalDate, LocalDateTime, Instant or byte[]
+ * @param parameters values for {@code ?}, {@code $1} or {@code $name}, in order; of the types of
+ *     {@link TableFilter#values()}, or LocalDate, LocalDateTime, Instant or byte[]
  * @param filters table filters that apply to this query only
  * @param defaultNamespace namespace of unqualified names; null for {@code default}
  * @param origin the source of the query
@@ -86,6 +86,24 @@ public record QueryRequest(
         caller,
         sql,
         replacement,
+        filters,
+        defaultNamespace,
+        origin,
+        cluster,
+        asOf,
+        timeoutMillis,
+        rowsMax,
+        useCache,
+        parameterRows,
+        writeId,
+        timeZone);
+  }
+
+  public QueryRequest withSql(String replacement) {
+    return new QueryRequest(
+        caller,
+        replacement,
+        parameters,
         filters,
         defaultNamespace,
         origin,

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param column the column to filter on
  * @param operator the comparison
  * @param values one value for comparisons, two for {@code BETWEEN} (low and high, both inclusive),
- *     any number for {@code IN} and {@code NOT_IN}, none for {@code IS_NULL} and {@code
- *     IS_NOT_NULL}. Each is a String, Long, Double, BigDecimal or Boolean, or null in an {@code IN}
- *     list. Strings are cast to the column's type, with dates in ISO 8601
+ *     any number for {@code IN}, {@code NOT_IN} and {@code NONE_OF}, none for {@code IS_NULL} and
+ *     {@code IS_NOT_NULL}. Each is a String, Long, Double, BigDecimal or Boolean, or null in an
+ *     {@code IN} list. Strings are cast to the column's type, with dates in ISO 8601
  */
 public record TableFilter(
     String table, String column, Operator operator, List<@Nullable Object> values) {
@@ -33,6 +33,8 @@ public record TableFilter(
     BETWEEN,
     IN,
     NOT_IN,
+    /** The rows that {@code IN} rejects. Unlike {@code NOT_IN}, it matches an unlisted NULL. */
+    NONE_OF,
     IS_NULL,
     IS_NOT_NULL
   }

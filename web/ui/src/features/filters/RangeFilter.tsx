@@ -1,31 +1,24 @@
 import { useQuery } from '@tanstack/react-query';
 import DatePicker from 'antd/es/date-picker';
 import dayjs from 'dayjs';
-import { loadFilterOptions } from '../../api/index.ts';
-import type { FilterChoice, FilterSpec } from '../../api/types.ts';
 import { AntTheme } from '../../ui/AntTheme.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
+import { filterTitle } from './choice.ts';
+import type { FilterControlProps } from './FilterChip.tsx';
 import { dayOf, PERIODS, periodOf } from './relativeDates.ts';
 
 const DAY = 'YYYY-MM-DD';
 /** The first format is used for display; all are accepted as input. */
 const DAY_FORMATS = ['D MMM YYYY', DAY, 'D.M.YYYY', 'D/M/YYYY', 'D MMMM YYYY'];
 
-interface RangeFilterProps {
-  slug: string;
-  filter: FilterSpec;
-  choice: FilterChoice | undefined;
-  onChange: (choice: FilterChoice | undefined) => void;
-}
-
 /** Selects an inclusive range of numbers or dates. */
-export function RangeFilter(props: RangeFilterProps) {
-  const { slug, filter } = props;
+export function RangeFilter(props: FilterControlProps) {
+  const { filter, loadOptions } = props;
   const options = useQuery({
-    queryKey: ['filter-options', slug, filter.name, ''],
-    queryFn: ({ signal }) => loadFilterOptions(slug, filter.name, '', signal),
+    queryKey: [...loadOptions.key, ''],
+    queryFn: ({ signal }) => loadOptions.load('', signal),
   });
   if (options.error) return <ErrorNote error={options.error} />;
   if (!options.data) return <Loading lines={2} />;
@@ -47,10 +40,10 @@ function DateRange({
   min,
   max,
   onChange,
-}: RangeFilterProps & { min: string | null; max: string | null }) {
+}: FilterControlProps & { min: string | null; max: string | null }) {
   const bound = (text: string | null | undefined) =>
     text ? dayjs(dayOf(text).slice(0, DAY.length), DAY) : null;
-  const title = filter.title ?? filter.name;
+  const title = filterTitle(filter);
   const day = (part: 'min' | 'max', label: string) => (
     <div className="range-part">
       <span className="sm t2">{label}</span>
@@ -104,8 +97,8 @@ function NumberRange({
   min,
   max,
   onChange,
-}: RangeFilterProps & { min: number; max: number }) {
-  const title = filter.title ?? filter.name;
+}: FilterControlProps & { min: number; max: number }) {
+  const title = filterTitle(filter);
   const bound = (part: 'min' | 'max', label: string, hint: number) => (
     <label className="range-part">
       <span className="sm t2">{label}</span>
@@ -138,35 +131,5 @@ function NumberRange({
         {exact(min)} to {exact(max)} {filter.format?.unit}
       </p>
     </div>
-  );
-}
-
-interface AsOfPickerProps {
-  /** An ISO 8601 timestamp; null for the current data. */
-  value: string | null;
-  onChange: (time: string | null) => void;
-}
-
-/** Selects the past timestamp at which all tables are read. */
-export function AsOfPicker({ value, onChange }: AsOfPickerProps) {
-  return (
-    <AntTheme>
-      <div className="range-filter">
-        <div className="range-part">
-          <span className="sm t2">Read all tables as of</span>
-          <DatePicker
-            showTime
-            aria-label="As of"
-            value={value ? dayjs(value) : null}
-            maxDate={dayjs()}
-            format="D MMM YYYY, HH:mm:ss"
-            onChange={(time) => onChange(time ? time.toISOString() : null)}
-          />
-        </div>
-        <button type="button" className="btn small" disabled={value === null} onClick={() => onChange(null)}>
-          Now
-        </button>
-      </div>
-    </AntTheme>
   );
 }

@@ -1,7 +1,7 @@
 import type { FilterChoice, FilterSpec } from '../../api/types.ts';
 import { dataTime, exact, toTime } from '../../ui/format.ts';
+import { type Choices, filterTitle, isSet } from './choice.ts';
 import { dayOf, periodOf } from './relativeDates.ts';
-import { type Choices, isSet } from './urlState.ts';
 
 const NAMES_SHOWN = 3;
 const MIDNIGHT = /^\d{4}-\d{2}-\d{2}[ T]00:00:00$/;
@@ -19,7 +19,8 @@ export function choiceText(filter: FilterSpec, choice: FilterChoice | undefined)
   if (!choice || !isSet(choice)) return 'Any';
   if (filter.type === 'Values') {
     const values = (choice.values ?? []).map(valueLabel);
-    return values.length > NAMES_SHOWN ? `${values.length} values` : values.join(', ');
+    const text = values.length > NAMES_SHOWN ? `${values.length} values` : values.join(', ');
+    return choice.exclude ? `not ${text}` : text;
   }
   const period = periodOf(choice);
   if (period) return period.title;
@@ -41,7 +42,7 @@ export function describeChoices(filters: FilterSpec[], choices: Choices): string
     .map((filter) => {
       const choice = choices[filter.name];
       const text = choice?.values?.map(valueLabel).join(' or ') || choiceText(filter, choice);
-      return `${filter.title ?? filter.name} ${text}`;
+      return `${filterTitle(filter)} ${choice?.exclude ? 'other than ' : ''}${text}`;
     })
     .join(' and ');
 }
