@@ -86,6 +86,9 @@ public final class AccessDirectory {
             return Optional.empty();
           }
           Subject subject = subject(view, owner.tenant(), owner.principal());
+          if (subject.principal().getDisabled()) {
+            return Optional.empty();
+          }
           return Optional.of(
               new Subject(
                   subject.principal().toBuilder().setTokenId(owner.tokenId()).build(),
@@ -224,6 +227,19 @@ public final class AccessDirectory {
 
   private Loaded load(StateView view, String tenant, String principal, PrincipalRecord record)
       throws InvalidProtocolBufferException {
+    Principal.Builder user =
+        Principal.newBuilder()
+            .setTenant(tenant)
+            .setName(principal)
+            .setId(Ids.of(principal, record.getGeneration()))
+            .setDisplayName(record.getDisplayName())
+            .setEmail(record.getEmail())
+            .setSingleSignOn(record.hasAccount())
+            .setAdminGranted(record.getAdmin());
+    if (record.getDisabled()) {
+      return new Loaded(
+          new Subject(user.setDisabled(true).build(), List.of()), GroupMembership.NONE);
+    }
     GroupMembership groups =
         record.hasAccount()
             ? signInPolicy(view).membership(record.getAccount(), clock.millis())
@@ -245,14 +261,9 @@ public final class AccessDirectory {
       }
     }
     Principal loaded =
-        Principal.newBuilder()
-            .setTenant(tenant)
-            .setName(principal)
-            .setDisplayName(record.getDisplayName())
-            .setAdmin(record.getAdmin() || (groups.admin() && !groups.expired()))
+        user.setAdmin(record.getAdmin() || (groups.admin() && !groups.expired()))
             .setGroupsExpired(groupsExpired)
             .addAllRoles(roles)
-            .setId(Ids.of(principal, record.getGeneration()))
             .putAllRoleRevisions(revisions)
             .build();
     return new Loaded(new Subject(loaded, grants), groups);

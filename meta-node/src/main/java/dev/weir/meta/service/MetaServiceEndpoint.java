@@ -10,6 +10,7 @@ import dev.weir.contracts.meta.v1.BeginSignInRequest;
 import dev.weir.contracts.meta.v1.BeginSignInResponse;
 import dev.weir.contracts.meta.v1.BeginTransactionResponse;
 import dev.weir.contracts.meta.v1.ChangeMembersRequest;
+import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.CommitTransactionRequest;
 import dev.weir.contracts.meta.v1.CommitTransactionResponse;
@@ -262,6 +263,11 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   @Override
   public void putPrincipal(PutPrincipalRequest request, StreamObserver<Principal> out) {
     respond(out, () -> principals.put(request.getPrincipal(), request.getOnlyNew()));
+  }
+
+  @Override
+  public void changePrincipal(ChangePrincipalRequest request, StreamObserver<Principal> out) {
+    respond(out, () -> principals.change(request));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.weir.meta.service;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.raft.ConditionalWrite;
@@ -18,7 +19,7 @@ import java.util.Set;
 
 /** Stores users. Each change is one log entry. Thread-safe. */
 public final class PrincipalStore {
-  private static final int PRINCIPALS_MAX = 100_000;
+  static final int PRINCIPALS_MAX = 100_000;
   private static final String BUILT_IN_ADMIN = "admin";
   private static final byte[] FROM_FIRST = {};
 
@@ -46,7 +47,7 @@ public final class PrincipalStore {
     return directory.subject(tenant, name).principal();
   }
 
-  private static ConditionalWrite prepare(StateView view, Principal principal, boolean onlyNew) {
+  private ConditionalWrite prepare(StateView view, Principal principal, boolean onlyNew) {
     String tenant = principal.getTenant();
     byte[] key = StateKeys.principal(tenant, principal.getName());
     byte[] former = StateKeys.formerUser(tenant, principal.getName());
@@ -58,21 +59,25 @@ public final class PrincipalStore {
           "Choose another name.");
     }
     ConditionalWrite write =
-        ConditionalWrite.of(tenant)
-            .changesAccess()
+        exclusiveWrite(view, tenant)
             .requirePresent(StateKeys.tenant(tenant), () -> noTenant(tenant));
-    WriteConflictException.requireUnchanged(write, key, found);
-    WriteConflictException.requireUnchanged(write, former, view.find(former));
     PrincipalRecord.Builder record =
         PrincipalRecord.newBuilder()
             .setDisplayName(principal.getDisplayName())
             .setAdmin(principal.getAdmin());
+    if (found != null) {
+      if (!principal.getAdmin()) {
+        UserRules.requireOtherAdmin(view, directory, tenant, principal.getName());
+      }
+      PrincipalRecord before = RecordParser.parse(found.value(), PrincipalRecord.parser());
+      return write.put(
+          key, record.setGeneration(before.getGeneration()).setEmail(before.getEmail()).build());
+    }
+    UserRules.requireFreeEmail(view, tenant, principal.getName(), principal.getEmail());
+    record.setEmail(principal.getEmail());
     // A new user with a reused name gets the next generation, and thus a new ID. The built-in
     // administrator always has generation 0, because maintenance jobs refer to its ID.
-    if (found != null) {
-      record.setGeneration(
-          RecordParser.parse(found.value(), PrincipalRecord.parser()).getGeneration());
-    } else if (!principal.getAdmin() || !principal.getName().equals(BUILT_IN_ADMIN)) {
+    if (!principal.getAdmin() || !principal.getName().equals(BUILT_IN_ADMIN)) {
       record.setGeneration(FormerNames.nextGeneration(view, former));
     }
     return write.put(key, record.build());
@@ -100,36 +105,85 @@ public final class PrincipalStore {
     }
   }
 
-  /** Deletes a principal, revokes its tokens and removes it from its roles. */
+  /**
+   * Changes the fields of a user that the request sets.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND; IN_USE if no administrator would remain;
+   *     ALREADY_EXISTS if another user has the email address
+   */
+  public Principal change(ChangePrincipalRequest request) {
+    var unused =
+        WriteConflictException.retry(
+            "the user '" + request.getName() + "'",
+            () -> log.read(view -> prepareChange(view, request)).commit(log));
+    return directory.subject(request.getTenant(), request.getName()).principal();
+  }
+
+  private ConditionalWrite prepareChange(StateView view, ChangePrincipalRequest request) {
+    String tenant = request.getTenant();
+    String name = request.getName();
+    PrincipalRecord before = require(view, tenant, name);
+    ConditionalWrite write = exclusiveWrite(view, tenant);
+    PrincipalRecord.Builder after = before.toBuilder();
+    if (request.hasDisplayName()) {
+      after.setDisplayName(request.getDisplayName());
+    }
+    if (request.hasEmail() && !request.getEmail().equals(before.getEmail())) {
+      UserRules.requireFreeEmail(view, tenant, name, request.getEmail());
+      UserRules.retireEmail(view, tenant, name, before.getEmail(), write);
+      after.setEmail(request.getEmail());
+    }
+    after.setAdmin(request.hasAdmin() ? request.getAdmin() : before.getAdmin());
+    after.setDisabled(request.hasDisabled() ? request.getDisabled() : before.getDisabled());
+    if (after.getDisabled() || (before.getAdmin() && !after.getAdmin())) {
+      UserRules.requireOtherAdmin(view, directory, tenant, name);
+    }
+    // Enabling revokes too: a token may have been issued while the user was being disabled.
+    if (request.getRevokeTokens() || after.getDisabled() != before.getDisabled()) {
+      TokenStore.revokeAll(view, tenant, name, write);
+    }
+    return write.put(StateKeys.principal(tenant, name), after.build());
+  }
+
+  /**
+   * Deletes a principal, revokes its tokens and removes it from its roles.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND; IN_USE for the last administrator
+   */
   public void delete(String tenant, String name) {
-    byte[] key = StateKeys.principal(tenant, name);
-    ConditionalWrite write =
-        log.read(
-            view -> {
-              Versioned<byte[]> access = view.find(StateKeys.accessVersion(tenant));
-              Versioned<byte[]> found = view.find(key);
-              if (access == null || found == null) {
-                throw noPrincipal(tenant, name);
-              }
-              // Fail if any token or role membership changes between this read and the deletion.
-              ConditionalWrite deletion =
-                  ConditionalWrite.of(tenant)
-                      .changesAccess()
-                      .requireUnchanged(
-                          StateKeys.accessVersion(tenant),
-                          access.changedAt(),
-                          PrincipalStore::conflict)
-                      .delete(key)
-                      .put(
-                          StateKeys.formerUser(tenant, name),
-                          FormerNames.record(
-                              RecordParser.parse(found.value(), PrincipalRecord.parser())
-                                  .getGeneration()));
-              TokenStore.revokeAll(view, tenant, name, deletion);
-              leaveRoles(view, tenant, name, deletion);
-              return deletion;
-            });
-    write.commit(log);
+    var unused =
+        WriteConflictException.retry(
+            "the user '" + name + "'",
+            () -> log.read(view -> prepareDeletion(view, tenant, name)).commit(log));
+  }
+
+  private ConditionalWrite prepareDeletion(StateView view, String tenant, String name) {
+    PrincipalRecord record = require(view, tenant, name);
+    UserRules.requireOtherAdmin(view, directory, tenant, name);
+    ConditionalWrite deletion =
+        exclusiveWrite(view, tenant)
+            .delete(StateKeys.principal(tenant, name))
+            .put(StateKeys.formerUser(tenant, name), FormerNames.record(record.getGeneration()));
+    UserRules.retireEmail(view, tenant, name, record.getEmail(), deletion);
+    TokenStore.revokeAll(view, tenant, name, deletion);
+    leaveRoles(view, tenant, name, deletion);
+    return deletion;
+  }
+
+  private static PrincipalRecord require(StateView view, String tenant, String name) {
+    Versioned<byte[]> found = view.find(StateKeys.principal(tenant, name));
+    if (found == null) {
+      throw noPrincipal(tenant, name);
+    }
+    return RecordParser.parse(found.value(), PrincipalRecord.parser());
+  }
+
+  /** Starts a write that conflicts with every change of a user, token or role since the view. */
+  private static ConditionalWrite exclusiveWrite(StateView view, String tenant) {
+    byte[] version = StateKeys.accessVersion(tenant);
+    return WriteConflictException.requireUnchanged(
+            ConditionalWrite.of(tenant), version, view.find(version))
+        .changesAccess();
   }
 
   private static void leaveRoles(
@@ -170,13 +224,6 @@ public final class PrincipalStore {
                 .map(entry -> directory.subject(view, tenant, StateKeys.nameOf(entry.key())))
                 .map(subject -> subject.principal())
                 .toList());
-  }
-
-  static WeirException conflict() {
-    return new WeirException(
-        ErrorCode.COMMIT_CONFLICT,
-        "users, roles or tokens were changed concurrently",
-        "Try again.");
   }
 
   static WeirException noTenant(String tenant) {

@@ -122,6 +122,9 @@ final class ProviderUserStore {
     if (user == null) {
       return new Step(null, create(view, identity, update));
     }
+    if (user.record().getDisabled()) {
+      throw refused("Your user is disabled in Weir.", "Ask an administrator to enable it.");
+    }
     ProviderAccount account = update.apply(user.record().getAccount());
     if (account.equals(user.record().getAccount())) {
       return new Step(subject(view, user), null);

@@ -21,6 +21,7 @@ import dev.weir.meta.state.v1.RoleRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -39,12 +40,18 @@ public final class RoleStore {
   /**
    * Creates or fully replaces a role. A member that is not a user yet gains the role when the user
    * is created.
+   *
+   * @throws WeirException COMMIT_CONFLICT or ALREADY_EXISTS if the role does not have the expected
+   *     version
    */
   public Role put(Role role) {
     RoleRecord desired = record(role);
     return write(
         role.getTenant(),
         role.getName(),
+        role.hasExpectedVersion()
+            ? OptionalLong.of(role.getExpectedVersion())
+            : OptionalLong.empty(),
         before -> before == null ? desired : keepBindings(before, desired));
   }
 
@@ -54,19 +61,7 @@ public final class RoleStore {
    * @throws WeirException ALREADY_EXISTS
    */
   public Role create(Role role) {
-    RoleRecord desired = record(role);
-    return write(
-        role.getTenant(),
-        role.getName(),
-        before -> {
-          if (before != null) {
-            throw new WeirException(
-                ErrorCode.ALREADY_EXISTS,
-                "role '" + role.getName() + "' already exists",
-                "Choose another name.");
-          }
-          return desired;
-        });
+    return put(role.toBuilder().setExpectedVersion(0).build());
   }
 
   /**
@@ -79,6 +74,7 @@ public final class RoleStore {
     return write(
         request.getTenant(),
         request.getName(),
+        OptionalLong.empty(),
         before -> {
           if (before == null) {
             throw noRole(request.getName());
@@ -88,7 +84,7 @@ public final class RoleStore {
   }
 
   private static RoleRecord record(Role role) {
-    RoleRecord.Builder record = RoleRecord.newBuilder();
+    RoleRecord.Builder record = RoleRecord.newBuilder().setManaged(role.getManaged());
     role.getMembersList().stream()
         .map(member -> NameValidator.check("principal", member))
         .sorted()
@@ -122,7 +118,10 @@ public final class RoleStore {
    *     exist
    */
   private Role write(
-      String tenant, String name, Function<@Nullable RoleRecord, RoleRecord> update) {
+      String tenant,
+      String name,
+      OptionalLong expectedVersion,
+      Function<@Nullable RoleRecord, RoleRecord> update) {
     byte[] key = StateKeys.role(tenant, NameValidator.check("role", name));
     return WriteConflictException.retry(
         "the role '" + name + "'",
@@ -136,10 +135,13 @@ public final class RoleStore {
                   view -> {
                     Versioned<byte[]> found = view.find(key);
                     WriteConflictException.requireUnchanged(write, key, found);
+                    long version = found == null ? 0 : found.changedAt();
+                    expectedVersion.ifPresent(expected -> requireVersion(name, expected, version));
                     if (found == null) {
                       byte[] former = StateKeys.formerRole(tenant, name);
                       WriteConflictException.requireUnchanged(write, former, view.find(former));
                       return new Replacement(
+                          version,
                           null,
                           update.apply(null).toBuilder()
                               .setGeneration(FormerNames.nextGeneration(view, former))
@@ -149,16 +151,34 @@ public final class RoleStore {
                     RoleRecord after = RoleRevisions.successor(before, update.apply(before));
                     FormerNames.addRemovedMembers(
                         view, tenant, before.getMembersList(), after.getMembersList(), write);
-                    return new Replacement(before, after);
+                    return new Replacement(version, before, after);
                   });
-          if (!replacement.after().equals(replacement.before())) {
-            write.put(key, replacement.after()).commit(log);
-          }
-          return role(tenant, name, replacement.after());
+          long version =
+              replacement.after().equals(replacement.before())
+                  ? replacement.version()
+                  : write.put(key, replacement.after()).commit(log).index();
+          return role(tenant, name, replacement.after(), version);
         });
   }
 
-  private record Replacement(@Nullable RoleRecord before, RoleRecord after) {}
+  private record Replacement(long version, @Nullable RoleRecord before, RoleRecord after) {}
+
+  private static void requireVersion(String name, long expected, long actual) {
+    if (expected == actual) {
+      return;
+    }
+    throw expected == 0
+        ? new WeirException(
+            ErrorCode.ALREADY_EXISTS, "role '" + name + "' already exists", "Choose another name.")
+        : new WeirException(
+            ErrorCode.COMMIT_CONFLICT,
+            "role '"
+                + name
+                + "' was "
+                + (actual == 0 ? "deleted" : "changed")
+                + " after you read it",
+            "Read the role again and repeat your change.");
+  }
 
   private static WeirException noRole(String name) {
     return new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "role '" + name + "' does not exist");
@@ -239,16 +259,19 @@ public final class RoleStore {
                 role(
                     tenant,
                     StateKeys.nameOf(entry.key()),
-                    RecordParser.parse(entry, RoleRecord.parser())))
+                    RecordParser.parse(entry, RoleRecord.parser()),
+                    entry.value().changedAt()))
         .toList();
   }
 
-  private static Role role(String tenant, String name, RoleRecord record) {
+  private static Role role(String tenant, String name, RoleRecord record, long version) {
     Role.Builder role =
         Role.newBuilder()
             .setTenant(tenant)
             .setName(name)
             .setId(Ids.of(name, record.getGeneration()))
+            .setVersion(version)
+            .setManaged(record.getManaged())
             .addAllMembers(record.getMembersList());
     for (GrantRecord grant : record.getGrantsList()) {
       role.addGrants(

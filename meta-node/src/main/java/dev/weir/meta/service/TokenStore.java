@@ -12,6 +12,7 @@ import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
+import dev.weir.meta.state.v1.PrincipalRecord;
 import dev.weir.meta.state.v1.TokenPointer;
 import dev.weir.meta.state.v1.TokenRecord;
 import java.time.Clock;
@@ -66,6 +67,7 @@ public final class TokenStore {
           "a token's label must have at most " + LABEL_LENGTH_MAX + " characters",
           "Shorten the label.");
     }
+    requireEnabled(tenant, principal);
     long now = clock.millis();
     String token = Tokens.create();
     String id = Tokens.createId();
@@ -89,6 +91,17 @@ public final class TokenStore {
         .setCreatedEpochMillis(record.getCreatedMillis())
         .setExpiresEpochMillis(record.getExpiresMillis())
         .build();
+  }
+
+  private void requireEnabled(String tenant, String principal) {
+    Versioned<byte[]> found = log.read(view -> view.find(StateKeys.principal(tenant, principal)));
+    if (found != null
+        && RecordParser.parse(found.value(), PrincipalRecord.parser()).getDisabled()) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "the user '" + principal + "' is disabled",
+          "Enable the user first.");
+    }
   }
 
   /**

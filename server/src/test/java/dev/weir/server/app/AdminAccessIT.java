@@ -40,6 +40,7 @@ class AdminAccessIT {
     USER_DROPPED {
       @Override
       void happen(TestingLocal weir) {
+        weir.run("CREATE USER deputy ADMIN");
         weir.node()
             .meta()
             .deletePrincipal(

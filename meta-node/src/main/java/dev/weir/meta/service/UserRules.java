@@ -1,0 +1,82 @@
+package dev.weir.meta.service;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.meta.access.AccessDirectory;
+import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.meta.state.StateKeys;
+import dev.weir.meta.state.StateView;
+import dev.weir.meta.state.v1.PrincipalRecord;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * The rules that involve all users of a tenant. A write that relies on them must require that the
+ * tenant's access version is unchanged.
+ */
+final class UserRules {
+  private static final byte[] FROM_FIRST = {};
+
+  private UserRules() {}
+
+  /**
+   * Checks that an administrator remains if the named user ceases to be one.
+   *
+   * @throws WeirException IN_USE
+   */
+  static void requireOtherAdmin(
+      StateView view, AccessDirectory directory, String tenant, String name) {
+    if (directory.subject(view, tenant, name).principal().getAdmin()
+        && others(view, tenant, name)
+            .map(entry -> directory.subject(view, tenant, StateKeys.nameOf(entry.key())))
+            .noneMatch(other -> other.principal().getAdmin())) {
+      throw new WeirException(
+          ErrorCode.IN_USE,
+          "'" + name + "' is the last administrator",
+          "Make another user an administrator first.");
+    }
+  }
+
+  /**
+   * Checks that no other user has the address, or has it as the name. Reports find their
+   * recipients' users by both.
+   *
+   * @throws WeirException ALREADY_EXISTS
+   */
+  static void requireFreeEmail(StateView view, String tenant, String name, String email) {
+    if (email.isEmpty()) {
+      return;
+    }
+    for (StateView.Entry entry : others(view, tenant, name).toList()) {
+      String other = StateKeys.nameOf(entry.key());
+      if (email.equalsIgnoreCase(other)
+          || email.equalsIgnoreCase(
+              RecordParser.parse(entry, PrincipalRecord.parser()).getEmail())) {
+        throw new WeirException(
+            ErrorCode.ALREADY_EXISTS,
+            "the email address " + email + " belongs to the user '" + other + "'",
+            "Use another address, or change that user.");
+      }
+    }
+  }
+
+  /**
+   * Records an address that its user no longer has. Otherwise a report would treat it as an
+   * external recipient, and send it the rows that the report's author may see.
+   */
+  static void retireEmail(
+      StateView view, String tenant, String name, String email, ConditionalWrite write) {
+    String address = email.toLowerCase(Locale.ROOT);
+    if (!address.isEmpty() && !address.equals(name)) {
+      FormerNames.addRemovedMembers(view, tenant, List.of(address), List.of(), write);
+    }
+  }
+
+  private static Stream<StateView.Entry> others(StateView view, String tenant, String name) {
+    return view
+        .scan(StateKeys.principals(tenant), FROM_FIRST, PrincipalStore.PRINCIPALS_MAX)
+        .stream()
+        .filter(entry -> !StateKeys.nameOf(entry.key()).equals(name));
+  }
+}
