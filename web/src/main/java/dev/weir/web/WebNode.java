@@ -87,6 +87,7 @@ public final class WebNode implements AutoCloseable {
   private final ClusterService clusters;
   private final RoleService roles;
   private final TokenService tokens;
+  private final Administration administration;
 
   private final AuditService auditService;
 
@@ -198,6 +199,7 @@ public final class WebNode implements AutoCloseable {
             clock);
     this.roles = new RoleService(meta, audit);
     this.tokens = new TokenService(meta, audit);
+    this.administration = Administration.create(ports, config.publicUrl(), clock);
     WarehouseSettingsCache settings = new WarehouseSettingsCache(ports.meta());
     this.clusters = new ClusterService(settings);
     this.sessions =
@@ -307,6 +309,10 @@ public final class WebNode implements AutoCloseable {
 
   public RoleService roles() {
     return roles;
+  }
+
+  public Administration administration() {
+    return administration;
   }
 
   public TokenService tokens() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.database.AuditFilter;
 import dev.weir.web.api.ColumnDescription;
 import dev.weir.web.api.DescriptionRequest;
 import dev.weir.web.api.SearchHit;
@@ -91,7 +92,7 @@ class DescribedTablesIT {
     assertThat(less.columns().get(2).doc()).isNull();
     assertThat(less.columns().get(2).tags()).containsExactly("measure");
     assertThat(search("minutes")).isEmpty();
-    assertThat(node.auditService().list(warehouse.ada(), null, null, 1).entries())
+    assertThat(node.auditService().list(warehouse.ada(), null, AuditFilter.ALL, null, 1).entries())
         .singleElement()
         .satisfies(
             entry ->

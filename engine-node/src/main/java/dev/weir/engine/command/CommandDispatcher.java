@@ -17,7 +17,6 @@ import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.command.StreamCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.resolve.Resolution;
-import dev.weir.engine.federation.ConnectionSettings;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.session.QueryContext;
@@ -120,12 +119,9 @@ public final class CommandDispatcher implements CommandRunner {
 
   @Override
   public List<String> parameterTypes(Command command, QueryContext context) {
-    if (command instanceof ConnectionCommand.CreateConnection create) {
-      // A background statement passes through here before it is stored in the job queue. Validate
-      // the connection settings now, so that settings that contain a password are rejected and
-      // never stored.
-      TableAccess.requireAdmin(context.caller(), create.kind());
-      var unused = ConnectionSettings.parse(create.name(), create.settings());
+    if (command instanceof ConnectionCommand connection) {
+      // A background statement passes through here before it is stored in the job queue.
+      ConnectionDefinitions.requireStorable(connection, context.caller());
     }
     if (command instanceof StreamCommand stream) {
       streams.check(stream, context.caller());

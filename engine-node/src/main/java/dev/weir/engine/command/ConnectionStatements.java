@@ -41,12 +41,14 @@ final class ConnectionStatements {
   private final CatalogProvider catalogs;
   private final ConnectionStore connections;
   private final ExternalDatabases databases;
+  private final ConnectionDefinitions definitions;
 
   ConnectionStatements(
       CatalogProvider catalogs, ConnectionStore connections, ExternalDatabases databases) {
     this.catalogs = catalogs;
     this.connections = connections;
     this.databases = databases;
+    this.definitions = new ConnectionDefinitions(connections, databases.cipher());
   }
 
   CommandResult run(ConnectionCommand command, QueryContext context, Progress progress) {
@@ -54,15 +56,15 @@ final class ConnectionStatements {
     return switch (command) {
       case ConnectionCommand.CreateConnection create -> create(create, context, progress);
       case ConnectionCommand.DropConnection drop -> drop(drop, context.caller());
-      case ConnectionCommand.TestConnection test ->
-          summarize(readCatalog(connections.require(test.name()), context));
+      case ConnectionCommand.TestConnection test -> test(test, context);
       case ConnectionCommand.ShowConnections show -> list();
     };
   }
 
   private CommandResult create(
       ConnectionCommand.CreateConnection create, QueryContext context, Progress progress) {
-    ConnectionSettings settings = ConnectionSettings.parse(create.name(), create.settings());
+    ConnectionSettings settings =
+        definitions.build(create.name(), create.settings(), create.credentials(), context);
     Optional<ConnectionSettings> existing = connections.find(create.name());
     if (existing.isPresent() && !create.orReplace()) {
       throw new WeirException(
@@ -86,7 +88,10 @@ final class ConnectionStatements {
       // to refresh the list of tables.
       progress.unchanged();
     }
-    if (changed && create.orReplace() && hasNoTables(root, context.caller())) {
+    if (changed
+        && create.orReplace()
+        && settings.credentials() == null
+        && hasNoTables(root, context.caller())) {
       connections.put(settings);
       changed = false;
     }
@@ -95,6 +100,22 @@ final class ConnectionStatements {
       connections.put(settings);
     }
     syncTables(root, found, context.caller());
+    return summarize(found);
+  }
+
+  private CommandResult test(ConnectionCommand.TestConnection test, QueryContext context) {
+    if (test.settings() != null) {
+      return summarize(
+          readCatalog(
+              definitions.build(test.name(), test.settings(), test.credentials(), context),
+              context));
+    }
+    ConnectionSettings stored = connections.require(test.name());
+    ExternalCatalog found = readCatalog(stored, context);
+    // The connection may have been changed or dropped while its database was read.
+    if (connections.find(test.name()).equals(Optional.of(stored))) {
+      syncTables(Namespace.of(test.name()), found, context.caller());
+    }
     return summarize(found);
   }
 
@@ -254,13 +275,23 @@ final class ConnectionStatements {
             "database",
             "VARCHAR",
             "secret",
+            "VARCHAR",
+            "stored_credentials",
+            "BOOLEAN",
+            "settings",
             "VARCHAR");
     connections
         .list()
         .forEach(
             each ->
                 result.add(
-                    each.name(), each.type().text(), each.host(), each.database(), each.secret()));
+                    each.name(),
+                    each.type().text(),
+                    each.host(),
+                    each.database(),
+                    each.secret(),
+                    each.credentials() != null,
+                    each.withCredentials(null).toJson()));
     return result.result();
   }
 }

@@ -11,12 +11,13 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a connection to an external database. They name the secret that holds the
- * credentials but never contain them, so they are safe to store and display.
+ * credentials or contain them encrypted, so they are safe to store.
  *
  * @param name the first part of the qualified names of its tables
  * @param port null for the default port
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param rowsMax the maximum number of rows that one query may read from one table, after filter
  *     pushdown
  * @param timeoutSeconds the timeout of one query on the database
+ * @param credentials the user name and password, encrypted by {@link CredentialCipher}; null if the
+ *     connection has a secret or no credentials
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record ConnectionSettings(
@@ -44,7 +47,8 @@ public record ConnectionSettings(
     int connectionsMax,
     boolean requireTls,
     long rowsMax,
-    int timeoutSeconds) {
+    int timeoutSeconds,
+    @Nullable String credentials) {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final ObjectNode DEFAULTS =
       JSON.createObjectNode()
@@ -64,6 +68,15 @@ public record ConnectionSettings(
    * @throws WeirException INVALID_RESOURCE
    */
   public static ConnectionSettings parse(String name, String json) {
+    ConnectionSettings settings = parseStored(name, json);
+    if (settings.credentials() != null) {
+      throw invalid("invalid connection settings: there is no setting credentials", null);
+    }
+    return settings;
+  }
+
+  /** Like {@link #parse}, for settings that may contain encrypted credentials. */
+  static ConnectionSettings parseStored(String name, String json) {
     try {
       JsonNode given = JSON.readTree(json);
       if (!(given instanceof ObjectNode fields)) {
@@ -96,7 +109,39 @@ public record ConnectionSettings(
         : "the text is not valid JSON";
   }
 
-  /** Serializes the settings in the format that {@link #parse} reads. */
+  /** Returns a copy with other encrypted credentials, or with none. */
+  public ConnectionSettings withCredentials(@Nullable String sealed) {
+    return new ConnectionSettings(
+        name,
+        type,
+        host,
+        port,
+        database,
+        secret,
+        properties,
+        schemas,
+        connectionsMax,
+        requireTls,
+        rowsMax,
+        timeoutSeconds,
+        sealed);
+  }
+
+  /**
+   * Returns the settings that determine where and how the password is sent. Stored ciphertexts are
+   * bound to this string, so its format must not change.
+   */
+  public String destination() {
+    return String.join(
+        " ",
+        name,
+        type.text(),
+        host.toLowerCase(Locale.ROOT),
+        String.valueOf(port),
+        String.valueOf(requireTls));
+  }
+
+  /** Serializes the settings in the format that {@link #parseStored} reads. */
   public String toJson() {
     try {
       return JSON.writeValueAsString(this);

@@ -36,7 +36,7 @@ public final class ConnectionStore {
   public Optional<ConnectionSettings> find(String name) {
     try (InputStream in = store.open(KEY_PREFIX + name + KEY_SUFFIX, 0)) {
       String json = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return Optional.of(ConnectionSettings.parse(name, json));
+      return Optional.of(ConnectionSettings.parseStored(name, json));
     } catch (NoSuchFileException none) {
       return Optional.empty();
     } catch (IOException e) {

@@ -32,6 +32,7 @@ public final class ExternalDatabases {
   static final int CONNECT_SECONDS = 10;
 
   private final SecretFolder secrets;
+  private final CredentialCipher cipher;
   private final Map<String, ConnectionSlots> slotsByConnection = new ConcurrentHashMap<>();
   private final Executor threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("outside-", 0).factory());
@@ -51,6 +52,12 @@ public final class ExternalDatabases {
    */
   public ExternalDatabases(Path secrets) {
     this.secrets = new SecretFolder(secrets);
+    this.cipher = new CredentialCipher(secrets);
+  }
+
+  /** Returns the cipher for credentials that are stored with a connection. */
+  public CredentialCipher cipher() {
+    return cipher;
   }
 
   /**
@@ -144,6 +151,10 @@ public final class ExternalDatabases {
       properties.setProperty("password", secret(settings, secret, "password"));
       caFile = secrets.path(secret, "ca.crt").orElse(null);
       requireSecretHost(settings, secrets.list(secret, "host"));
+    } else if (settings.credentials() != null) {
+      CredentialCipher.Credentials stored = cipher.open(settings);
+      properties.setProperty("user", stored.username());
+      properties.setProperty("password", stored.password());
     }
     requireAllowedHost(settings.host());
     String host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();

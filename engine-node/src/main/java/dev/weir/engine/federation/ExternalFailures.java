@@ -29,7 +29,9 @@ final class ExternalFailures {
       return failure(
           ErrorCode.UNAVAILABLE,
           database + " rejected the user name or password: " + text,
-          "Correct the secret " + settings.secret() + "; it is reread for every query.");
+          settings.secret() == null
+              ? "Correct the connection's user name and password."
+              : "Correct the secret " + settings.secret() + "; it is reread for every query.");
     }
     if (state.startsWith("22")) {
       return failure(

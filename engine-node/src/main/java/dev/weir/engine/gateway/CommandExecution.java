@@ -68,6 +68,9 @@ final class CommandExecution {
   void execute(TrackedQuery query, Command command, @Nullable BatchSink sink) {
     query.kind(command.kind());
     query.use().auditAs(AuditObjects.of(command, query.context()));
+    if (!onlyReads(command)) {
+      query.context().caller().requireNoViewer();
+    }
     ScheduledFuture<?> deadline = waits.armDeadline(query);
     try {
       // A write is admitted by its scheduler, once it is known where the write runs.
@@ -94,6 +97,12 @@ final class CommandExecution {
     } finally {
       deadline.cancel(false);
     }
+  }
+
+  private static boolean onlyReads(Command command) {
+    return command instanceof ShowCommand
+        || command instanceof DynamicTableCommand.Show
+        || command instanceof UseClusterCommand;
   }
 
   private CommandResult admitAndRun(TrackedQuery query, Command command) {

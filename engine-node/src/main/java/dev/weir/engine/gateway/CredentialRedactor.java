@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CredentialRedactor {
   private static final Set<String> WITH_SETTINGS =
-      Set.of("CREATE CONNECTION", StreamCommand.CreateStream.KIND);
+      Set.of("CREATE CONNECTION", "TEST CONNECTION", StreamCommand.CreateStream.KIND);
   private static final String MARK = "<redacted>";
 
   private static final Pattern DATA_STATEMENT =

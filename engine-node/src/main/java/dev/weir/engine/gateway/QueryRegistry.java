@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -139,7 +140,9 @@ final class QueryRegistry {
 
   private static boolean isVisibleTo(TrackedQuery query, Caller caller) {
     Caller owner = query.context().caller();
-    return owner.tenant().equals(caller.tenant()) && caller.isAdminOr(owner.id());
+    return owner.tenant().equals(caller.tenant())
+        && (caller.admin()
+            || (caller.id().equals(owner.id()) && Objects.equals(caller.viewer(), owner.viewer())));
   }
 
   void clear() {

@@ -234,7 +234,7 @@ final class TrackedQuery implements QueryHandle {
     return new QueryStatus(
         id(),
         CredentialRedactor.redact(shownSql, kind, now),
-        context.caller().principal(),
+        context.caller().actor().principal(),
         context.origin(),
         now,
         kind,

@@ -63,7 +63,13 @@ public final class AuditRepository {
    * @param before ID of the entry to start after, going back in time; null to start at the newest
    * @param limit maximum number of entries
    */
-  public record Page(@Nullable String principal, @Nullable String before, int limit) {}
+  public record Page(
+      @Nullable String principal, AuditFilter filter, @Nullable String before, int limit) {
+    /** Creates a page that is filtered by principal only. */
+    public Page(@Nullable String principal, @Nullable String before, int limit) {
+      this(principal, AuditFilter.ALL, before, limit);
+    }
+  }
 
   /** Writes entries in one transaction, skipping those whose ID is already stored. */
   public void insert(List<StoredEntry> entries) {
@@ -140,6 +146,13 @@ public final class AuditRepository {
       sql.append(" AND principal = ?");
       values.add(page.principal());
     }
+    page.filter()
+        .conditions()
+        .forEach(
+            (condition, value) -> {
+              sql.append(" AND ").append(condition);
+              values.add(value);
+            });
     if (page.before() != null) {
       Matcher before = ID.matcher(page.before());
       if (!before.matches()) {

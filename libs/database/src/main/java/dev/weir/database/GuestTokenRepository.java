@@ -57,6 +57,12 @@ public final class GuestTokenRepository {
         "tenant = ? AND slug = ? AND expires_at > ? ORDER BY expires_at DESC", tenant, slug, now);
   }
 
+  /** Lists the first unexpired tokens of all dashboards, by dashboard and latest expiry. */
+  public List<GuestToken> listAll(String tenant, long now, int limit) {
+    return select(
+        "tenant = ? AND expires_at > ? ORDER BY slug, expires_at DESC LIMIT ?", tenant, now, limit);
+  }
+
   private List<GuestToken> select(String condition, Object... values) {
     return database.transact(
         connection ->

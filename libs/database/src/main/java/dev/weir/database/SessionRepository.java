@@ -75,4 +75,15 @@ public final class SessionRepository {
             JdbcStatements.update(
                 connection, "DELETE FROM browser_session WHERE secret_hash = ?", secretHash));
   }
+
+  /** Deletes all sessions of a user. */
+  public void deleteAll(String tenant, String principal) {
+    database.transact(
+        connection ->
+            JdbcStatements.update(
+                connection,
+                "DELETE FROM browser_session WHERE tenant = ? AND principal = ?",
+                tenant,
+                principal));
+  }
 }

@@ -1,5 +1,6 @@
 package dev.weir.operator.content;
 
+import dev.weir.contracts.config.CredentialKeyFile;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
@@ -21,10 +22,26 @@ import org.jspecify.annotations.Nullable;
  * All credentials are in one mounted Secret, so adding a Connection restarts no pod. Each
  * Connection owns its keys of that Secret through server-side apply.
  */
-final class ConnectionSecrets {
+public final class ConnectionSecrets {
   private static final String[] KEYS = {"username", "password", "ca.crt"};
 
   private ConnectionSecrets() {}
+
+  /**
+   * Adds the key that encrypts stored connection credentials to the shared Secret, unless it has
+   * one. Replacing the key would make those credentials unreadable.
+   */
+  public static void ensureKey(KubernetesClient client, Warehouse warehouse) {
+    byte[] key = CredentialKeyFile.generate().getBytes(StandardCharsets.UTF_8);
+    Secret desired =
+        shared(warehouse, Map.of(CredentialKeyFile.NAME, Base64.getEncoder().encodeToString(key)));
+    Secret live = client.resource(desired).get();
+    if (live == null
+        || live.getData() == null
+        || !live.getData().containsKey(CredentialKeyFile.NAME)) {
+      apply(client, "weir-credentials-key", desired);
+    }
+  }
 
   /** Writes a Connection's credentials to the shared Secret if they are missing or outdated. */
   static void sync(KubernetesClient client, Connection connection, Warehouse warehouse) {

@@ -124,7 +124,7 @@ class OpenApiDocumentIT {
     List<Call> calls = calls();
     for (Call call : calls) {
       if (call.operation().path("operationId").asText().equals("signIn")
-          || call.path().startsWith("/api/v1/oidc")) {
+          || call.path().matches("/api/v1/(oidc|invitations).*")) {
         continue;
       }
       assertRejected(call, call.request(base), "");

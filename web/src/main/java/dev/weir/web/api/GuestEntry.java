@@ -6,6 +6,7 @@ import java.util.List;
  * A guest token of a dashboard, without its secret.
  *
  * @param id identifies the token for revocation
+ * @param dashboard the slug of the dashboard that the token opens
  * @param role the role whose privileges apply to the guest
  * @param sites origins that may embed the dashboard
  * @param createdBy name of the user who created the token
@@ -14,6 +15,7 @@ import java.util.List;
  */
 public record GuestEntry(
     String id,
+    String dashboard,
     String role,
     List<String> sites,
     String createdBy,

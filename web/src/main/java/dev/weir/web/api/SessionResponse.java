@@ -1,6 +1,7 @@
 package dev.weir.web.api;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The signed-in user.
@@ -9,6 +10,8 @@ import java.util.List;
  * @param roles role names, sorted
  * @param admin whether the user has all privileges
  * @param version the server's Weir version
+ * @param viewAs null unless an administrator views Weir as a user or role, which the other fields
+ *     then describe
  */
 public record SessionResponse(
     String tenant,
@@ -16,4 +19,5 @@ public record SessionResponse(
     String displayName,
     List<String> roles,
     boolean admin,
-    String version) {}
+    String version,
+    @Nullable ViewAsStatus viewAs) {}

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.AuditEntry;
+import dev.weir.database.AuditFilter;
 import dev.weir.database.AuditRepository;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.AuditItem;
@@ -29,7 +30,11 @@ public final class AuditService {
    * @throws WeirException PERMISSION_DENIED, BAD_REQUEST
    */
   public AuditResponse list(
-      Caller caller, @Nullable String user, @Nullable String before, int limit) {
+      Caller caller,
+      @Nullable String user,
+      AuditFilter filter,
+      @Nullable String before,
+      int limit) {
     if (!caller.admin()) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
@@ -46,7 +51,7 @@ public final class AuditService {
     }
     // Fetch one extra entry to detect whether there is a next page.
     List<AuditRepository.StoredEntry> found =
-        entries.list(caller.tenant(), new AuditRepository.Page(user, before, limit + 1));
+        entries.list(caller.tenant(), new AuditRepository.Page(user, filter, before, limit + 1));
     List<AuditRepository.StoredEntry> page = found.subList(0, Math.min(limit, found.size()));
     return new AuditResponse(
         page.stream().map(AuditService::item).toList(),

@@ -51,6 +51,7 @@ public final class BackgroundGateway extends ForwardingQueryGateway {
    */
   @Override
   public QueryHandle submitInBackground(QueryRequest request) {
+    request.caller().requireNoViewer();
     StatementDescription unused = super.describe(request);
     String text = request.sql().strip().replaceAll("\\s+", " ");
     Caller caller = request.caller();

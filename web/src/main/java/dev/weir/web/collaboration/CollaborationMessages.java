@@ -39,7 +39,8 @@ final class CollaborationMessages {
    * @param state opaque state sent by the client
    */
   static String presence(Caller caller, String state) {
-    String name = caller.displayName().isBlank() ? caller.principal() : caller.displayName();
+    Caller actor = caller.actor();
+    String name = actor.displayName().isBlank() ? actor.principal() : actor.displayName();
     return of("presence").put("name", name).put("state", state).toString();
   }
 

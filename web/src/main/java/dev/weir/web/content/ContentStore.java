@@ -268,6 +268,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
    */
   public boolean isEditable(Caller caller, StoredContent stored, JsonNode document) {
     return !document.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)
+        && caller.viewer() == null
         && stored.summary().mayEdit(caller);
   }
 

@@ -42,6 +42,10 @@ public final class VisitLog {
 
   /** Records that the caller opened an object. */
   public void visit(Caller caller, ContentKind kind, String slug) {
+    if (caller.viewer() != null) {
+      audit.recordOnce(caller, "view", ObjectLabel.of(kind, slug), AuditLog.OK);
+      return;
+    }
     Visit visit = new Visit(caller.tenant(), caller.id(), kind, slug);
     if (recentVisits.asMap().putIfAbsent(visit, true) != null) {
       return;

@@ -11,8 +11,10 @@ import dev.weir.database.GuestToken;
 import dev.weir.database.GuestTokenRepository;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.GuestEntry;
+import dev.weir.web.api.GuestList;
 import dev.weir.web.api.GuestRequest;
 import dev.weir.web.api.GuestResponse;
+import dev.weir.web.user.Administrators;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -131,18 +133,35 @@ public final class GuestService {
    */
   public List<GuestEntry> list(Caller caller, String slug) {
     ContentSummary unused = requireOwned(caller, slug);
+    return entries(tokens.list(caller.tenant(), slug, clock.millis()));
+  }
+
+  /**
+   * Lists the unexpired tokens of all dashboards.
+   *
+   * @throws WeirException PERMISSION_DENIED
+   */
+  public GuestList listAll(Caller caller) {
+    Administrators.require(caller, "list the guest tokens of all dashboards");
+    List<GuestToken> found = tokens.listAll(caller.tenant(), clock.millis(), TOKENS_MAX + 1);
+    return new GuestList(
+        entries(found.stream().limit(TOKENS_MAX).toList()), found.size() > TOKENS_MAX);
+  }
+
+  private List<GuestEntry> entries(List<GuestToken> found) {
     Map<List<String>, Boolean> active = new HashMap<>();
-    return tokens.list(caller.tenant(), slug, clock.millis()).stream()
+    return found.stream()
         .map(
             token ->
                 new GuestEntry(
                     token.hash(),
+                    token.slug(),
                     Ids.name(token.role()),
                     token.sites(),
                     Ids.name(token.createdBy()),
                     token.expiresEpochMillis(),
                     active.computeIfAbsent(
-                        List.of(token.role(), token.createdBy()),
+                        List.of(token.slug(), token.role(), token.createdBy()),
                         key -> findGuest(token).isPresent())))
         .toList();
   }

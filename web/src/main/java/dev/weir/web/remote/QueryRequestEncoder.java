@@ -64,6 +64,9 @@ final class QueryRequestEncoder {
     if (caller.transaction() != null) {
       name.setTransaction(caller.transaction());
     }
+    if (caller.viewer() != null) {
+      name.setViewer(caller.viewer());
+    }
     return name.build();
   }
 

@@ -58,7 +58,9 @@ final class RoleMessages {
     return new RoleResponse(
         role.getName(),
         List.copyOf(role.getMembersList()),
-        role.getGrantsList().stream().map(RoleMessages::toResponse).toList());
+        role.getGrantsList().stream().map(RoleMessages::toResponse).toList(),
+        role.getVersion(),
+        role.getManaged());
   }
 
   private static Grant grant(String path, @Nullable GrantEntry requested, List<String> problems) {

@@ -10,8 +10,10 @@ import dev.weir.database.activity.AuditLog;
 import dev.weir.web.api.RoleRequest;
 import dev.weir.web.api.RoleResponse;
 import dev.weir.web.catalog.MetaServiceInvoker;
+import dev.weir.web.user.Administrators;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,7 @@ public final class RoleService {
 
   /** Lists all roles, sorted by name. */
   public List<RoleResponse> list(Caller caller) {
-    checkAdmin(caller);
+    Administrators.require(caller, "manage roles");
     return roles(caller).stream().map(RoleMessages::toResponse).toList();
   }
 
@@ -41,30 +43,55 @@ public final class RoleService {
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public RoleResponse read(Caller caller, String name) {
-    checkAdmin(caller);
-    return roles(caller).stream()
-        .filter(role -> role.getName().equals(name))
-        .findFirst()
-        .map(RoleMessages::toResponse)
-        .orElseThrow(() -> notFound(name));
+    Administrators.require(caller, "manage roles");
+    return find(caller, name).map(RoleMessages::toResponse).orElseThrow(() -> notFound(name));
   }
 
   /**
-   * Creates or replaces a role.
+   * Creates or replaces a role, whatever its version.
    *
+   * @param managed whether the applier of a WarehouseRole resource sends the request
    * @throws WeirException BAD_REQUEST for an invalid name or privilege, or the meta service's error
    */
-  public RoleResponse put(Caller caller, String name, @Nullable RoleRequest role) {
-    checkAdmin(caller);
+  public RoleResponse put(Caller caller, String name, @Nullable RoleRequest role, boolean managed) {
+    Administrators.require(caller, "manage roles");
+    checkName(name);
+    return store(
+        caller,
+        RoleMessages.toMessage(caller.tenant(), name, role).toBuilder().setManaged(managed));
+  }
+
+  /**
+   * Replaces the version of a role that the caller has read, or creates the role if the version is
+   * 0.
+   *
+   * @throws WeirException COMMIT_CONFLICT or ALREADY_EXISTS if the role has another version;
+   *     BAD_REQUEST if a resource manages it
+   */
+  public RoleResponse edit(Caller caller, String name, @Nullable RoleRequest role, long version) {
+    Administrators.require(caller, "manage roles");
+    // CREATE ROLE accepts more names than a resource, and those roles can be edited too.
+    if (version == 0 || !requireUnmanaged(caller, name)) {
+      checkName(name);
+    }
+    return store(
+        caller,
+        RoleMessages.toMessage(caller.tenant(), name, role).toBuilder()
+            .setExpectedVersion(version));
+  }
+
+  private static void checkName(String name) {
     if (!NAME.matcher(name).matches()) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "'" + name + "' is not a valid role name.",
           "Use lowercase letters, digits, '-' and '.'.");
     }
-    Role message = RoleMessages.toMessage(caller.tenant(), name, role);
-    Role stored = meta.call(stub -> stub.putRole(message));
-    audit.record(caller, "apply", "WarehouseRole " + name, AuditLog.OK);
+  }
+
+  private RoleResponse store(Caller caller, Role.Builder role) {
+    Role stored = meta.call(stub -> stub.putRole(role.build()));
+    audit.record(caller, "apply", "WarehouseRole " + role.getName(), AuditLog.OK);
     return RoleMessages.toResponse(stored);
   }
 
@@ -93,13 +120,20 @@ public final class RoleService {
         .toList();
   }
 
-  private static void checkAdmin(Caller caller) {
-    if (!caller.admin()) {
+  /** Returns whether the role exists, and fails if an applier would overwrite a change to it. */
+  private boolean requireUnmanaged(Caller caller, String name) {
+    Optional<Role> stored = find(caller, name);
+    if (stored.filter(Role::getManaged).isPresent()) {
       throw new WeirException(
-          ErrorCode.PERMISSION_DENIED,
-          "Only administrators can manage roles.",
-          "Ask an administrator of the tenant '" + caller.tenant() + "'.");
+          ErrorCode.BAD_REQUEST,
+          "A WarehouseRole resource manages the role '" + name + "'.",
+          "Change the resource instead.");
     }
+    return stored.isPresent();
+  }
+
+  private Optional<Role> find(Caller caller, String name) {
+    return roles(caller).stream().filter(role -> role.getName().equals(name)).findFirst();
   }
 
   private static WeirException notFound(String name) {

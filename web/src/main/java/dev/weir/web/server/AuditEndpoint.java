@@ -1,9 +1,11 @@
 package dev.weir.web.server;
 
+import dev.weir.database.AuditFilter;
 import dev.weir.web.api.AuditResponse;
 import dev.weir.web.audit.AuditService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -44,7 +46,35 @@ public class AuditEndpoint {
       @Parameter(description = "The 'next' cursor of the previous page") @QueryParam("before")
           @Nullable String before,
       @Parameter(description = "Returns only this user's entries") @QueryParam("user")
-          @Nullable String user) {
-    return audit.list(Callers.of(request), user, before, limit);
+          @Nullable String user,
+      @BeanParam Conditions conditions) {
+    return audit.list(Callers.of(request), user, conditions.toFilter(), before, limit);
+  }
+
+  /** The query parameters that filter entries, except the user. */
+  public static class Conditions {
+    @Parameter(description = "Text that the action contains, ignoring case")
+    @QueryParam("action")
+    @Nullable String action;
+
+    @Parameter(description = "Text that the object contains, ignoring case")
+    @QueryParam("object")
+    @Nullable String object;
+
+    @Parameter(description = "OK, an error code, or FAILED for every error code")
+    @QueryParam("outcome")
+    @Nullable String outcome;
+
+    @Parameter(description = "The earliest time in epoch milliseconds, inclusive")
+    @QueryParam("from")
+    @Nullable Long from;
+
+    @Parameter(description = "The latest time in epoch milliseconds, exclusive")
+    @QueryParam("to")
+    @Nullable Long to;
+
+    AuditFilter toFilter() {
+      return new AuditFilter(action, object, outcome, from, to);
+    }
   }
 }

@@ -7,6 +7,7 @@ import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.Caller;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.session.SessionService;
+import dev.weir.web.session.ViewAsService;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.HttpMethod;
@@ -38,6 +39,10 @@ public class AuthFilter implements ContainerRequestFilter {
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
   private static final Set<String> PROBE_PATHS =
       Set.of("/metrics", "/healthz", MountedCredential.REPORT_PATH);
+  private static final Set<String> SESSION_PATHS =
+      Set.of("/api/v1/session", "/api/v1/session/view-as");
+  private static final Set<String> SIGN_IN_PATHS =
+      Set.of("/api/v1/session", "/api/v1/invitations/preview", "/api/v1/invitations/accept");
   private static final Set<String> SINGLE_SIGN_ON_PATHS =
       Stream.of("", "/start", "/callback", "/authorizations", "/tokens")
           .map(OidcEndpoint.PATH::concat)
@@ -47,14 +52,17 @@ public class AuthFilter implements ContainerRequestFilter {
   private final Instance<Authenticator> authenticator;
   private final Instance<SessionService> sessions;
   private final Instance<GuestService> guests;
+  private final Instance<ViewAsService> views;
 
   public AuthFilter(
       Instance<Authenticator> authenticator,
       Instance<SessionService> sessions,
-      Instance<GuestService> guests) {
+      Instance<GuestService> guests,
+      Instance<ViewAsService> views) {
     this.authenticator = authenticator;
     this.sessions = sessions;
     this.guests = guests;
+    this.views = views;
   }
 
   @Override
@@ -82,7 +90,15 @@ public class AuthFilter implements ContainerRequestFilter {
     if (!SAFE_METHODS.contains(request.getMethod())) {
       checkCsrf(request);
     }
-    return sessions.get().find(cookie.getValue());
+    Caller user = sessions.get().find(cookie.getValue());
+    Cookie view = request.getCookies().get(SessionCookie.VIEW_AS);
+    String path = request.getUriInfo().getPath();
+    // The session's own endpoints act for the administrator, who can thus always exit the view.
+    return view == null || SESSION_PATHS.contains(path)
+        ? user
+        : views
+            .get()
+            .authorize(user, cookie.getValue(), view.getValue(), request.getMethod(), path);
   }
 
   static void checkCsrf(ContainerRequestContext request) {
@@ -97,7 +113,7 @@ public class AuthFilter implements ContainerRequestFilter {
   }
 
   private static boolean isSignIn(ContainerRequestContext request, String path) {
-    return (path.equals("/api/v1/session") && request.getMethod().equals(HttpMethod.POST))
+    return (SIGN_IN_PATHS.contains(path) && request.getMethod().equals(HttpMethod.POST))
         || SINGLE_SIGN_ON_PATHS.contains(path);
   }
 

@@ -7,6 +7,7 @@ import dev.weir.web.live.LiveClient;
 import dev.weir.web.live.LiveConnectionLimiter;
 import dev.weir.web.live.SameOriginCheck;
 import dev.weir.web.session.SessionService;
+import dev.weir.web.session.ViewAsService;
 import io.quarkus.websockets.next.HttpUpgradeCheck;
 import io.quarkus.websockets.next.UserData.TypedKey;
 import io.smallrye.mutiny.Uni;
@@ -35,16 +36,19 @@ public class LiveUpgradeCheck implements HttpUpgradeCheck {
   // Resolved lazily because upgrade checks are created before the components start.
   private final Instance<Authenticator> authenticator;
   private final Instance<SessionService> sessions;
+  private final Instance<ViewAsService> views;
   private final Instance<LiveConnectionLimiter> limiter;
   private final Instance<LiveConfig> config;
 
   LiveUpgradeCheck(
       Instance<Authenticator> authenticator,
       Instance<SessionService> sessions,
+      Instance<ViewAsService> views,
       Instance<LiveConnectionLimiter> limiter,
       Instance<LiveConfig> config) {
     this.authenticator = authenticator;
     this.sessions = sessions;
+    this.views = views;
     this.limiter = limiter;
     this.config = config;
   }
@@ -89,7 +93,10 @@ public class LiveUpgradeCheck implements HttpUpgradeCheck {
     SameOriginCheck.require(
         request.getHeader(HttpHeaders.ORIGIN), isSecure(request), request.getHeader("Host"));
     String value = cookie.getValue();
-    return () -> sessions.get().find(value);
+    Cookie viewCookie = request.getCookie(SessionCookie.VIEW_AS);
+    String view = viewCookie == null ? null : viewCookie.getValue();
+    String path = request.path();
+    return () -> views.get().authorize(sessions.get().find(value), value, view, "GET", path);
   }
 
   /** Returns whether the browser connected with TLS, either directly or through a proxy. */

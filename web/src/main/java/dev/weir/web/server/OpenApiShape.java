@@ -38,6 +38,9 @@ public class OpenApiShape implements OASFilter {
    */
   private static final Set<String> FILES = Set.of("uploadFile", "previewFile");
 
+  private static final Set<String> SIGN_IN =
+      Set.of("signIn", "previewInvitation", "acceptInvitation");
+
   private final IndexView index;
 
   /** Creates the filter from the Jandex index, which contains the API and contract records. */
@@ -136,7 +139,7 @@ public class OpenApiShape implements OASFilter {
     }
     boolean singleSignOn =
         operation.getTags() != null && operation.getTags().contains(OidcEndpoint.TAG);
-    if (!"signIn".equals(id) && !singleSignOn) {
+    if ((id == null || !SIGN_IN.contains(id)) && !singleSignOn) {
       operation.addSecurityRequirement(
           OASFactory.createSecurityRequirement().addScheme(SCHEME, List.of()));
     }

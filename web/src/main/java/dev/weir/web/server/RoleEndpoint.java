@@ -1,24 +1,32 @@
 package dev.weir.web.server;
 
+import dev.weir.web.api.RoleCheck;
 import dev.weir.web.api.RoleRequest;
 import dev.weir.web.api.RoleResponse;
+import dev.weir.web.role.RoleChecker;
 import dev.weir.web.role.RoleService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
+import java.util.OptionalLong;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the tenant's roles. Administrators only. */
 @Path("/api/v1/roles")
@@ -28,9 +36,11 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Roles")
 public class RoleEndpoint {
   private final RoleService roles;
+  private final RoleChecker checker;
 
-  public RoleEndpoint(RoleService roles) {
+  public RoleEndpoint(RoleService roles, RoleChecker checker) {
     this.roles = roles;
+    this.checker = checker;
   }
 
   /** Lists all roles, sorted by name. */
@@ -57,8 +67,28 @@ public class RoleEndpoint {
   public RoleResponse put(
       @Context ContainerRequestContext request,
       @PathParam("name") String name,
+      @Parameter(description = "The version to replace, or 0 to create the role")
+          @HeaderParam(HttpHeaders.IF_MATCH)
+          @Nullable String ifMatch,
       @RequestBody(required = true) RoleRequest role) {
-    return roles.put(Callers.of(request), name, role);
+    OptionalLong version = IfMatch.parse(ifMatch);
+    return version.isPresent()
+        ? roles.edit(Callers.of(request), name, role, version.getAsLong())
+        : roles.put(Callers.of(request), name, role, Callers.isReconciler(request));
+  }
+
+  /** Checks a role against the tables without storing it. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/{name}/check")
+  @Operation(
+      operationId = "checkRole",
+      summary = "Checks a role's row filters and masks against the tables, without storing it")
+  public RoleCheck check(
+      @Context ContainerRequestContext request,
+      @PathParam("name") String name,
+      @RequestBody(required = true) RoleRequest role) {
+    return checker.check(Callers.of(request), name, role);
   }
 
   /** Deletes a role. */

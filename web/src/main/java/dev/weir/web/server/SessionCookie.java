@@ -9,14 +9,26 @@ import jakarta.ws.rs.core.UriInfo;
 final class SessionCookie {
   static final String NAME = "weir_session";
 
+  /** The cookie of an administrator's view as another principal. */
+  static final String VIEW_AS = "weir_view_as";
+
   private SessionCookie() {}
 
   static NewCookie set(OpenedSession opened, boolean secure) {
-    return base(secure).value(opened.secret()).maxAge(opened.lifetimeSeconds()).build();
+    return base(NAME, secure).value(opened.secret()).maxAge(opened.lifetimeSeconds()).build();
   }
 
   static NewCookie clear(boolean secure) {
-    return base(secure).value("").maxAge(0).build();
+    return base(NAME, secure).value("").maxAge(0).build();
+  }
+
+  /** The cookie outlives the view, so that the server can report that the view has ended. */
+  static NewCookie setViewAs(String value, boolean secure) {
+    return base(VIEW_AS, secure).value(value).build();
+  }
+
+  static NewCookie clearViewAs(boolean secure) {
+    return base(VIEW_AS, secure).value("").maxAge(0).build();
   }
 
   /** Returns whether the browser connected with TLS, either directly or through a proxy. */
@@ -25,8 +37,8 @@ final class SessionCookie {
         || "https".equalsIgnoreCase(headers.getHeaderString("X-Forwarded-Proto"));
   }
 
-  private static NewCookie.Builder base(boolean secure) {
-    return new NewCookie.Builder(NAME)
+  private static NewCookie.Builder base(String name, boolean secure) {
+    return new NewCookie.Builder(name)
         .path("/")
         .httpOnly(true)
         .secure(secure)

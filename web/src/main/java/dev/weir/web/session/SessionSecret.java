@@ -22,6 +22,10 @@ final class SessionSecret {
   private static final int BYTES = 32;
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
+
+  /** The length of a nonce and a tag in Base64. */
+  private static final int ENCODED_MIN = Math.ceilDiv((NONCE_BYTES + TAG_BITS / 8) * 4, 3);
+
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
 
@@ -70,6 +74,15 @@ final class SessionSecret {
     byte[] nonce = Arrays.copyOf(all, NONCE_BYTES);
     byte[] rest = Arrays.copyOfRange(all, NONCE_BYTES, all.length);
     return new String(run(Cipher.DECRYPT_MODE, nonce, rest), StandardCharsets.UTF_8);
+  }
+
+  /** Like {@link #open}, for a client's value, which may be malformed or of another session. */
+  Optional<String> tryOpen(String sealed) {
+    try {
+      return ENCODED_MIN <= sealed.length() ? Optional.of(open(sealed)) : Optional.empty();
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      return Optional.empty();
+    }
   }
 
   private byte[] run(int mode, byte[] nonce, byte[] input) {

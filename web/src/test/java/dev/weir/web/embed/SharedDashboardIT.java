@@ -83,7 +83,7 @@ class SharedDashboardIT {
   void shouldRestrictAGuestToOneDashboard() {
     // Given
     put(ada, dashboard("[\"Select\"]"));
-    node.roles().put(ada, "readers", new RoleRequest(List.of("bob"), List.of()));
+    node.roles().put(ada, "readers", new RoleRequest(List.of("bob"), List.of()), false);
     List<String> sites = List.of("https://intranet.example");
 
     // When

@@ -1,17 +1,30 @@
 package dev.weir.engine.analyzer.command;
 
+import org.jspecify.annotations.Nullable;
+
 /** Statements that manage connections to external databases. Administrators only. */
 public sealed interface ConnectionCommand extends Command {
+
+  /** The source of the credentials that are stored with a connection. */
+  enum CredentialSource {
+    /** The connection stores no credentials. Its settings may name a secret. */
+    NONE,
+    /** The statement's two parameters, which unlike its text are never recorded. */
+    PARAMETERS,
+    /** The existing connection of the same name. */
+    STORED
+  }
 
   /**
    * A parsed {@code CREATE CONNECTION} statement, which registers an external database's tables in
    * the catalog. If the database is unreachable, previously registered tables stay in the catalog.
-   * CREATE OR REPLACE saves even an unreachable connection that has no tables, so that users can
-   * find it and see the error.
+   * CREATE OR REPLACE saves even an unreachable connection that has no tables and stores no
+   * credentials, so that users can find it and see the error.
    *
    * @param settings connection settings as JSON
    */
-  record CreateConnection(String name, String settings, boolean orReplace)
+  record CreateConnection(
+      String name, String settings, boolean orReplace, CredentialSource credentials)
       implements ConnectionCommand {
     @Override
     public String kind() {
@@ -29,9 +42,13 @@ public sealed interface ConnectionCommand extends Command {
 
   /**
    * A parsed {@code TEST CONNECTION} statement, which reports the database's contents or the reason
-   * it is unreachable, and changes nothing.
+   * it is unreachable.
+   *
+   * @param settings settings to try without storing anything; null to test the stored connection
+   *     and refresh its tables in the catalog
    */
-  record TestConnection(String name) implements ConnectionCommand {
+  record TestConnection(String name, @Nullable String settings, CredentialSource credentials)
+      implements ConnectionCommand {
     @Override
     public String kind() {
       return "TEST CONNECTION";

@@ -1,5 +1,8 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.engine.analyzer.command.ConnectionCommand.CredentialSource;
+import dev.weir.sql.Token;
+
 /** Parses statements about connections. Stateless. */
 final class ConnectionParser {
   private ConnectionParser() {}
@@ -21,13 +24,43 @@ final class ConnectionParser {
     String name = name(reader);
     reader.expect("AS");
     return new ConnectionCommand.CreateConnection(
-        name, reader.string("settings as JSON"), orReplace);
+        name, reader.string("settings as JSON"), orReplace, credentials(reader));
   }
 
   static Command test(TokenReader reader) {
     reader.expect("TEST");
     reader.expect("CONNECTION");
-    return new ConnectionCommand.TestConnection(name(reader));
+    String name = name(reader);
+    return reader.accept("AS")
+        ? new ConnectionCommand.TestConnection(
+            name, reader.string("settings as JSON"), credentials(reader))
+        : new ConnectionCommand.TestConnection(name, null, CredentialSource.NONE);
+  }
+
+  /** Parses the optional {@code CREDENTIALS (?, ?)} or {@code KEEP CREDENTIALS}. */
+  private static CredentialSource credentials(TokenReader reader) {
+    if (reader.accept("KEEP", "CREDENTIALS")) {
+      return CredentialSource.STORED;
+    }
+    if (!reader.accept("CREDENTIALS")) {
+      return CredentialSource.NONE;
+    }
+    reader.expect('(');
+    placeholder(reader);
+    reader.expect(',');
+    placeholder(reader);
+    reader.expect(')');
+    return CredentialSource.PARAMETERS;
+  }
+
+  private static void placeholder(TokenReader reader) {
+    Token token = reader.next();
+    if (token.kind() != Token.Kind.PARAMETER || !token.value().equals("?")) {
+      throw reader.error(
+          token,
+          "credentials must be parameters, because the text of a statement is recorded",
+          "Write CREDENTIALS (?, ?), and pass the user name and the password as parameters.");
+    }
   }
 
   private static String name(TokenReader reader) {

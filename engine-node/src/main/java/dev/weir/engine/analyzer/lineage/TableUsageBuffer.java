@@ -76,7 +76,7 @@ public final class TableUsageBuffer {
         new TableUse(
             0,
             caller.tenant(),
-            caller.id(),
+            caller.actor().id(),
             status.origin(),
             sql,
             System.currentTimeMillis(),

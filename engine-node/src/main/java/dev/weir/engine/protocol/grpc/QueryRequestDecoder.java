@@ -72,7 +72,8 @@ final class QueryRequestDecoder {
             List.copyOf(name.getLimitedByList()),
             "",
             name.hasSession() ? name.getSession() : null,
-            name.hasTransaction() ? name.getTransaction() : null);
+            name.hasTransaction() ? name.getTransaction() : null,
+            name.hasViewer() ? name.getViewer() : null);
   }
 
   private static Origin origin(Source source) {

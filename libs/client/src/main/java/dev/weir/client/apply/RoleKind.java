@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies WarehouseRole resources. Replaces the whole role, and only if it differs from the stored
- * role.
+ * role or is not yet marked as managed.
  */
 final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> {
 
@@ -33,7 +33,10 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
     ObjectNode desiredRole = desired(spec);
     String path = path(resource);
     JsonNode stored = api.find(path).orElse(null);
-    if (stored == null || !normalize(stored).equals(desiredRole)) {
+    // The write also marks the role as managed. An earlier release has no such field.
+    if (stored == null
+        || !normalize(stored).equals(desiredRole)
+        || !stored.path("managed").asBoolean(true)) {
       JsonNode unused = api.put(path, desiredRole);
     }
     int members = spec.members().size();

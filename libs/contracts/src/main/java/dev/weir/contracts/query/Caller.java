@@ -1,6 +1,8 @@
 package dev.weir.contracts.query;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Principal;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  *     client keeps no session. Never stored with a job, the history or a result
  * @param transaction the ID that BEGIN returned; null if every statement commits on its own. Never
  *     stored either
+ * @param viewer the ID of the administrator who views Weir as this principal, in which case the
+ *     caller may only read; null otherwise. Never stored, because such a caller creates no job
  */
 public record Caller(
     String tenant,
@@ -36,7 +40,8 @@ public record Caller(
     List<String> limitedBy,
     String tokenId,
     @JsonIgnore @Nullable String session,
-    @JsonIgnore @Nullable String transaction) {
+    @JsonIgnore @Nullable String transaction,
+    @JsonIgnore @Nullable String viewer) {
   /** The prefix of a guest principal, which has the permissions of one role: {@code role/sales}. */
   public static final String ROLE_PREFIX = "role/";
 
@@ -61,6 +66,7 @@ public record Caller(
         roleRevisions,
         limitedBy,
         tokenId,
+        null,
         null,
         null);
   }
@@ -120,7 +126,8 @@ public record Caller(
         limitedBy,
         tokenId,
         sessionId,
-        transaction);
+        transaction,
+        viewer);
   }
 
   /** Returns a copy in the given transaction, or in none if {@code transactionId} is null. */
@@ -136,7 +143,51 @@ public record Caller(
         limitedBy,
         tokenId,
         session,
-        transactionId);
+        transactionId,
+        viewer);
+  }
+
+  /** Returns a read-only copy for the administrator with this ID. */
+  public Caller viewedBy(String adminId) {
+    return new Caller(
+        tenant,
+        principal,
+        displayName,
+        roles,
+        admin,
+        id,
+        roleRevisions,
+        limitedBy,
+        "",
+        null,
+        null,
+        adminId);
+  }
+
+  /**
+   * Returns the user under whom the audit log, the history and the usage record this caller's
+   * requests: the viewer if there is one, and otherwise this caller. Not for authorization.
+   */
+  public Caller actor() {
+    if (viewer == null) {
+      return this;
+    }
+    String name = Ids.name(viewer);
+    return new Caller(tenant, name, name, List.of(), false, viewer, Map.of(), List.of(), "");
+  }
+
+  /**
+   * Checks that the caller is not an administrator's read-only view.
+   *
+   * @throws WeirException PERMISSION_DENIED
+   */
+  public void requireNoViewer() {
+    if (viewer != null) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "Nothing can be changed while you view Weir as " + principal + ".",
+          "Exit the view first.");
+    }
   }
 
   /** Returns whether the caller's writes are staged until COMMIT. */
@@ -144,9 +195,15 @@ public record Caller(
     return transaction != null;
   }
 
-  /** Returns whether this is a guest principal, which represents a role rather than a user. */
+  /**
+   * Returns whether this is a guest principal, which represents a role rather than a user. An
+   * administrator's view as a role is not a guest: it shows what a member would see.
+   */
   public boolean hasGuestName() {
-    return !admin && roles.size() == 1 && principal.equals(ROLE_PREFIX + roles.getFirst());
+    return !admin
+        && viewer == null
+        && roles.size() == 1
+        && principal.equals(ROLE_PREFIX + roles.getFirst());
   }
 
   /** Returns whether the caller is a member of the role with this ID. */
@@ -190,6 +247,7 @@ public record Caller(
             limits,
             tokenId,
             session,
-            transaction);
+            transaction,
+            viewer);
   }
 }

@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The audit log. Recording an entry never waits for the database and never makes the audited action
@@ -45,7 +46,12 @@ public final class AuditLog implements AutoCloseable {
           .build();
 
   private record Seen(
-      String tenant, String principal, String action, String object, String outcome) {}
+      String tenant,
+      String principal,
+      @Nullable String viewer,
+      String action,
+      String object,
+      String outcome) {}
 
   /**
    * Creates the audit log.
@@ -58,14 +64,25 @@ public final class AuditLog implements AutoCloseable {
     this.writer = new BatchWriter<>("audit", BUFFER_BYTES_MAX, new Sink());
   }
 
-  /** Records an action or an attempt: {@code outcome} is OK or an error code. */
+  /**
+   * Records an action or an attempt: {@code outcome} is OK or an error code. An administrator's
+   * view as another principal is recorded under the administrator's name.
+   */
   public void record(Caller caller, String action, String object, String outcome) {
-    record(caller.tenant(), caller.principal(), action, object, outcome);
+    String target = caller.viewer() == null ? object : "(as " + caller.principal() + ") " + object;
+    record(caller.tenant(), caller.actor().principal(), action, target, outcome);
   }
 
   /** Records a repeated action at most once a minute. */
   public void recordOnce(Caller caller, String action, String object, String outcome) {
-    Seen seen = new Seen(caller.tenant(), caller.principal(), action, sanitize(object), outcome);
+    Seen seen =
+        new Seen(
+            caller.tenant(),
+            caller.principal(),
+            caller.viewer(),
+            action,
+            sanitize(object),
+            outcome);
     if (recent.asMap().putIfAbsent(seen, true) == null) {
       record(caller, action, object, outcome);
     }

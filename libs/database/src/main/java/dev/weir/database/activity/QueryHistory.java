@@ -55,7 +55,9 @@ public final class QueryHistory implements AutoCloseable {
 
   /** Records a statement without waiting for the database. */
   public void record(FinishedQuery query) {
-    writer.add(query);
+    writer.add(
+        new FinishedQuery(
+            query.caller().actor(), query.cluster(), query.status(), query.auditObject()));
     QueryStatus status = query.status();
     ErrorBody.Detail error = status.error();
     String outcome = error == null ? AuditLog.OK : error.code();

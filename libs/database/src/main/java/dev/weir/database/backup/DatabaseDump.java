@@ -33,8 +33,12 @@ import java.util.zip.GZIPOutputStream;
  * array per row, with binary values in Base64. Stateless.
  */
 public final class DatabaseDump {
-  /** A restored session would undo a sign-out, and a lock belongs to a process of the source. */
-  private static final Set<String> TRANSIENT_TABLES = Set.of("browser_session", "held_lock");
+  /**
+   * A restored session would undo a sign-out, a restored invitation could be used twice, and a lock
+   * belongs to a process of the source.
+   */
+  private static final Set<String> TRANSIENT_TABLES =
+      Set.of("browser_session", "invitation", "held_lock");
 
   /** Small, because a single row can have several megabytes. */
   private static final int FETCH_ROWS = 50;

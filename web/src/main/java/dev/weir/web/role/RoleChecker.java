@@ -1,0 +1,239 @@
+package dev.weir.web.role;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.ListRelationsRequest;
+import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.sql.SqlText;
+import dev.weir.web.api.RoleCheck;
+import dev.weir.web.api.RoleCheck.GrantCheck;
+import dev.weir.web.api.RoleRequest;
+import dev.weir.web.catalog.MetaServiceInvoker;
+import dev.weir.web.sql.ResultRows;
+import dev.weir.web.user.Administrators;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks a role's row filters and masks against the current tables. An invalid policy closes its
+ * table to the role's members, so the editor checks before it saves. Thread-safe.
+ */
+public final class RoleChecker {
+  /** The limit of a WarehouseRole resource. */
+  private static final int GRANTS_MAX = 200;
+
+  /** The number of tables that are checked for one grant on a namespace. */
+  private static final int TABLES_MAX = 50;
+
+  /** The time that one check may spend on counting rows. */
+  private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(15);
+
+  private static final Set<ErrorCode> TRANSIENT =
+      Set.of(ErrorCode.UNAVAILABLE, ErrorCode.DEADLINE_EXCEEDED, ErrorCode.QUEUE_FULL);
+
+  private final MetaServiceInvoker meta;
+  private final QueryGateway gateway;
+
+  public RoleChecker(MetaServiceInvoker meta, QueryGateway gateway) {
+    this.meta = meta;
+    this.gateway = gateway;
+  }
+
+  /**
+   * Checks every grant of a role.
+   *
+   * @throws WeirException PERMISSION_DENIED; BAD_REQUEST if the request is malformed
+   */
+  public RoleCheck check(Caller caller, String name, @Nullable RoleRequest request) {
+    Administrators.require(caller, "manage roles");
+    List<Grant> grants = RoleMessages.toMessage(caller.tenant(), name, request).getGrantsList();
+    if (grants.size() > GRANTS_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The role has more than " + GRANTS_MAX + " grants.",
+          "Grant namespaces instead of tables, or split the role.");
+    }
+    ListRelationsResponse catalog =
+        meta.call(
+            stub ->
+                stub.listRelations(
+                    ListRelationsRequest.newBuilder()
+                        .setTenant(caller.tenant())
+                        .setPrincipal(caller.principal())
+                        .build()));
+    long deadline = System.nanoTime() + COUNT_TIMEOUT.toNanos();
+    return new RoleCheck(
+        grants.stream()
+            .map(grant -> new Check(caller, grant, deadline).run(grants, catalog))
+            .toList());
+  }
+
+  private static boolean covers(String object, String name) {
+    String plain = unquoted(object);
+    return object.equals("*") || name.equals(plain) || name.startsWith(plain + ".");
+  }
+
+  private static String unquoted(String object) {
+    return object.replace("\"", "");
+  }
+
+  private static String dotted(TableName table) {
+    return unquoted(String.join(".", table.getNamespaceList()) + "." + table.getName());
+  }
+
+  private static String sqlName(TableName table) {
+    return SqlText.table(table.getNamespaceList().toArray(String[]::new), table.getName());
+  }
+
+  private static boolean isRestricted(Grant grant) {
+    return !grant.getRowFilter().isBlank() || grant.getColumnMasksCount() > 0;
+  }
+
+  /** The check of one grant. Not thread-safe. */
+  private final class Check {
+    private final Caller caller;
+    private final Grant grant;
+    private final long deadlineNanos;
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private @Nullable Long visibleRows;
+    private @Nullable Long totalRows;
+
+    Check(Caller caller, Grant grant, long deadlineNanos) {
+      this.caller = caller;
+      this.grant = grant;
+      this.deadlineNanos = deadlineNanos;
+    }
+
+    GrantCheck run(List<Grant> all, ListRelationsResponse catalog) {
+      List<TableName> tables =
+          catalog.getRelationsList().stream()
+              .map(relation -> relation.getName())
+              .filter(table -> covers(grant.getObject(), dotted(table)))
+              .toList();
+      if (tables.isEmpty()) {
+        warnings.add("No table matches " + grant.getObject() + " yet.");
+      }
+      if (isRestricted(grant)) {
+        warnIfOverridden(all);
+        checkPolicies(tables);
+      }
+      return new GrantCheck(problems, warnings, visibleRows, totalRows);
+    }
+
+    private void warnIfOverridden(List<Grant> all) {
+      all.stream()
+          .filter(
+              other -> !isRestricted(other) && other.getPrivilegesList().contains(Privilege.SELECT))
+          .filter(other -> covers(other.getObject(), unquoted(grant.getObject())))
+          .findFirst()
+          .ifPresent(
+              other ->
+                  warnings.add(
+                      "The row filter and masks have no effect, because the grant on "
+                          + other.getObject()
+                          + " shows all rows and values."));
+    }
+
+    private void checkPolicies(List<TableName> tables) {
+      String filter = grant.getRowFilter();
+      PolicySyntax.findProblem(filter)
+          .ifPresent(problem -> problems.add("The row filter is not valid: " + problem + "."));
+      new TreeMap<>(grant.getColumnMasksMap())
+          .forEach(
+              (column, mask) ->
+                  PolicySyntax.findProblem(mask)
+                      .ifPresent(
+                          problem ->
+                              problems.add(
+                                  "The mask of " + column + " is not valid: " + problem + ".")));
+      tables.stream()
+          .limit(TABLES_MAX)
+          .takeWhile(table -> problems.isEmpty())
+          .forEach(this::checkOn);
+      if (tables.size() > TABLES_MAX) {
+        warnings.add(
+            "Only the first " + TABLES_MAX + " of " + tables.size() + " tables were checked.");
+      }
+      if (tables.size() == 1 && problems.isEmpty() && !filter.isBlank()) {
+        countRows(tables.getFirst());
+      }
+    }
+
+    /** Both kinds of expression are bound in WHERE, which rejects aggregates and windows. */
+    private void checkOn(TableName table) {
+      String from = " FROM " + sqlName(table) + " WHERE (";
+      if (!grant.getRowFilter().isBlank()) {
+        describe("The row filter", table, "SELECT 1" + from + grant.getRowFilter() + "\n)");
+      }
+      new TreeMap<>(grant.getColumnMasksMap())
+          .forEach(
+              (column, mask) ->
+                  describe(
+                      "The mask of " + column,
+                      table,
+                      "SELECT " + SqlText.name(column) + from + mask + "\n) IS NULL"));
+    }
+
+    private void describe(String subject, TableName table, String sql) {
+      try {
+        var unused = gateway.describe(request(sql, 0));
+      } catch (WeirException e) {
+        if (TRANSIENT.contains(e.code())) {
+          warnings.add(subject + " could not be checked: " + e.getMessage());
+        } else {
+          problems.add(subject + " does not fit " + dotted(table) + ": " + e.getMessage());
+        }
+      }
+    }
+
+    /** Also finds the values that fail only when they are converted, such as an invalid date. */
+    private void countRows(TableName table) {
+      String sql =
+          "SELECT count(*) FILTER (WHERE (%s%n)), count(*) FROM %s"
+              .formatted(grant.getRowFilter(), sqlName(table));
+      long millis = Math.max(1, Duration.ofNanos(deadlineNanos - System.nanoTime()).toMillis());
+      try {
+        JsonNode counts = ResultRows.of(gateway.runForJson(request(sql, millis)), 1).path(0);
+        visibleRows = counts.path(0).asLong();
+        totalRows = counts.path(1).asLong();
+        if (visibleRows == 0 && totalRows > 0) {
+          warnings.add("No row matches the row filter.");
+        }
+      } catch (WeirException e) {
+        if (e.code() == ErrorCode.VALUE_ERROR || e.code() == ErrorCode.TYPE_MISMATCH) {
+          problems.add("The row filter fails on " + dotted(table) + ": " + e.getMessage());
+        } else {
+          warnings.add("The rows could not be counted: " + e.getMessage());
+        }
+      }
+    }
+
+    private QueryRequest request(String sql, long timeoutMillis) {
+      return new QueryRequest(
+          caller,
+          sql,
+          List.of(),
+          List.of(),
+          null,
+          Origin.of(Origin.Kind.SYSTEM),
+          null,
+          null,
+          timeoutMillis,
+          0,
+          true);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package dev.weir.web.user;
+
+import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.TokenInfo;
+import dev.weir.database.Invitation;
+import dev.weir.web.api.UserResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Combines users with their roles, tokens and invitations. Pure functions. */
+final class UserList {
+  /** The administrator with whose token the operator and Weir's own jobs run. */
+  static final String BUILT_IN_ADMIN = "admin";
+
+  private UserList() {}
+
+  static List<UserResponse> of(
+      List<Principal> users, List<Role> roles, List<TokenInfo> tokens, List<Invitation> pending) {
+    Map<String, List<String>> memberships = new HashMap<>();
+    for (Role role : roles) {
+      for (String member : role.getMembersList()) {
+        memberships.computeIfAbsent(member, name -> new ArrayList<>()).add(role.getName());
+      }
+    }
+    Map<String, Integer> tokenCounts = new HashMap<>();
+    tokens.forEach(token -> tokenCounts.merge(token.getPrincipal(), 1, Integer::sum));
+    Map<String, Long> invited = new HashMap<>();
+    pending.forEach(each -> invited.put(each.userId(), each.expiresEpochMillis()));
+    return users.stream()
+        .map(
+            user ->
+                toResponse(
+                    user,
+                    memberships.getOrDefault(user.getName(), List.of()),
+                    tokenCounts.getOrDefault(user.getName(), 0),
+                    invited.get(user.getId())))
+        .toList();
+  }
+
+  private static UserResponse toResponse(
+      Principal user, List<String> roles, int tokens, @Nullable Long invitationExpires) {
+    return new UserResponse(
+        user.getName(),
+        user.getDisplayName(),
+        user.getEmail().isEmpty() ? null : user.getEmail(),
+        user.getAdminGranted(),
+        user.getAdmin() && !user.getAdminGranted(),
+        user.getName().equals(BUILT_IN_ADMIN),
+        user.getDisabled(),
+        user.getSingleSignOn(),
+        roles,
+        user.getRolesList().stream().filter(role -> !roles.contains(role)).toList(),
+        tokens,
+        invitationExpires);
+  }
+}

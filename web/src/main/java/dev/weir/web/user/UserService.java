@@ -1,0 +1,263 @@
+package dev.weir.web.user;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
+import dev.weir.contracts.meta.v1.ChangeRoleRequest;
+import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
+import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.meta.v1.PutPrincipalRequest;
+import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.query.Caller;
+import dev.weir.database.InvitationRepository;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.SessionRepository;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.web.api.NewUserRequest;
+import dev.weir.web.api.UserChange;
+import dev.weir.web.api.UserResponse;
+import dev.weir.web.catalog.MetaServiceInvoker;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages a tenant's users, which the meta service stores. For administrators only. The meta
+ * service ensures that an administrator remains. Thread-safe.
+ */
+public final class UserService {
+  private static final String OPERATION = "manage users";
+
+  private final MetaServiceInvoker meta;
+  private final AccessRecords records;
+  private final InvitationRepository invitations;
+  private final SessionRepository sessions;
+  private final AuditLog audit;
+  private final InstantSource clock;
+
+  public UserService(
+      MetaServiceInvoker meta, MetadataDatabase database, AuditLog audit, InstantSource clock) {
+    this.meta = meta;
+    this.records = new AccessRecords(meta);
+    this.invitations = new InvitationRepository(database);
+    this.sessions = new SessionRepository(database);
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  /** Lists all users, sorted by name. */
+  public List<UserResponse> list(Caller caller) {
+    Administrators.require(caller, OPERATION);
+    return describe(caller.tenant(), records.listUsers(caller.tenant()));
+  }
+
+  /**
+   * Creates a user, who has no token yet.
+   *
+   * @throws WeirException BAD_REQUEST; ALREADY_EXISTS if the name or the email address is taken
+   */
+  public UserResponse create(Caller caller, @Nullable NewUserRequest request) {
+    Administrators.require(caller, OPERATION);
+    if (request == null) {
+      throw UserFields.invalid("The request has no body.", "Send {\"name\": \"ada\"}.");
+    }
+    String name = UserFields.name(request.name());
+    Principal user =
+        Principal.newBuilder()
+            .setTenant(caller.tenant())
+            .setName(name)
+            .setDisplayName(
+                UserFields.displayName(Objects.requireNonNullElse(request.displayName(), name)))
+            .setEmail(UserFields.email(Objects.requireNonNullElse(request.email(), "")))
+            .setAdmin(Boolean.TRUE.equals(request.admin()))
+            .build();
+    if (records.findUser(caller.tenant(), name).isPresent()) {
+      throw new WeirException(
+          ErrorCode.ALREADY_EXISTS,
+          "The user '" + name + "' already exists.",
+          "Choose another name.");
+    }
+    List<String> roles = editableRoles(caller, request.roles());
+    meta.call(
+        stub ->
+            stub.putPrincipal(
+                PutPrincipalRequest.newBuilder().setPrincipal(user).setOnlyNew(true).build()));
+    audit.record(
+        caller,
+        "create",
+        "User " + name + (user.getAdmin() ? " as administrator" : ""),
+        AuditLog.OK);
+    roles.forEach(role -> changeMembership(caller, name, role, true));
+    return read(caller, name);
+  }
+
+  /**
+   * Changes a user. Nothing is changed if a field or role is not valid.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, ALREADY_EXISTS; IN_USE for the last or
+   *     the built-in administrator
+   */
+  public UserResponse change(Caller caller, String name, @Nullable UserChange change) {
+    Administrators.require(caller, OPERATION);
+    if (change == null) {
+      throw UserFields.invalid("The request has no body.", "Send the fields to change.");
+    }
+    Principal user = records.requireUser(caller.tenant(), name);
+    boolean disables = Boolean.TRUE.equals(change.disabled());
+    if (disables || Boolean.FALSE.equals(change.admin())) {
+      requireNotBuiltIn(name);
+    }
+    if (disables) {
+      requireOtherUser(caller, name, "disable");
+    }
+    List<String> added = editableRoles(caller, change.addRoles());
+    List<String> removed = editableRoles(caller, change.removeRoles());
+    changeFields(caller, name, change);
+    if (disables) {
+      endSessions(user);
+    }
+    removed.forEach(role -> changeMembership(caller, name, role, false));
+    added.forEach(role -> changeMembership(caller, name, role, true));
+    return read(caller, name);
+  }
+
+  private void changeFields(Caller caller, String name, UserChange change) {
+    ChangePrincipalRequest.Builder request = changeOf(caller, name);
+    List<String> changes = new ArrayList<>();
+    if (change.displayName() != null) {
+      request.setDisplayName(UserFields.displayName(change.displayName()));
+      changes.add("display name " + request.getDisplayName());
+    }
+    if (change.email() != null) {
+      request.setEmail(UserFields.email(change.email()));
+      changes.add(request.getEmail().isEmpty() ? "no email" : "email " + request.getEmail());
+    }
+    if (change.admin() != null) {
+      request.setAdmin(change.admin());
+      changes.add(change.admin() ? "administrator" : "no administrator");
+    }
+    if (change.disabled() != null) {
+      request.setDisabled(change.disabled());
+      changes.add(change.disabled() ? "disabled" : "enabled");
+    }
+    if (!changes.isEmpty()) {
+      meta.call(stub -> stub.changePrincipal(request.build()));
+      audit.record(
+          caller, "update", "User " + name + ": " + String.join(", ", changes), AuditLog.OK);
+    }
+  }
+
+  /**
+   * Removes a user with its tokens, sessions, invitation and role memberships.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND; IN_USE for the caller and for the last or the
+   *     built-in administrator
+   */
+  public void delete(Caller caller, String name) {
+    Administrators.require(caller, OPERATION);
+    Principal user = records.requireUser(caller.tenant(), name);
+    requireNotBuiltIn(name);
+    requireOtherUser(caller, name, "remove");
+    meta.call(
+        stub ->
+            stub.deletePrincipal(
+                DeletePrincipalRequest.newBuilder()
+                    .setTenant(caller.tenant())
+                    .setName(name)
+                    .build()));
+    audit.record(caller, "delete", "User " + name, AuditLog.OK);
+    endSessions(user);
+  }
+
+  /**
+   * Revokes a user's tokens, sessions and invitation.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND; IN_USE for the caller and the built-in administrator
+   */
+  public void revokeAccess(Caller caller, String name) {
+    Administrators.require(caller, OPERATION);
+    Principal user = records.requireUser(caller.tenant(), name);
+    requireNotBuiltIn(name);
+    requireOtherUser(caller, name, "revoke all tokens of");
+    // The invitation goes first, or it could still issue a token after the revocation.
+    endSessions(user);
+    meta.call(stub -> stub.changePrincipal(changeOf(caller, name).setRevokeTokens(true).build()));
+    audit.record(caller, "revoke", "Tokens and sessions of " + name, AuditLog.OK);
+  }
+
+  private void endSessions(Principal user) {
+    boolean unused = invitations.revoke(user.getTenant(), user.getId());
+    sessions.deleteAll(user.getTenant(), user.getName());
+  }
+
+  private List<String> editableRoles(Caller caller, @Nullable List<String> names) {
+    if (names == null || names.isEmpty()) {
+      return List.of();
+    }
+    Map<String, Role> roles = new HashMap<>();
+    records.listRoles(caller.tenant()).forEach(role -> roles.put(role.getName(), role));
+    for (String name : names) {
+      Role role = roles.get(name);
+      if (role == null) {
+        throw UserFields.invalid("There is no role '" + name + "'.", "Create the role first.");
+      }
+      if (role.getManaged()) {
+        throw UserFields.invalid(
+            "A WarehouseRole resource manages the members of the role '" + name + "'.",
+            "Change spec.members in that resource.");
+      }
+    }
+    return names.stream().distinct().toList();
+  }
+
+  private void changeMembership(Caller caller, String user, String role, boolean add) {
+    ChangeRoleRequest.Builder change =
+        ChangeRoleRequest.newBuilder().setTenant(caller.tenant()).setName(role);
+    ChangeRoleRequest request =
+        (add ? change.addAddMembers(user) : change.addRemoveMembers(user)).build();
+    meta.call(stub -> stub.changeRole(request));
+    audit.record(
+        caller,
+        add ? "grant" : "revoke",
+        "Role " + role + (add ? " to " : " from ") + user,
+        AuditLog.OK);
+  }
+
+  private UserResponse read(Caller caller, String name) {
+    return describe(caller.tenant(), List.of(records.requireUser(caller.tenant(), name)))
+        .getFirst();
+  }
+
+  private List<UserResponse> describe(String tenant, List<Principal> users) {
+    return UserList.of(
+        users,
+        records.listRoles(tenant),
+        records.listValidTokens(tenant, clock.millis()),
+        invitations.listPending(tenant));
+  }
+
+  private static ChangePrincipalRequest.Builder changeOf(Caller caller, String name) {
+    return ChangePrincipalRequest.newBuilder().setTenant(caller.tenant()).setName(name);
+  }
+
+  private static void requireNotBuiltIn(String name) {
+    if (name.equals(UserList.BUILT_IN_ADMIN)) {
+      throw new WeirException(
+          ErrorCode.IN_USE,
+          "The built-in user 'admin' must remain an administrator and keep its token, because Weir"
+              + " applies resources and runs maintenance as that user.",
+          "Create other users for people. To replace its token, rotate it.");
+    }
+  }
+
+  private static void requireOtherUser(Caller caller, String name, String verb) {
+    if (name.equals(caller.principal())) {
+      throw new WeirException(
+          ErrorCode.IN_USE, "You cannot " + verb + " your own user.", "Ask another administrator.");
+    }
+  }
+}
