@@ -133,6 +133,182 @@ spec:
                             type: object
                           maxItems: 100
                           type: array
+                        display:
+                          description: Display options, such as axes, colors and labels.
+                            An option that does not apply to the chart is rejected.
+                          properties:
+                            colors:
+                              description: Colors of individual values of `encoding.series`,
+                                or of `encoding.x` in a Pie, a Sankey or a Bar chart
+                                with one series.
+                              items:
+                                properties:
+                                  color:
+                                    description: Blue, Orange, Green, Magenta, Sky,
+                                      Olive, Gray or Brown, which adapt to the theme,
+                                      or a fixed color such as `#2f55d4`.
+                                    pattern: ^(Blue|Orange|Green|Magenta|Sky|Olive|Gray|Brown|#[0-9A-Fa-f]{6})$
+                                    type: string
+                                  value:
+                                    description: The value as the chart labels it,
+                                      such as `Texas` or `2024`.
+                                    maxLength: 1000
+                                    minLength: 1
+                                    type: string
+                                required:
+                                - color
+                                - value
+                                type: object
+                              maxItems: 100
+                              type: array
+                            labels:
+                              default: false
+                              description: Whether to label each mark with its value
+                                (Bar, Line, Area, TimeSeries, Histogram, HeatMap,
+                                Scatter, RegionMap).
+                              type: boolean
+                            map:
+                              description: 'The map of a RegionMap: `World` for countries,
+                                or a country''s ISO 3166-1 alpha-2 code, such as `US`,
+                                for its states or provinces. Detected from the values
+                                if omitted.'
+                              pattern: ^(World|[A-Z]{2})$
+                              type: string
+                            measures:
+                              description: Options of individual measures, in a chart
+                                without `encoding.series`.
+                              items:
+                                properties:
+                                  axis:
+                                    description: The axis of the measure. Defaults
+                                      to Primary.
+                                    enum:
+                                    - Primary
+                                    - Secondary
+                                    type: string
+                                  color:
+                                    description: Blue, Orange, Green, Magenta, Sky,
+                                      Olive, Gray or Brown, which adapt to the theme,
+                                      or a fixed color such as `#2f55d4`.
+                                    pattern: ^(Blue|Orange|Green|Magenta|Sky|Olive|Gray|Brown|#[0-9A-Fa-f]{6})$
+                                    type: string
+                                  column:
+                                    description: A column in `encoding.y`, or in `encoding.value`
+                                      or `encoding.values` of a PivotTable.
+                                    maxLength: 255
+                                    minLength: 1
+                                    type: string
+                                  format:
+                                    description: Display format of the measure. Defaults
+                                      to the chart's `format`.
+                                    properties:
+                                      compact:
+                                        default: false
+                                        description: Whether to abbreviate large numbers,
+                                          for example 2.54 M instead of 2,540,000.
+                                        type: boolean
+                                      decimals:
+                                        description: Number of decimal places. Chosen
+                                          automatically if omitted.
+                                        maximum: 10.0
+                                        minimum: 0.0
+                                        type: integer
+                                      kind:
+                                        default: Number
+                                        description: Kind of value, which determines
+                                          how it is displayed.
+                                        enum:
+                                        - Bytes
+                                        - Date
+                                        - Duration
+                                        - Identifier
+                                        - Money
+                                        - Number
+                                        - Percent
+                                        type: string
+                                      unit:
+                                        description: Unit displayed after the value.
+                                          If `kind` is Money, the ISO 4217 currency
+                                          code; no currency symbol is shown if omitted.
+                                        maxLength: 20
+                                        type: string
+                                    type: object
+                                  mark:
+                                    description: Whether the measure is shown as bars
+                                      or as a line. Defaults to the chart's type.
+                                    enum:
+                                    - Bar
+                                    - Line
+                                    type: string
+                                  title:
+                                    description: Name of the measure in legends, tooltips
+                                      and headers. Defaults to the column name.
+                                    maxLength: 200
+                                    type: string
+                                required:
+                                - column
+                                type: object
+                              maxItems: 21
+                              type: array
+                            percent:
+                              default: false
+                              description: Whether to scale each stack to 100% (Area,
+                                or Bar with `stacked`).
+                              type: boolean
+                            secondaryAxis:
+                              description: 'The axis of the measures with `axis: Secondary`.'
+                              properties:
+                                max:
+                                  description: Upper end of the axis; a fraction for
+                                    percentages.
+                                  type: number
+                                min:
+                                  description: Lower end of the axis; a fraction for
+                                    percentages. The chart reports values outside
+                                    the range.
+                                  type: number
+                                title:
+                                  description: Title of the axis.
+                                  maxLength: 200
+                                  type: string
+                              type: object
+                            xAxis:
+                              description: The axis of `encoding.x`, which is vertical
+                                in a horizontal bar chart. It has a range only if
+                                it is numeric (Scatter, Line, Area, TimeSeries).
+                              properties:
+                                max:
+                                  description: Upper end of the axis; a fraction for
+                                    percentages.
+                                  type: number
+                                min:
+                                  description: Lower end of the axis; a fraction for
+                                    percentages. The chart reports values outside
+                                    the range.
+                                  type: number
+                                title:
+                                  description: Title of the axis.
+                                  maxLength: 200
+                                  type: string
+                              type: object
+                            yAxis:
+                              description: The axis of `encoding.y`.
+                              properties:
+                                max:
+                                  description: Upper end of the axis; a fraction for
+                                    percentages.
+                                  type: number
+                                min:
+                                  description: Lower end of the axis; a fraction for
+                                    percentages. The chart reports values outside
+                                    the range.
+                                  type: number
+                                title:
+                                  description: Title of the axis.
+                                  maxLength: 200
+                                  type: string
+                              type: object
+                          type: object
                         encoding:
                           description: Maps result columns to the chart's axes and
                             other visual channels. Required for all types except Table.
@@ -141,6 +317,13 @@ spec:
                               description: Column whose values determine the color
                                 of each mark.
                               type: string
+                            columns:
+                              description: Further column headers of a PivotTable,
+                                nested below `x`, outermost first.
+                              items:
+                                type: string
+                              maxItems: 5
+                              type: array
                             compare:
                               description: Column with a comparison value. BigNumber
                                 shows its first row after the subtitle, Bar shows
@@ -176,7 +359,8 @@ spec:
                               description: 'Column for the horizontal axis. Histogram:
                                 the lower bound of a bin. BigNumber: the time axis
                                 of the sparkline. PointMap: the longitude. RegionMap:
-                                the English name or ISO code of a country.'
+                                the name or ISO code of a country, state or province.
+                                PivotTable: the outermost column header.'
                               type: string
                             "y":
                               description: 'Columns for the vertical axis, one series
@@ -184,7 +368,8 @@ spec:
                                 the first is the count. TimeSeries: with several columns,
                                 the first is shown as bars and the others as lines.
                                 BigNumber: the first is the sparkline. PointMap: the
-                                first is the latitude. PivotTable: each is a row header.'
+                                first is the latitude. PivotTable: the row headers,
+                                outermost first.'
                               items:
                                 type: string
                               maxItems: 20

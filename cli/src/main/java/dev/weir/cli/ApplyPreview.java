@@ -124,7 +124,9 @@ final class ApplyPreview {
         Set.of(ChartType.HEAT_MAP, ChartType.PIVOT_TABLE, ChartType.SANKEY).contains(chart.type());
     return Stream.concat(
             Stream.of(encoding.x(), encoding.series(), encoding.color(), encoding.label()),
-            crossed ? encoding.y().stream() : Stream.empty())
+            crossed
+                ? Stream.concat(encoding.y().stream(), encoding.columns().stream())
+                : Stream.empty())
         .filter(Objects::nonNull)
         .distinct()
         .toList();

@@ -67,12 +67,12 @@ public enum ChartType {
   @JsonProperty("PointMap")
   POINT_MAP,
   /**
-   * A map of countries colored by the {@code value} column. The {@code x} column holds their
-   * English names or ISO codes.
+   * A map of countries, states or provinces, colored by the {@code value} column. The {@code x}
+   * column holds their names or ISO codes.
    */
   @JsonProperty("RegionMap")
   REGION_MAP,
-  /** A table with one column for each {@code x} value and one row for each {@code y} value. */
+  /** A table with {@code x} and {@code columns} as column headers and {@code y} as row headers. */
   @JsonProperty("PivotTable")
   PIVOT_TABLE,
   /** Static Markdown from the chart's {@code text} field. It has no query. */

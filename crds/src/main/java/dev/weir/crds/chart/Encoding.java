@@ -13,7 +13,8 @@ public record Encoding(
     @JsonPropertyDescription(
             "Column for the horizontal axis. Histogram: the lower bound of a bin. "
                 + "BigNumber: the time axis of the sparkline. PointMap: the longitude. "
-                + "RegionMap: the English name or ISO code of a country.")
+                + "RegionMap: the name or ISO code of a country, state or province. "
+                + "PivotTable: the outermost column header.")
         @Nullable String x,
     @Size(max = 20)
         @JsonPropertyDescription(
@@ -21,7 +22,7 @@ public record Encoding(
                 + "the rows. Histogram: the first is the count. TimeSeries: with several "
                 + "columns, the first is shown as bars and the others as lines. BigNumber: "
                 + "the first is the sparkline. PointMap: the first is the latitude. "
-                + "PivotTable: each is a row header.")
+                + "PivotTable: the row headers, outermost first.")
         List<String> y,
     @JsonPropertyDescription("Column whose values split the rows into series.")
         @Nullable String series,
@@ -44,14 +45,19 @@ public record Encoding(
         @JsonPropertyDescription(
             "Additional measure columns. A PivotTable shows them next to `value`; other"
                 + " chart types list them as not shown.")
-        List<String> values) {
+        List<String> values,
+    @Size(max = 5)
+        @JsonPropertyDescription(
+            "Further column headers of a PivotTable, nested below `x`, outermost first.")
+        List<String> columns) {
 
   public Encoding {
     y = SpecDefaults.copyOf(y);
     values = SpecDefaults.copyOf(values);
+    columns = SpecDefaults.copyOf(columns);
   }
 
   /** An encoding that maps no columns, as for a table that shows all columns. */
   public static final Encoding EMPTY =
-      new Encoding(null, List.of(), null, null, null, null, null, null, List.of());
+      new Encoding(null, List.of(), null, null, null, null, null, null, List.of(), List.of());
 }

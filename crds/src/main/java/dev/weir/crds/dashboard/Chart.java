@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.chart.ChartColumn;
+import dev.weir.crds.chart.ChartDisplay;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.chart.Encoding;
 import dev.weir.crds.chart.ValueFormat;
@@ -89,7 +90,11 @@ public record Chart(
     @Pattern(Patterns.ELEMENT_NAME)
         @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
         @JsonPropertyDescription("Name of the tab that shows the chart. Defaults to the first tab.")
-        @Nullable String tab) {
+        @Nullable String tab,
+    @JsonPropertyDescription(
+            "Display options, such as axes, colors and labels. An option that does not apply to "
+                + "the chart is rejected.")
+        @Nullable ChartDisplay display) {
 
   public Chart {
     encoding = SpecDefaults.orElse(encoding, Encoding.EMPTY);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.chart.ChartColumn;
+import dev.weir.crds.chart.ChartDisplay;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.chart.Encoding;
 import dev.weir.crds.chart.ValueFormat;
@@ -59,7 +60,11 @@ public record CellChart(
     @JsonPropertyDescription(
             "Marks at or above this value are highlighted in the warning color. Applies"
                 + " to `x` for a Histogram and to `y` otherwise.")
-        @Nullable Double threshold) {
+        @Nullable Double threshold,
+    @JsonPropertyDescription(
+            "Display options, such as axes, colors and labels. An option that does not apply to "
+                + "the chart is rejected.")
+        @Nullable ChartDisplay display) {
 
   public CellChart {
     encoding = SpecDefaults.orElse(encoding, Encoding.EMPTY);
@@ -85,6 +90,7 @@ public record CellChart(
         null,
         List.of(),
         null,
-        null);
+        null,
+        display);
   }
 }

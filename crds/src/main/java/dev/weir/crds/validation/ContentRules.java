@@ -61,6 +61,7 @@ public final class ContentRules {
       Chart chart = spec.charts().get(i);
       String path = ResourcePaths.item("spec.charts", i);
       checkEncoding(path, chart.type(), chart.encoding(), problems);
+      problems.addAll(DisplayRules.check(path, chart));
       if (chart.tab() != null && !tabs.contains(chart.tab())) {
         problems.add(
             Problem.of(
@@ -132,6 +133,7 @@ public final class ContentRules {
       if (cell.chart() != null) {
         String path = ResourcePaths.item("spec.cells", i) + ".chart";
         checkEncoding(path, cell.chart().type(), cell.chart().encoding(), problems);
+        problems.addAll(DisplayRules.check(path, cell.chart().toChart(cell.name())));
         if (!earlier.contains(cell.chart().query())) {
           problems.add(
               Problem.of(
@@ -154,6 +156,11 @@ public final class ContentRules {
             fields ->
                 problems.add(
                     Problem.of(path + ".encoding", "this chart type requires " + fields, null)));
+    if (!encoding.columns().isEmpty() && (type != ChartType.PIVOT_TABLE || encoding.x() == null)) {
+      problems.add(
+          Problem.of(
+              path + ".encoding.columns", "applies only to a PivotTable with x", "remove it"));
+    }
   }
 
   private static Optional<String> missing(ChartType type, Encoding encoding) {
@@ -161,8 +168,11 @@ public final class ContentRules {
     return switch (type) {
       case TABLE, TEXT -> Optional.empty();
       case BIG_NUMBER -> need(encoding.value() != null, "value");
-      case HEAT_MAP, SANKEY, PIVOT_TABLE ->
-          need(xAndY && encoding.value() != null, "x, y and value");
+      case HEAT_MAP, SANKEY -> need(xAndY && encoding.value() != null, "x, y and value");
+      case PIVOT_TABLE ->
+          need(
+              (encoding.x() != null || !encoding.y().isEmpty()) && encoding.value() != null,
+              "value, and x or y");
       case POINT_MAP -> need(xAndY, "x (longitude) and y (latitude)");
       case PIE, CALENDAR, FUNNEL, TREEMAP, REGION_MAP ->
           need(encoding.x() != null && encoding.value() != null, "x and value");

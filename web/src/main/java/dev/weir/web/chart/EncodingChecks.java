@@ -1,6 +1,7 @@
 package dev.weir.web.chart;
 
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.crds.chart.ChartAxis;
 import dev.weir.crds.chart.ChartColumn;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.chart.Encoding;
@@ -43,6 +44,10 @@ public final class EncodingChecks {
     EncodingChecks checks = new EncodingChecks(path, chart.name(), columns);
     checks.checkColumnsExist(chart);
     checks.checkColumnTypes(chart.type(), chart.encoding());
+    ChartAxis xAxis = chart.display() == null ? null : chart.display().xAxis();
+    if (xAxis != null && xAxis.hasRange()) {
+      checks.requireNumeric("display.xAxis", chart.encoding().x());
+    }
     return checks.problems;
   }
 
@@ -61,6 +66,9 @@ public final class EncodingChecks {
     for (int i = 0; i < encoding.values().size(); i++) {
       requireColumn("encoding.values[" + i + "]", encoding.values().get(i));
       requireNumeric("encoding.values[" + i + "]", encoding.values().get(i));
+    }
+    for (int i = 0; i < encoding.columns().size(); i++) {
+      requireColumn("encoding.columns[" + i + "]", encoding.columns().get(i));
     }
     List<ChartColumn> tableColumns = chart.columns();
     for (int i = 0; i < tableColumns.size(); i++) {

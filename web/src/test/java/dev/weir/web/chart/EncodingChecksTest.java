@@ -24,7 +24,16 @@ class EncodingChecksTest {
     assertThat(
             check(
                 new Encoding(
-                    "day", List.of("flights"), null, null, null, null, null, null, List.of())))
+                    "day",
+                    List.of("flights"),
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    List.of(),
+                    List.of())))
         .isEmpty();
   }
 
@@ -42,7 +51,8 @@ class EncodingChecksTest {
                 "size",
                 "label",
                 "compare",
-                List.of("flights", "more")));
+                List.of("flights", "more"),
+                List.of()));
 
     // Then
     assertThat(problems)
@@ -83,6 +93,7 @@ class EncodingChecksTest {
             new CrossFilter("f", "flight"),
             List.of(),
             null,
+            null,
             null);
 
     // Then
@@ -102,7 +113,16 @@ class EncodingChecksTest {
         check(
             ChartType.POINT_MAP,
             new Encoding(
-                "day", List.of("flights"), null, null, "late_share", "day", null, null, List.of()));
+                "day",
+                List.of("flights"),
+                null,
+                null,
+                "late_share",
+                "day",
+                null,
+                null,
+                List.of(),
+                List.of()));
 
     // Then
     assertThat(problems)
@@ -122,7 +142,7 @@ class EncodingChecksTest {
     Chart chart =
         new Chart(
             "c", null, null, type, "q", null, encoding, List.of(), null, false, false, null, null,
-            null, List.of(), null, null);
+            null, List.of(), null, null, null);
     return EncodingChecks.check("p", chart, COLUMNS);
   }
 }

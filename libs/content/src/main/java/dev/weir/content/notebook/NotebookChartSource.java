@@ -155,6 +155,7 @@ public final class NotebookChartSource implements ChartSource {
         null,
         List.of(),
         text,
+        null,
         null);
   }
 
