@@ -34,6 +34,7 @@ data:
     return health
   resource.customizations.health.weir.dev_ComputeCluster: *health
   resource.customizations.health.weir.dev_Table: *health
+  resource.customizations.health.weir.dev_Model: *health
   resource.customizations.health.weir.dev_Dashboard: *health
   resource.customizations.health.weir.dev_Notebook: *health
   resource.customizations.health.weir.dev_Report: *health

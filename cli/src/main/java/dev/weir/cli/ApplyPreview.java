@@ -15,6 +15,7 @@ import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.dashboard.DashboardSpec;
 import dev.weir.crds.dashboard.NamedQuery;
+import dev.weir.crds.model.Model;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.yaml.ParsedResource;
 import dev.weir.crds.yaml.ResourceParser;
@@ -149,7 +150,7 @@ final class ApplyPreview {
 
   private static boolean hasSameQuery(
       DashboardSpec old, Chart before, DashboardSpec desired, Chart chart) {
-    String statement = statement(desired, chart);
+    Object statement = statement(desired, chart);
     return statement == null
         || statement.equals(statement(old, before))
             && old.namespace().equals(desired.namespace())
@@ -158,7 +159,10 @@ final class ApplyPreview {
             && Objects.equals(before.limit(), chart.limit());
   }
 
-  private static @Nullable String statement(DashboardSpec spec, Chart chart) {
+  private static @Nullable Object statement(DashboardSpec spec, Chart chart) {
+    if (chart.structuredQuery() != null) {
+      return chart.structuredQuery();
+    }
     return chart.sql() != null
         ? chart.sql()
         : spec.queries().stream()
@@ -171,7 +175,7 @@ final class ApplyPreview {
   /** Finds the stored resource with the same name, including one created in the web UI. */
   private static Optional<WeirResource<?, ?>> find(RestClient client, WeirResource<?, ?> desired) {
     String path =
-        desired instanceof Dashboard || desired instanceof Notebook
+        desired instanceof Dashboard || desired instanceof Notebook || desired instanceof Model
             ? "/api/v1/"
                 + desired.getKind().toLowerCase(Locale.ROOT)
                 + "s/"

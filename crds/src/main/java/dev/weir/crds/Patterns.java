@@ -10,6 +10,9 @@ public final class Patterns {
 
   public static final int ELEMENT_NAME_MAX = 63;
 
+  /** The name of a join, calculated column or measure of a model. */
+  public static final String FIELD_NAME = "^[A-Za-z_][A-Za-z0-9_]*$";
+
   /** The name of a Kubernetes object. */
   public static final String OBJECT_NAME = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$";
 

@@ -9,6 +9,7 @@ import dev.weir.crds.chart.ChartDisplay;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.chart.Encoding;
 import dev.weir.crds.chart.ValueFormat;
+import dev.weir.crds.query.StructuredQuery;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -22,14 +23,17 @@ import org.jspecify.annotations.Nullable;
 /** One chart of a dashboard. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @ValidationRule(
-    value = "self.type == 'Text' || has(self.query) != has(self.sql)",
-    message = "exactly one of query and sql must be given")
+    value =
+        "self.type == 'Text' || (has(self.query) ? 1 : 0) + (has(self.sql) ? 1 : 0)"
+            + " + (has(self.structuredQuery) ? 1 : 0) == 1",
+    message = "exactly one of query, sql and structuredQuery must be given")
 @ValidationRule(
     value = "(self.type == 'Text') == has(self.text)",
     message = "text is required for a chart of type Text and not allowed for other types")
 @ValidationRule(
-    value = "self.type != 'Text' || (!has(self.query) && !has(self.sql))",
-    message = "a chart of type Text must not have query or sql")
+    value =
+        "self.type != 'Text' || (!has(self.query) && !has(self.sql) && !has(self.structuredQuery))",
+    message = "a chart of type Text must not have query, sql or structuredQuery")
 public record Chart(
     @Required
         @Pattern(Patterns.ELEMENT_NAME)
@@ -54,6 +58,9 @@ public record Chart(
             "Inline SQL query that provides the chart's data. Mutually exclusive with "
                 + "`query`.")
         @Nullable String sql,
+    @JsonPropertyDescription(
+            "Structured query that provides the chart's data. Mutually exclusive with `query` and `sql`.")
+        @Nullable StructuredQuery structuredQuery,
     @JsonPropertyDescription(
             "Maps result columns to the chart's axes and other visual channels. Required for "
                 + "all types except Table and Text.")

@@ -5,6 +5,7 @@ import dev.weir.crds.backup.Backup;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.dashboard.Dashboard;
+import dev.weir.crds.model.Model;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.role.WarehouseRole;
@@ -43,6 +44,10 @@ public enum Kind {
       WarehouseRole.class,
       true,
       "A role in a warehouse: its members, privileges, row filters and column masks."),
+  MODEL(
+      Model.class,
+      true,
+      "A base table with joins, calculated columns and named measures, on which charts are built."),
   DASHBOARD(Dashboard.class, true, "A set of charts and filters over the tables of a warehouse."),
   NOTEBOOK(Notebook.class, true, "A document of text, query and chart cells."),
   REPORT(

@@ -80,6 +80,7 @@ public record CellChart(
         type,
         query,
         null,
+        null,
         encoding,
         columns,
         format,

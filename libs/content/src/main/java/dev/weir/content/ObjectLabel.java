@@ -15,7 +15,7 @@ public final class ObjectLabel {
     String label = kind.label();
     String name =
         switch (kind) {
-          case DASHBOARD, NOTEBOOK, REPORT -> Slug.parse(slug).label();
+          case DASHBOARD, NOTEBOOK, REPORT, MODEL -> Slug.parse(slug).label();
           case TABLE, COLUMN -> slug;
         };
     return Character.toUpperCase(label.charAt(0)) + label.substring(1) + " " + name;

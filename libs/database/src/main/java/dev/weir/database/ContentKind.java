@@ -19,7 +19,9 @@ public enum ContentKind {
   @JsonProperty("column")
   COLUMN,
   @JsonProperty("report")
-  REPORT;
+  REPORT,
+  @JsonProperty("model")
+  MODEL;
 
   /** Returns the name used in JSON and URL paths. */
   public String label() {

@@ -17,6 +17,7 @@ import dev.weir.operator.content.ClusterLoadFiles;
 import dev.weir.operator.content.ConnectionReconciler;
 import dev.weir.operator.content.ContentPipeline;
 import dev.weir.operator.content.DashboardReconciler;
+import dev.weir.operator.content.ModelReconciler;
 import dev.weir.operator.content.NotebookReconciler;
 import dev.weir.operator.content.ReportReconciler;
 import dev.weir.operator.content.StreamReconciler;
@@ -143,6 +144,7 @@ public final class WeirOperator implements AutoCloseable {
             new ComputeClusterReconciler(config, applier, metrics, autoscaler, demand, events),
             new BackupReconciler(config, metrics.backups(), new TransitionRecorder(events), clock),
             new TableReconciler(apis, new ClusterLoadFiles(npm(config))),
+            new ModelReconciler(apis),
             new DashboardReconciler(apis),
             new NotebookReconciler(apis, metrics.failedRuns()),
             new ConnectionReconciler(apis),

@@ -22,7 +22,8 @@ import org.eclipse.microprofile.openapi.models.media.Schema;
 final class ResourceSchemas {
   private static final ObjectMapper MAPPER = JsonMappers.STRICT;
   private static final String REFERENCE = "#/components/schemas/";
-  private static final List<Kind> KINDS = List.of(Kind.DASHBOARD, Kind.NOTEBOOK, Kind.REPORT);
+  private static final List<Kind> KINDS =
+      List.of(Kind.MODEL, Kind.DASHBOARD, Kind.NOTEBOOK, Kind.REPORT);
 
   private ResourceSchemas() {}
 

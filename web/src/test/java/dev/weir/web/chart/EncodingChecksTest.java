@@ -84,6 +84,7 @@ class EncodingChecksTest {
             "q",
             null,
             null,
+            null,
             List.of(new ChartColumn("Day", null, null, false)),
             null,
             false,
@@ -141,8 +142,8 @@ class EncodingChecksTest {
   private static List<Problem> check(ChartType type, Encoding encoding) {
     Chart chart =
         new Chart(
-            "c", null, null, type, "q", null, encoding, List.of(), null, false, false, null, null,
-            null, List.of(), null, null, null);
+            "c", null, null, type, "q", null, null, encoding, List.of(), null, false, false, null,
+            null, null, List.of(), null, null, null);
     return EncodingChecks.check("p", chart, COLUMNS);
   }
 }

@@ -9,6 +9,8 @@ import dev.weir.crds.connection.Connection;
 import dev.weir.crds.connection.ConnectionStatus;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.dashboard.DashboardStatus;
+import dev.weir.crds.model.Model;
+import dev.weir.crds.model.ModelStatus;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookStatus;
 import dev.weir.crds.report.Report;
@@ -28,6 +30,7 @@ import java.util.Optional;
  */
 public final class ContentAppliers {
   private static final Applier<Table, TableStatus> TABLES = new Applier<>(new TableKind());
+  private static final Applier<Model, ModelStatus> MODELS = new Applier<>(new ModelKind());
   private static final Applier<Dashboard, DashboardStatus> DASHBOARDS =
       new Applier<>(new DashboardKind());
   private static final Applier<Notebook, NotebookStatus> NOTEBOOKS =
@@ -65,6 +68,7 @@ public final class ContentAppliers {
   public ApplyResult apply(WeirResource<?, ?> resource, Instant now) {
     return switch (resource) {
       case Table table -> TABLES.apply(api, table, lookup, now);
+      case Model model -> MODELS.apply(api, model, lookup, now);
       case Dashboard dashboard -> DASHBOARDS.apply(api, dashboard, lookup, now);
       case Notebook notebook -> NOTEBOOKS.apply(api, notebook, lookup, now);
       case WarehouseRole role -> ROLES.apply(api, role, lookup, now);
@@ -91,6 +95,7 @@ public final class ContentAppliers {
   public ApplyResult check(WeirResource<?, ?> resource, Instant now) {
     return switch (resource) {
       case Table table -> TABLES.check(api, table, lookup, now);
+      case Model model -> MODELS.check(api, model, lookup, now);
       case Dashboard dashboard -> DASHBOARDS.check(api, dashboard, lookup, now);
       case Notebook notebook -> NOTEBOOKS.check(api, notebook, lookup, now);
       case WarehouseRole role -> ROLES.check(api, role, lookup, now);
@@ -120,6 +125,7 @@ public final class ContentAppliers {
       WeirResource<?, ?> resource, Reason reason, String message, Instant now) {
     return switch (resource) {
       case Table table -> TABLES.postpone(table, reason, message, now);
+      case Model model -> MODELS.postpone(model, reason, message, now);
       case Dashboard dashboard -> DASHBOARDS.postpone(dashboard, reason, message, now);
       case Notebook notebook -> NOTEBOOKS.postpone(notebook, reason, message, now);
       case WarehouseRole role -> ROLES.postpone(role, reason, message, now);
@@ -139,6 +145,7 @@ public final class ContentAppliers {
   public String delete(WeirResource<?, ?> resource) {
     return switch (resource) {
       case Table table -> TABLES.delete(api, table);
+      case Model model -> MODELS.delete(api, model);
       case Dashboard dashboard -> DASHBOARDS.delete(api, dashboard);
       case Notebook notebook -> NOTEBOOKS.delete(api, notebook);
       case WarehouseRole role -> ROLES.delete(api, role);

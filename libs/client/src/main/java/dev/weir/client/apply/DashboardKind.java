@@ -25,7 +25,11 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
   public ApplyOutcome<DashboardStatus> apply(RestClient api, Dashboard resource) {
     JsonNode status = WebContent.apply(api, COLLECTION, resource);
     DashboardSpec spec = resource.getSpec();
-    int inlineQueries = (int) spec.charts().stream().filter(chart -> chart.sql() != null).count();
+    int inlineQueries =
+        (int)
+            spec.charts().stream()
+                .filter(chart -> chart.sql() != null || chart.structuredQuery() != null)
+                .count();
     DashboardStatus facts =
         new DashboardStatus(
             List.of(),

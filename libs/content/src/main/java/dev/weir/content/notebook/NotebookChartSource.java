@@ -145,6 +145,7 @@ public final class NotebookChartSource implements ChartSource {
         type,
         null,
         null,
+        null,
         Encoding.EMPTY,
         List.of(),
         null,
