@@ -83,13 +83,14 @@ spec:
                 maxLength: 10000
                 type: string
               grants:
-                description: Who may view the model and build charts on it, or edit
-                  it with `Update`. Viewers of a dashboard need no grant on its models.
+                description: Users and roles that may view the model and build charts
+                  on it, or edit it with `Update`. Viewers of a dashboard need no
+                  grant on its models.
                 items:
                   properties:
                     privileges:
-                      description: 'Privileges of the role: `Select` to view, `Update`
-                        to view and edit.'
+                      description: 'Privileges of the user or role: `Select` to view,
+                        `Update` to view and edit.'
                       items:
                         enum:
                         - Select
@@ -103,10 +104,17 @@ spec:
                       maxLength: 255
                       minLength: 1
                       type: string
+                    user:
+                      description: Name of an existing user of the warehouse.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
                   required:
                   - privileges
-                  - role
                   type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of user and role must be given
+                    rule: has(self.user) != has(self.role)
                 maxItems: 100
                 type: array
               joins:
@@ -360,6 +368,15 @@ spec:
                 description: Title of the model.
                 maxLength: 200
                 minLength: 1
+                type: string
+              visibility:
+                description: '`Private` hides it from all users except its owner,
+                  administrators and the users and roles in `grants`. `Everyone` lets
+                  all users view it. If omitted, all users may view it unless it has
+                  `grants`.'
+                enum:
+                - Everyone
+                - Private
                 type: string
               warehouseRef:
                 description: The Warehouse that contains the tables.

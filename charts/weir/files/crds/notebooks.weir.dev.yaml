@@ -536,15 +536,14 @@ spec:
                 maxLength: 200
                 type: string
               grants:
-                description: Roles that may view the notebook, or edit it with `Update`.
-                  If omitted, all users may view it and only its owner and administrators
-                  may edit it. Viewers always see only the rows that their own privileges
-                  allow.
+                description: Users and roles that may view the notebook, or edit it
+                  with `Update`. Its owner and administrators may always edit it.
+                  Viewers always see only the rows that their own privileges allow.
                 items:
                   properties:
                     privileges:
-                      description: 'Privileges of the role: `Select` to view, `Update`
-                        to view and edit.'
+                      description: 'Privileges of the user or role: `Select` to view,
+                        `Update` to view and edit.'
                       items:
                         enum:
                         - Select
@@ -558,10 +557,17 @@ spec:
                       maxLength: 255
                       minLength: 1
                       type: string
+                    user:
+                      description: Name of an existing user of the warehouse.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
                   required:
                   - privileges
-                  - role
                   type: object
+                  x-kubernetes-validations:
+                  - message: exactly one of user and role must be given
+                    rule: has(self.user) != has(self.role)
                 maxItems: 100
                 type: array
               namespace:
@@ -626,6 +632,15 @@ spec:
                 description: Title of the notebook.
                 maxLength: 200
                 minLength: 1
+                type: string
+              visibility:
+                description: '`Private` hides it from all users except its owner,
+                  administrators and the users and roles in `grants`. `Everyone` lets
+                  all users view it. If omitted, all users may view it unless it has
+                  `grants`.'
+                enum:
+                - Everyone
+                - Private
                 type: string
               warehouseRef:
                 description: The Warehouse whose tables the notebook queries.

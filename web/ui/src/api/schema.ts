@@ -126,6 +126,37 @@ export interface ComponentStatus {
   detail: string;
 }
 
+export interface ConnectionProperties {
+  type: string;
+  host: string;
+  port?: number | null;
+  database: string;
+  schemas?: string[] | null;
+  properties?: Record<string, string> | null;
+  requireTls?: boolean | null;
+  connectionsMax?: number | null;
+  rowsMax?: number | null;
+  timeoutSeconds?: number | null;
+}
+
+export interface ConnectionRequest {
+  settings: ConnectionProperties;
+  username?: string | null;
+  password?: string | null;
+}
+
+export interface ConnectionResponse {
+  name: string;
+  settings: ConnectionProperties;
+  secret?: string | null;
+  editable: boolean;
+}
+
+export interface ConnectionTest {
+  server: string;
+  tables: number;
+}
+
 export interface ConsoleParameter {
   name: string;
   type: "Text" | "Number" | "Date" | "Boolean" | "Null";
@@ -154,9 +185,10 @@ export interface ContentItem {
   updatedEpochMillis?: number | null;
   visitedEpochMillis?: number | null;
   state: ContentState;
+  owner?: string | null;
 }
 
-export type ContentKind = "dashboard" | "notebook" | "table" | "column" | "report";
+export type ContentKind = "dashboard" | "notebook" | "table" | "column" | "report" | "model" | "query";
 
 export type ContentState = "READY" | "FAILING";
 
@@ -290,7 +322,8 @@ export interface DashboardSpec {
   folder?: string;
   grants?: {
     privileges: ("Select" | "Update")[];
-    role: string;
+    role?: string;
+    user?: string;
   }[];
   layout?: {
     chart: string;
@@ -312,6 +345,7 @@ export interface DashboardSpec {
     title?: string;
   }[];
   title: string;
+  visibility?: "Everyone" | "Private";
   warehouseRef: {
     name: string;
   };
@@ -356,6 +390,24 @@ export interface Detail {
   column?: number | null;
   length?: number | null;
   queryId?: string | null;
+}
+
+export interface DirectoryResponse {
+  users: DirectoryUser[];
+  roles: DirectoryRole[];
+  truncated: boolean;
+}
+
+export interface DirectoryRole {
+  id: string;
+  name: string;
+}
+
+export interface DirectoryUser {
+  id: string;
+  name: string;
+  displayName: string;
+  hasEmail: boolean;
 }
 
 export interface DynamicTableInfo {
@@ -460,6 +512,13 @@ export interface Freshness {
   cacheHit: boolean;
 }
 
+export interface GrantCheck {
+  problems: string[];
+  warnings: string[];
+  visibleRows?: number | null;
+  totalRows?: number | null;
+}
+
 export interface GrantEntry {
   object: string;
   privileges: ("SELECT" | "INSERT" | "UPDATE" | "DELETE" | "CREATE" | "ALTER" | "DROP")[];
@@ -469,11 +528,17 @@ export interface GrantEntry {
 
 export interface GuestEntry {
   id: string;
+  dashboard: string;
   role: string;
   sites: string[];
   createdBy: string;
   expiresEpochMillis: number;
   active: boolean;
+}
+
+export interface GuestList {
+  tokens: GuestEntry[];
+  truncated: boolean;
 }
 
 export interface GuestRequest {
@@ -487,7 +552,7 @@ export interface GuestResponse {
   expiresEpochMillis: number;
 }
 
-export type HitKind = "dashboard" | "notebook" | "table" | "column" | "chart" | "cell" | "person";
+export type HitKind = "dashboard" | "notebook" | "table" | "column" | "chart" | "cell" | "person" | "model" | "query";
 
 export interface HomeResponse {
   recent: ContentItem[];
@@ -495,6 +560,24 @@ export interface HomeResponse {
   attention: AttentionItem[];
   tables: number;
   firstVisit: boolean;
+  shared: ContentItem[];
+  popular: ContentItem[];
+  reports: ReportSummary[];
+}
+
+export interface InvitationPreview {
+  user: string;
+  displayName: string;
+  invitedBy: string;
+  expiresEpochMillis: number;
+}
+
+export interface InvitationRequest {
+  lifetimeSeconds?: number | null;
+}
+
+export interface InvitationSecret {
+  secret: string;
 }
 
 export interface JobResponse {
@@ -543,6 +626,12 @@ export interface LineageStep {
   sql?: string | null;
 }
 
+export interface NewInvitationResponse {
+  url: string;
+  expiresEpochMillis: number;
+  warnings: string[];
+}
+
 export interface NewTokenResponse {
   id: string;
   token: string;
@@ -551,6 +640,14 @@ export interface NewTokenResponse {
   createdEpochMillis: number;
   expiresEpochMillis: number;
   warnings: string[];
+}
+
+export interface NewUserRequest {
+  name: string;
+  displayName?: string | null;
+  email?: string | null;
+  admin?: boolean | null;
+  roles?: string[] | null;
 }
 
 export interface Notebook {
@@ -664,7 +761,8 @@ export interface NotebookSpec {
   folder?: string;
   grants?: {
     privileges: ("Select" | "Update")[];
-    role: string;
+    role?: string;
+    user?: string;
   }[];
   namespace?: string;
   parameters?: {
@@ -677,6 +775,7 @@ export interface NotebookSpec {
     timeZone?: string;
   };
   title: string;
+  visibility?: "Everyone" | "Private";
   warehouseRef: {
     name: string;
   };
@@ -944,6 +1043,13 @@ export interface ResourceSummary {
   message: string;
 }
 
+export interface RestoredObject {
+  kind: ContentKind;
+  slug: string;
+  title: string;
+  renamed: boolean;
+}
+
 export interface ResultColumn {
   name: string;
   type: string;
@@ -958,6 +1064,10 @@ export interface ResultPage {
   complete: boolean;
 }
 
+export interface RoleCheck {
+  grants: GrantCheck[];
+}
+
 export interface RoleRequest {
   members: string[];
   grants: GrantEntry[];
@@ -967,6 +1077,8 @@ export interface RoleResponse {
   name: string;
   members: string[];
   grants: GrantEntry[];
+  version: number;
+  managed: boolean;
 }
 
 export interface RowReceipt {
@@ -1031,6 +1143,33 @@ export interface SessionResponse {
   roles: string[];
   admin: boolean;
   version: string;
+  viewAs?: ViewAsStatus | null;
+}
+
+export interface SharingGrant {
+  user?: string | null;
+  role?: string | null;
+  editor: boolean;
+}
+
+export interface SharingRecipient {
+  grant: SharingGrant;
+  displayName: string;
+  exists: boolean;
+  missingTables: string[];
+}
+
+export interface SharingRequest {
+  visibility: Visibility;
+  grants: SharingGrant[];
+}
+
+export interface SharingResponse {
+  visibility: Visibility;
+  recipients: SharingRecipient[];
+  owner: string;
+  managed: boolean;
+  editable: boolean;
 }
 
 export interface SnapshotEntry {
@@ -1152,10 +1291,60 @@ export interface TokenResponse {
   expiresEpochMillis?: number | null;
 }
 
+export interface TrashItem {
+  id: string;
+  kind: ContentKind;
+  slug: string;
+  title: string;
+  owner: string;
+  deletedBy: string;
+  deletedEpochMillis: number;
+  expiresEpochMillis: number;
+}
+
+export interface TrashRequest {
+  kind: ContentKind;
+  slug: string;
+}
+
+export interface TrashResponse {
+  items: TrashItem[];
+  retentionDays: number;
+}
+
+export interface UploadTargets {
+  namespaces: string[];
+  tables: string[];
+}
+
 export interface UsedBy {
   kind: ContentKind;
   slug: string;
   title: string;
+}
+
+export interface UserChange {
+  displayName?: string | null;
+  email?: string | null;
+  admin?: boolean | null;
+  disabled?: boolean | null;
+  addRoles?: string[] | null;
+  removeRoles?: string[] | null;
+}
+
+export interface UserResponse {
+  name: string;
+  displayName: string;
+  email?: string | null;
+  admin: boolean;
+  groupAdmin: boolean;
+  builtIn: boolean;
+  disabled: boolean;
+  singleSignOn: boolean;
+  roles: string[];
+  groupRoles: string[];
+  tokens: number;
+  invitationExpiresEpochMillis?: number | null;
 }
 
 export interface VersionResponse {
@@ -1163,6 +1352,20 @@ export interface VersionResponse {
   savedBy: string;
   savedEpochMillis: number;
 }
+
+export interface ViewAsRequest {
+  user?: string | null;
+  role?: string | null;
+}
+
+export interface ViewAsStatus {
+  name: string;
+  role: boolean;
+  expiresEpochMillis: number;
+  ended: boolean;
+}
+
+export type Visibility = "Private" | "Everyone";
 
 export interface WarmQueries {
   queries: string[];
@@ -1190,6 +1393,12 @@ export interface Operations {
   'DELETE /catalog/{namespace}/{table}/columns/{column}': {
     path: { column: string; namespace: string; table: string };
     query: { force?: boolean };
+    body: undefined;
+    response: undefined;
+  };
+  'DELETE /connections/{name}': {
+    path: { name: string };
+    query: undefined;
     body: undefined;
     response: undefined;
   };
@@ -1277,15 +1486,45 @@ export interface Operations {
     body: undefined;
     response: undefined;
   };
+  'DELETE /session/view-as': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
   'DELETE /tokens/{id}': {
     path: { id: string };
     query: undefined;
     body: undefined;
     response: undefined;
   };
+  'DELETE /trash/{id}': {
+    path: { id: string };
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
+  'DELETE /users/{name}': {
+    path: { name: string };
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
+  'DELETE /users/{name}/invitation': {
+    path: { name: string };
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
+  'DELETE /users/{name}/tokens': {
+    path: { name: string };
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
   'GET /audit': {
     path: undefined;
-    query: { before?: string; limit?: number; user?: string };
+    query: { action?: string; before?: string; from?: number; limit?: number; object?: string; outcome?: string; to?: number; user?: string };
     body: undefined;
     response: AuditResponse;
   };
@@ -1349,6 +1588,12 @@ export interface Operations {
     body: undefined;
     response: ClusterSummary[];
   };
+  'GET /connections': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: ConnectionResponse[];
+  };
   'GET /console/tabs': {
     path: undefined;
     query: undefined;
@@ -1397,11 +1642,23 @@ export interface Operations {
     body: undefined;
     response: Dashboard;
   };
+  'GET /directory': {
+    path: undefined;
+    query: { limit?: number; q?: string };
+    body: undefined;
+    response: DirectoryResponse;
+  };
   'GET /exports/{id}/file': {
     path: { id: string };
     query: undefined;
     body: undefined;
     response: undefined;
+  };
+  'GET /guests': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: GuestList;
   };
   'GET /home': {
     path: undefined;
@@ -1577,6 +1834,12 @@ export interface Operations {
     body: undefined;
     response: SessionResponse;
   };
+  'GET /sharing/{kind}/{slug}': {
+    path: { kind: ContentKind; slug: string };
+    query: undefined;
+    body: undefined;
+    response: SharingResponse;
+  };
   'GET /status': {
     path: undefined;
     query: undefined;
@@ -1595,11 +1858,47 @@ export interface Operations {
     body: undefined;
     response: TokenResponse[];
   };
+  'GET /trash': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: TrashResponse;
+  };
+  'GET /upload-targets': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: UploadTargets;
+  };
+  'GET /users': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: UserResponse[];
+  };
   'PATCH /catalog/{namespace}/{table}': {
     path: { namespace: string; table: string };
     query: undefined;
     body: DescriptionRequest;
     response: TableResponse;
+  };
+  'PATCH /users/{name}': {
+    path: { name: string };
+    query: undefined;
+    body: UserChange;
+    response: UserResponse;
+  };
+  'POST /connections/{name}/check': {
+    path: { name: string };
+    query: undefined;
+    body: ConnectionRequest;
+    response: ConnectionTest;
+  };
+  'POST /connections/{name}/test': {
+    path: { name: string };
+    query: undefined;
+    body: undefined;
+    response: ConnectionTest;
   };
   'POST /dashboards/{slug}/charts/{chart}/csv': {
     path: { chart: string; slug: string };
@@ -1648,6 +1947,18 @@ export interface Operations {
     query: undefined;
     body: ExportRequest;
     response: JobResponse;
+  };
+  'POST /invitations/accept': {
+    path: undefined;
+    query: undefined;
+    body: InvitationSecret;
+    response: NewTokenResponse;
+  };
+  'POST /invitations/preview': {
+    path: undefined;
+    query: undefined;
+    body: InvitationSecret;
+    response: InvitationPreview;
   };
   'POST /jobs/{id}/retry': {
     path: { id: string };
@@ -1715,6 +2026,12 @@ export interface Operations {
     body: undefined;
     response: JobResponse;
   };
+  'POST /roles/{name}/check': {
+    path: { name: string };
+    query: undefined;
+    body: RoleRequest;
+    response: RoleCheck;
+  };
   'POST /saved-queries': {
     path: undefined;
     query: undefined;
@@ -1745,6 +2062,18 @@ export interface Operations {
     body: TokenRequest;
     response: NewTokenResponse;
   };
+  'POST /trash': {
+    path: undefined;
+    query: undefined;
+    body: TrashRequest;
+    response: TrashItem;
+  };
+  'POST /trash/{id}/restore': {
+    path: { id: string };
+    query: undefined;
+    body: undefined;
+    response: RestoredObject;
+  };
   'POST /uploads/preview': {
     path: undefined;
     query: { format?: string; name?: string; partial?: boolean; table?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string; hivePartitioning?: string };
@@ -1756,6 +2085,24 @@ export interface Operations {
     query: { format?: string; name?: string; header?: string; delimiter?: string; quote?: string; escape?: string; null?: string; encoding?: string; decimal?: string; dateFormat?: string; timestampFormat?: string; comment?: string; skip?: string; sheet?: string; onError?: string; onConflict?: string; primaryKey?: string; generateKey?: string; ifExists?: string; loadId?: string; sha256?: string; nullValues?: string; headerLine?: string; skipAfterHeader?: string; skipFooter?: string; totals?: string; timeZone?: string; hivePartitioning?: string };
     body: undefined;
     response: QueryStatus;
+  };
+  'POST /users': {
+    path: undefined;
+    query: undefined;
+    body: NewUserRequest;
+    response: UserResponse;
+  };
+  'POST /users/{name}/invitation': {
+    path: { name: string };
+    query: undefined;
+    body: InvitationRequest;
+    response: NewInvitationResponse;
+  };
+  'PUT /connections/{name}': {
+    path: { name: string };
+    query: undefined;
+    body: ConnectionRequest;
+    response: ConnectionTest;
   };
   'PUT /console/tabs/{id}': {
     path: { id: string };
@@ -1810,5 +2157,17 @@ export interface Operations {
     query: undefined;
     body: SavedQueryRequest;
     response: SavedQueryResponse;
+  };
+  'PUT /session/view-as': {
+    path: undefined;
+    query: undefined;
+    body: ViewAsRequest;
+    response: undefined;
+  };
+  'PUT /sharing/{kind}/{slug}': {
+    path: { kind: ContentKind; slug: string };
+    query: undefined;
+    body: SharingRequest;
+    response: SharingResponse;
   };
 }

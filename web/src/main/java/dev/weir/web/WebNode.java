@@ -15,12 +15,12 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.ConsoleRepository;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
+import dev.weir.database.ContentUseRepository;
 import dev.weir.database.ContentVersionRepository;
 import dev.weir.database.DerivationRepository;
 import dev.weir.database.FavoriteAndVisitRepository;
 import dev.weir.database.GuestTokenRepository;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.NotebookCommentRepository;
 import dev.weir.database.SessionRepository;
 import dev.weir.database.StoredContent;
 import dev.weir.database.TableUseRepository;
@@ -34,15 +34,19 @@ import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.catalog.TableService;
 import dev.weir.web.console.ClusterService;
 import dev.weir.web.console.ConsoleService;
+import dev.weir.web.content.ContentChanges;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.content.ContentIndex;
 import dev.weir.web.content.ContentStore;
+import dev.weir.web.content.UseScores;
 import dev.weir.web.content.VisitLog;
 import dev.weir.web.dashboard.DashboardDownloads;
 import dev.weir.web.dashboard.Dashboards;
 import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.embed.GuestService;
+import dev.weir.web.home.AttentionFinder;
 import dev.weir.web.home.HomeService;
+import dev.weir.web.home.UploadTargetFinder;
 import dev.weir.web.job.JobService;
 import dev.weir.web.lineage.LineageService;
 import dev.weir.web.lineage.RemovalService;
@@ -54,10 +58,14 @@ import dev.weir.web.report.Reports;
 import dev.weir.web.role.RoleService;
 import dev.weir.web.search.SearchServer;
 import dev.weir.web.search.SearchService;
+import dev.weir.web.search.SearchSources;
 import dev.weir.web.search.opensearch.OpenSearchIndex;
 import dev.weir.web.session.SessionService;
 import dev.weir.web.session.SingleSignOnService;
+import dev.weir.web.sharing.RecipientInspector;
+import dev.weir.web.sharing.SharingService;
 import dev.weir.web.token.TokenService;
+import dev.weir.web.trash.TrashService;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +90,9 @@ public final class WebNode implements AutoCloseable {
   private final RemovalService removals;
   private final HomeService home;
   private final SearchService search;
+  private final SharingService sharing;
+  private final TrashService trash;
+  private final UploadTargetFinder uploadTargets;
   private final ConsoleService console;
   private final GuestService guests;
   private final ClusterService clusters;
@@ -106,14 +117,17 @@ public final class WebNode implements AutoCloseable {
     ContentRepository repository = new ContentRepository(database);
     FavoriteAndVisitRepository marks = new FavoriteAndVisitRepository(database);
     ContentHealth health = new ContentHealth(guard);
-    VisitLog visits = new VisitLog(marks, audit, clock);
+    ContentUseRepository contentUses = new ContentUseRepository(database);
+    VisitLog visits = new VisitLog(marks, contentUses, audit, clock);
+    ContentChanges changes = new ContentChanges();
     ContentStore.Dependencies contentDependencies =
         new ContentStore.Dependencies(
             new ContentWriter(repository, audit, users, clock),
             new ContentVersionRepository(database),
             marks,
             visits,
-            health);
+            health,
+            changes);
     MetaServiceInvoker meta = new MetaServiceInvoker(ports.meta());
     this.catalog = new CatalogService(meta, ports.catalog());
     ContentCache<LoadedDashboard> dashboardCache =
@@ -176,12 +190,18 @@ public final class WebNode implements AutoCloseable {
             visits,
             index,
             audit);
+    UseScores scores = new UseScores(contentUses, clock);
+    AttentionFinder attention = new AttentionFinder(health, database);
     this.home =
-        new HomeService(
-            marks, index, health, catalog, new NotebookCommentRepository(database), clock);
-    this.search = new SearchService(catalog, index, repository, server(config.search(), clock));
+        new HomeService(marks, index, catalog, attention, scores, reports.service()::list, clock);
+    this.uploadTargets = new UploadTargetFinder(meta);
     ConsoleRepository consoles = new ConsoleRepository(database);
-    this.console = new ConsoleService(consoles, audit, clock);
+    SearchSources sources = new SearchSources(index, repository, consoles);
+    this.search = new SearchService(catalog, sources, scores, server(config.search(), clock));
+    this.console = new ConsoleService(consoles, visits, audit, clock);
+    RecipientInspector recipients = new RecipientInspector(users, catalog, ports.gateway());
+    this.sharing = new SharingService(repository, contentDependencies, console, users, recipients);
+    this.trash = new TrashService(database, console, changes, (caller, key) -> {}, audit, clock);
     TableUseRepository tableUses = new TableUseRepository(database);
     this.uses = new TableUseCollector(ports.gateway(), tableUses);
     this.lineage = new LineageService(catalog, new DerivationRepository(database), uses);
@@ -295,6 +315,18 @@ public final class WebNode implements AutoCloseable {
     return search;
   }
 
+  public SharingService sharing() {
+    return sharing;
+  }
+
+  public TrashService trash() {
+    return trash;
+  }
+
+  public UploadTargetFinder uploadTargets() {
+    return uploadTargets;
+  }
+
   public ConsoleService console() {
     return console;
   }
@@ -335,6 +367,7 @@ public final class WebNode implements AutoCloseable {
     }
     uses.close();
     search.close();
+    trash.close();
     thumbnails.close();
     notebooks.collaboration().close();
   }

@@ -6,6 +6,7 @@ import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.sharing.ContentGrant;
+import dev.weir.crds.sharing.Visibility;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -81,10 +82,11 @@ public record DashboardSpec(
         @JsonPropertyDescription(
             "Tabs, from left to right. Without tabs, the dashboard is a single page.")
         List<Tab> tabs,
-    @Size(max = 100)
+    @JsonPropertyDescription(Visibility.DESCRIPTION) @Nullable Visibility visibility,
+    @Size(max = ContentGrant.GRANTS_MAX)
         @JsonPropertyDescription(
-            "Roles that may view the dashboard, or edit it with `Update`. If omitted, "
-                + "all users may view it and only its owner and administrators may edit it. "
+            "Users and roles that may view the dashboard, or edit it with `Update`. Its owner and "
+                + "administrators may always edit it. "
                 + "Viewers always see only the rows that their own privileges allow.")
         List<ContentGrant> grants) {
 

@@ -6,6 +6,7 @@ import dev.weir.crds.Patterns;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.sharing.ContentGrant;
+import dev.weir.crds.sharing.Visibility;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -36,9 +37,10 @@ public record ModelSpec(
     @Size(max = 20) @JsonPropertyDescription("Many-to-one joins.") List<ModelJoin> joins,
     @Size(max = 100) @JsonPropertyDescription("Calculated columns.") List<CalculatedColumn> columns,
     @Size(max = 100) @JsonPropertyDescription("Named measures.") List<ModelMeasure> measures,
-    @Size(max = 100)
+    @JsonPropertyDescription(Visibility.DESCRIPTION) @Nullable Visibility visibility,
+    @Size(max = ContentGrant.GRANTS_MAX)
         @JsonPropertyDescription(
-            "Who may view the model and build charts on it, or edit it with `Update`."
+            "Users and roles that may view the model and build charts on it, or edit it with `Update`."
                 + " Viewers of a dashboard need no grant on its models.")
         List<ContentGrant> grants) {
 

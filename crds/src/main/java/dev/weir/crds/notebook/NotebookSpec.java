@@ -7,6 +7,7 @@ import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.crds.sharing.ContentGrant;
+import dev.weir.crds.sharing.Visibility;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -53,10 +54,11 @@ public record NotebookSpec(
         @JsonPropertyDescription(
             "Tables (`namespace.table`) that trigger a run when they get a new snapshot.")
         List<String> after,
-    @Size(max = 100)
+    @JsonPropertyDescription(Visibility.DESCRIPTION) @Nullable Visibility visibility,
+    @Size(max = ContentGrant.GRANTS_MAX)
         @JsonPropertyDescription(
-            "Roles that may view the notebook, or edit it with `Update`. If omitted, "
-                + "all users may view it and only its owner and administrators may edit it. "
+            "Users and roles that may view the notebook, or edit it with `Update`. Its owner and "
+                + "administrators may always edit it. "
                 + "Viewers always see only the rows that their own privileges allow.")
         List<ContentGrant> grants,
     @Required

@@ -36,7 +36,18 @@ class CellStatementTest {
             .toList();
     NotebookSpec spec =
         new NotebookSpec(
-            "T", new ObjectRef("w"), null, null, null, null, PARAMETERS, null, null, null, cells);
+            "T",
+            new ObjectRef("w"),
+            null,
+            null,
+            null,
+            null,
+            PARAMETERS,
+            null,
+            null,
+            null,
+            null,
+            cells);
     return CellStatement.of(spec, cells.getLast(), "flights"::equals);
   }
 

@@ -10,7 +10,6 @@ import dev.weir.database.StoredContent;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -65,8 +64,7 @@ public final class ContentCache<T> {
       return Optional.of(cached.value());
     }
     if (cached != null) {
-      OptionalLong version = repository.findVersion(key);
-      if (version.isPresent() && version.getAsLong() == cached.value().stored().version()) {
+      if (repository.isCurrent(cached.value().stored().summary())) {
         objects.put(key, new Cached<>(cached.value(), now));
         return Optional.of(cached.value());
       }

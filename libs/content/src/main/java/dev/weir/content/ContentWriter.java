@@ -6,8 +6,11 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.sharing.ContentGrant;
+import dev.weir.crds.sharing.Visibility;
 import dev.weir.crds.validation.Problems;
 import dev.weir.crds.yaml.ResourceWriter;
+import dev.weir.database.AdditionalWrite;
 import dev.weir.database.Authorship;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
@@ -18,6 +21,7 @@ import dev.weir.database.StoredContent;
 import dev.weir.database.activity.AuditLog;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -84,9 +88,54 @@ public final class ContentWriter {
    *
    * @throws WeirException if {@link #put} would fail
    */
-  public void check(Caller caller, ContentKey key, ContentValidation validation) {
+  public void check(
+      Caller caller, ContentKey key, WeirResource<?, ?> resource, ContentValidation validation) {
     requireValid(validation);
-    repository.find(key).ifPresent(stored -> checkEditor(caller, stored, validation));
+    Optional<StoredContent> old = repository.find(key);
+    checkChange(
+        caller, key, ResourceWriter.toTree(resource), validation, old, OptionalLong.empty());
+    Sharing unused = bind(key, validation, old);
+  }
+
+  /**
+   * Replaces the sharing fields of a dashboard or notebook. The rest is not validated again, so
+   * that access can also be revoked while a query is broken.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED, or INVALID_RESOURCE for an unknown
+   *     user
+   */
+  public StoredContent share(
+      Caller caller, ContentKey key, Visibility visibility, List<ContentGrant> grants) {
+    Sharing sharing = ContentValidation.sharing(visibility, grants);
+    ContentChange change = ContentChange.by(caller, OptionalLong.empty(), AdditionalWrite.NONE);
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      StoredContent old = repository.find(key).orElseThrow(() -> notFound(key));
+      ContentSummary summary = old.summary();
+      ContentPermissions.checkOwner(caller, summary);
+      ObjectNode document = ResourceDocument.read(old.resource());
+      ObjectNode spec = document.withObject("/spec");
+      spec.putPOJO("visibility", visibility).putPOJO("grants", grants);
+      if (grants.isEmpty()) {
+        spec.remove("grants");
+      }
+      ContentValidation unchanged =
+          new ContentValidation(
+              summary.title(),
+              summary.folder(),
+              summary.parts(),
+              summary.relations(),
+              List.of(),
+              document.withObject("/status").remove(List.of("conditions", "observedGeneration")),
+              sharing);
+      ObjectNode submitted = ResourceDocument.read(document.toString());
+      Optional<StoredContent> written =
+          tryWrite(caller, key, submitted, unchanged, Optional.of(old), change);
+      if (written.isPresent()) {
+        audit.record(caller, "share", ObjectLabel.of(key.kind(), key.slug()), AuditLog.OK);
+        return written.get();
+      }
+    }
+    throw conflict(key);
   }
 
   private static void requireValid(ContentValidation validation) {
@@ -102,7 +151,7 @@ public final class ContentWriter {
    */
   public void delete(Caller caller, ContentKey key) {
     StoredContent old = repository.find(key).orElseThrow(() -> notFound(key));
-    checkOwner(caller, old);
+    ContentPermissions.checkOwner(caller, old.summary());
     repository.delete(key);
     audit.record(caller, "delete", ObjectLabel.of(key.kind(), key.slug()), AuditLog.OK);
   }
@@ -110,22 +159,10 @@ public final class ContentWriter {
   /**
    * Checks that the caller may view the object.
    *
-   * @throws WeirException PERMISSION_DENIED
+   * @throws WeirException RESOURCE_NOT_FOUND if it is private, otherwise PERMISSION_DENIED
    */
   public static void checkReader(Caller caller, ContentSummary summary) {
-    if (!summary.mayRead(caller)) {
-      boolean recreated =
-          summary.sharing().names().readers().stream().anyMatch(caller.roles()::contains);
-      throw new WeirException(
-          ErrorCode.PERMISSION_DENIED,
-          "The " + summary.key().kind().label() + " is not shared with you.",
-          recreated
-              ? "The object was shared with a deleted role that had the same name as your role. "
-                  + "Ask "
-                  + summary.owner()
-                  + " to remove the role from the object's grants and add it again."
-              : "Ask the object's owner, " + summary.owner() + ", or an administrator for access.");
-    }
+    ContentPermissions.checkReader(caller, summary);
   }
 
   /** Creates the error for an object that does not exist. */
@@ -149,8 +186,7 @@ public final class ContentWriter {
     ObjectNode submitted = ResourceWriter.toTree(resource);
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Optional<StoredContent> old = repository.find(key);
-      old.ifPresent(before -> checkEditor(caller, before, validation));
-      checkVersion(key, change.expectedVersion(), old);
+      checkChange(caller, key, submitted, validation, old, change.expectedVersion());
       Optional<StoredContent> written = tryWrite(caller, key, submitted, validation, old, change);
       if (written.isPresent()) {
         return written.get();
@@ -188,11 +224,7 @@ public final class ContentWriter {
             old.map(stored -> stored.summary().ownerId()).orElse(caller.id()),
             old.map(stored -> stored.summary().createdEpochMillis()).orElse(now.toEpochMilli()),
             now.toEpochMilli(),
-            validation
-                .sharing()
-                .bind(
-                    old.map(stored -> stored.summary().sharing()).orElse(Sharing.OPEN),
-                    () -> users.loadRoleIds(key.tenant())),
+            bind(key, validation, old),
             before != null && ExecutableSpec.isSame(before, next)
                 ? old.get().summary().authorship()
                 : new Authorship(change.authorIds(), now.toEpochMilli()));
@@ -205,41 +237,25 @@ public final class ContentWriter {
     return done ? Optional.of(content) : Optional.empty();
   }
 
-  /**
-   * Checks that the caller may edit the object. Only the owner or an administrator may change its
-   * grants.
-   */
-  private static void checkEditor(Caller caller, StoredContent old, ContentValidation validation) {
-    if (!old.summary().mayEdit(caller)) {
-      checkOwner(caller, old);
-    }
-    if (!old.summary().isOwnedBy(caller)
-        && !old.summary().sharing().names().equals(validation.sharing())) {
-      throw new WeirException(
-          ErrorCode.PERMISSION_DENIED,
-          "Sharing of the "
-              + old.key().kind().label()
-              + " can only be changed by its owner, "
-              + old.summary().owner()
-              + ".",
-          "Leave 'grants' unchanged, or ask the owner or an administrator.");
-    }
+  private Sharing bind(ContentKey key, ContentValidation validation, Optional<StoredContent> old) {
+    Sharing stored = old.map(content -> content.summary().sharing()).orElse(Sharing.OPEN);
+    return SharingBinder.bind(users, key.tenant(), validation.sharing(), stored);
   }
 
-  private static void checkOwner(Caller caller, StoredContent old) {
-    if (!old.summary().isOwnedBy(caller)) {
-      throw new WeirException(
-          ErrorCode.PERMISSION_DENIED,
-          "The "
-              + old.key().kind().label()
-              + " '"
-              + old.key().slug()
-              + "' belongs to "
-              + old.summary().owner()
-              + ".",
-          "Ask the owner or an administrator to make the change, or save the object under "
-              + "another name.");
-    }
+  private static void checkChange(
+      Caller caller,
+      ContentKey key,
+      ObjectNode submitted,
+      ContentValidation validation,
+      Optional<StoredContent> old,
+      OptionalLong expectedVersion) {
+    Optional<ContentSummary> summary = old.map(StoredContent::summary);
+    summary.ifPresent(
+        before ->
+            ContentPermissions.checkEditor(caller, before, validation.sharing(), expectedVersion));
+    checkVersion(key, expectedVersion, old);
+    boolean stated = submitted.path("spec").has("visibility");
+    summary.ifPresent(before -> ContentPermissions.checkVisibilityStated(before, stated));
   }
 
   private static void checkVersion(

@@ -15,7 +15,8 @@ import java.util.List;
  */
 final class ExecutableSpec {
   private static final List<String> PRESENTATION =
-      List.of("title", "description", "folder", "grants", "layout", "tabs", "suspend");
+      List.of(
+          "title", "description", "folder", "visibility", "grants", "layout", "tabs", "suspend");
 
   private ExecutableSpec() {}
 

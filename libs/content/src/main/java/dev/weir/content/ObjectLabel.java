@@ -16,7 +16,7 @@ public final class ObjectLabel {
     String name =
         switch (kind) {
           case DASHBOARD, NOTEBOOK, REPORT, MODEL -> Slug.parse(slug).label();
-          case TABLE, COLUMN -> slug;
+          case TABLE, COLUMN, QUERY -> slug;
         };
     return Character.toUpperCase(label.charAt(0)) + label.substring(1) + " " + name;
   }

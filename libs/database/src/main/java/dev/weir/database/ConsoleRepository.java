@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /** Stores saved queries and users' SQL console tabs. Thread-safe. */
 public final class ConsoleRepository {
-  private static final String QUERY = "id, title, statement, parameters, owner, shared, updated_at";
+  private static final String QUERY =
+      "id, title, statement, parameters, owner, shared, updated_at, readers, editors";
   private static final String BY_ID = " WHERE tenant = ? AND id = ?";
   private static final String BY_TAB = " WHERE tenant = ? AND principal = ? AND id = ?";
 
@@ -18,19 +19,51 @@ public final class ConsoleRepository {
     this.database = database;
   }
 
-  /** Lists the caller's own queries and all shared queries, most recently updated first. */
+  /**
+   * Lists the caller's own queries and those shared with the caller, most recently updated first.
+   */
   public List<StoredQuery> listQueries(Caller caller) {
+    return database
+        .transact(
+            connection ->
+                JdbcStatements.list(
+                    connection,
+                    "SELECT "
+                        + QUERY
+                        + " FROM saved_query WHERE tenant = ? AND (owner = ? OR shared = 1"
+                        + " OR readers IS NOT NULL)"
+                        + " ORDER BY updated_at DESC, id",
+                    row -> query(row, caller.tenant()),
+                    caller.tenant(),
+                    caller.id()))
+        .stream()
+        .filter(query -> query.isListedFor(caller))
+        .toList();
+  }
+
+  /** Lists the queries of all users without their SQL, sorted by ID. */
+  public List<StoredQuery> listTitles(String tenant) {
     return database.transact(
         connection ->
             JdbcStatements.list(
                 connection,
                 "SELECT "
-                    + QUERY
-                    + " FROM saved_query WHERE tenant = ? AND (owner = ? OR shared = 1)"
-                    + " ORDER BY updated_at DESC, id",
-                row -> query(row, caller.tenant()),
-                caller.tenant(),
-                caller.id()));
+                    + QUERY.replace("statement", "'' AS statement")
+                    + " FROM saved_query WHERE tenant = ? ORDER BY id",
+                row -> query(row, tenant),
+                tenant));
+  }
+
+  /** Returns a string that changes when any query of the tenant is added, changed or deleted. */
+  public String loadFingerprint(String tenant) {
+    return database.transact(
+        connection ->
+            JdbcStatements.find(
+                    connection,
+                    "SELECT COUNT(*), SUM(updated_at) FROM saved_query WHERE tenant = ?",
+                    row -> row.getLong(1) + "-" + row.getString(2),
+                    tenant)
+                .orElseThrow());
   }
 
   public Optional<StoredQuery> findQuery(String tenant, String id) {
@@ -57,7 +90,7 @@ public final class ConsoleRepository {
                 .orElse(0));
   }
 
-  /** Inserts or updates a query. An update never changes the owner. */
+  /** Inserts or updates a query. An update never changes the owner or the grants. */
   public void putQuery(StoredQuery query) {
     database.put(
         "UPDATE saved_query SET title = ?, statement = ?, parameters = ?, shared = ?, updated_at = ?"
@@ -75,11 +108,29 @@ public final class ConsoleRepository {
         query.owner());
   }
 
+  /** Replaces the sharing of a query. */
+  public void share(String tenant, String id, Sharing sharing, long nowMillis) {
+    Sharing grants = new Sharing(Sharing.Audience.PRIVATE, sharing.grants());
+    database.transact(
+        connection ->
+            JdbcStatements.update(
+                connection,
+                "UPDATE saved_query SET shared = ?, readers = ?, editors = ?,"
+                    + " updated_at = GREATEST(updated_at + 1, ?)"
+                    + BY_ID,
+                sharing.audience() == Sharing.Audience.EVERYONE ? 1 : 0,
+                grants.grants().isEmpty() ? null : grants.readersColumn(),
+                grants.editorsColumn(),
+                nowMillis,
+                tenant,
+                id));
+  }
+
   /** Deletes a query if it exists. */
   public void deleteQuery(String tenant, String id) {
     database.transact(
         connection ->
-            JdbcStatements.update(connection, "DELETE FROM saved_query" + BY_ID, tenant, id));
+            ContentTable.deleteAll(connection, new ContentKey(tenant, ContentKind.QUERY, id)));
   }
 
   /** Lists the caller's tabs in the order in which they were opened. */
@@ -154,7 +205,9 @@ public final class ConsoleRepository {
         row.getString("statement"),
         row.getString("parameters"),
         row.getString("owner"),
-        row.getInt("shared") != 0,
+        new Sharing(
+            row.getInt("shared") != 0 ? Sharing.Audience.EVERYONE : Sharing.Audience.PRIVATE,
+            Sharing.parse(row.getString("readers"), row.getString("editors")).grants()),
         row.getLong("updated_at"));
   }
 }

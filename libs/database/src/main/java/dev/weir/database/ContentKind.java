@@ -21,7 +21,10 @@ public enum ContentKind {
   @JsonProperty("report")
   REPORT,
   @JsonProperty("model")
-  MODEL;
+  MODEL,
+  /** A saved query of the SQL console. Its slug is its ID. */
+  @JsonProperty("query")
+  QUERY;
 
   /** Returns the name used in JSON and URL paths. */
   public String label() {

@@ -30,7 +30,27 @@ public final class ContentRepository {
     return database.transact(connection -> find(connection, key));
   }
 
-  /** Returns only the object's version, for checking whether a cached copy is current. */
+  /**
+   * Returns whether an object is still stored in this version. Compares the creation time too,
+   * because an object that is deleted and created again reuses version numbers.
+   */
+  public boolean isCurrent(ContentSummary summary) {
+    ContentKey key = summary.key();
+    return database.transact(
+        connection ->
+            JdbcStatements.find(
+                    connection,
+                    "SELECT 1 FROM content" + BY_KEY + " AND version = ? AND created_at = ?",
+                    row -> true,
+                    key.tenant(),
+                    key.kind().label(),
+                    key.slug(),
+                    summary.version(),
+                    summary.createdEpochMillis())
+                .isPresent());
+  }
+
+  /** Returns only the object's version. */
   public OptionalLong findVersion(ContentKey key) {
     return database.transact(
         connection ->
@@ -100,8 +120,8 @@ public final class ContentRepository {
                 summary.ownerId(),
                 summary.createdEpochMillis(),
                 summary.updatedEpochMillis(),
-                lines(summary.sharing().readers()),
-                lines(summary.sharing().editors()),
+                summary.sharing().readersColumn(),
+                summary.sharing().editorsColumn(),
                 lines(summary.authorship().userIds()),
                 summary.authorship().epochMillis());
             insertRelations(connection, content);
@@ -146,8 +166,8 @@ public final class ContentRepository {
                   content.resource(),
                   content.version(),
                   content.summary().updatedEpochMillis(),
-                  lines(content.summary().sharing().readers()),
-                  lines(content.summary().sharing().editors()),
+                  content.summary().sharing().readersColumn(),
+                  content.summary().sharing().editorsColumn(),
                   lines(content.summary().authorship().userIds()),
                   content.summary().authorship().epochMillis(),
                   key.tenant(),
@@ -176,46 +196,7 @@ public final class ContentRepository {
    * @return false if the object did not exist
    */
   public boolean delete(ContentKey key) {
-    return database.transact(
-        connection -> {
-          Object[] values = {key.tenant(), key.kind().label(), key.slug()};
-          ContentVersionRepository.deleteAll(connection, key);
-          JdbcStatements.update(connection, "DELETE FROM favourite" + BY_KEY, values);
-          JdbcStatements.update(connection, "DELETE FROM visit" + BY_KEY, values);
-          JdbcStatements.update(connection, "DELETE FROM schedule_state" + BY_KEY, values);
-          if (key.kind() == ContentKind.DASHBOARD) {
-            JdbcStatements.update(
-                connection,
-                "DELETE FROM guest_token WHERE tenant = ? AND slug = ?",
-                key.tenant(),
-                key.slug());
-          }
-          if (key.kind() == ContentKind.REPORT) {
-            JdbcStatements.update(
-                connection,
-                "DELETE FROM report_run WHERE tenant = ? AND slug = ?",
-                key.tenant(),
-                key.slug());
-          }
-          if (key.kind() == ContentKind.NOTEBOOK) {
-            NotebookCommentRepository.deleteAll(connection, key.tenant(), key.slug());
-            for (String table : List.of("notebook_run", "notebook_result")) {
-              JdbcStatements.update(
-                  connection,
-                  "DELETE FROM " + table + " WHERE tenant = ? AND slug = ?",
-                  key.tenant(),
-                  key.slug());
-            }
-          }
-          boolean deleted =
-              JdbcStatements.update(connection, "DELETE FROM content" + BY_KEY, values) > 0;
-          if (key.kind() == ContentKind.NOTEBOOK) {
-            // Delete the notebook's collaborative editing document after its content row, so that
-            // rows are locked in the same order as when a notebook is saved.
-            NotebookDocumentRepository.delete(connection, key.tenant(), key.slug());
-          }
-          return deleted;
-        });
+    return database.transact(connection -> ContentTable.deleteAll(connection, key));
   }
 
   private static Optional<StoredContent> find(Connection connection, ContentKey key)
@@ -248,7 +229,7 @@ public final class ContentRepository {
         row.getString("owner"),
         row.getLong("created_at"),
         row.getLong("updated_at"),
-        new Sharing(names(row.getString("readers")), names(row.getString("editors"))),
+        Sharing.parse(row.getString("readers"), row.getString("editors")),
         authorship(row));
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param ownerId the user who created it
  * @param createdEpochMillis creation time
  * @param updatedEpochMillis time of the last change
- * @param sharing the roles that may view and edit it
+ * @param sharing the users and roles that may view and edit it
  * @param authorship its last authors, who determine the permissions of its automatic runs
  */
 public record ContentSummary(
@@ -68,15 +68,18 @@ public record ContentSummary(
     return caller.isAdminOr(ownerId);
   }
 
-  /** Returns whether the caller may view the object. */
+  /** Returns whether the caller may view the object. A report cannot be shared. */
   public boolean mayRead(Caller caller) {
-    return sharing.readers().isEmpty()
-        || isOwnedBy(caller)
-        || sharing.readers().stream().anyMatch(caller::hasRole);
+    return isOwnedBy(caller) || (key.kind() != ContentKind.REPORT && sharing.allowsReading(caller));
+  }
+
+  /** Returns whether the caller must not learn that the object exists. */
+  public boolean isHiddenFrom(Caller caller) {
+    return sharing.audience() == Sharing.Audience.PRIVATE && !mayRead(caller);
   }
 
   /** Returns whether the caller may edit the object. */
   public boolean mayEdit(Caller caller) {
-    return isOwnedBy(caller) || sharing.editors().stream().anyMatch(caller::hasRole);
+    return isOwnedBy(caller) || sharing.allowsEditing(caller);
   }
 }

@@ -120,10 +120,6 @@ public final class ContentVersionRepository {
     }
   }
 
-  static void deleteAll(Connection connection, ContentKey key) throws SQLException {
-    JdbcStatements.update(connection, "DELETE FROM content_version" + BY_KEY, values(key));
-  }
-
   private static Object[] values(ContentKey key) {
     return new Object[] {key.tenant(), key.kind().label(), key.slug()};
   }

@@ -204,12 +204,6 @@ public final class NotebookCommentRepository {
             old);
   }
 
-  static void deleteAll(Connection connection, String tenant, String slug) throws SQLException {
-    for (String table : List.of("notebook_mention", "notebook_comment")) {
-      JdbcStatements.update(connection, "DELETE FROM " + table + BY_NOTEBOOK, tenant, slug);
-    }
-  }
-
   private static NotebookComment read(ResultSet row) throws SQLException {
     return new NotebookComment(
         row.getString(1),

@@ -310,15 +310,4 @@ public final class NotebookDocumentRepository {
           document.savedEdit());
     };
   }
-
-  static void delete(Connection connection, String tenant, String slug) throws SQLException {
-    JdbcStatements.update(
-        connection,
-        "DELETE FROM notebook_edit WHERE document IN (SELECT document FROM notebook_document"
-            + BY_NOTEBOOK
-            + ")",
-        tenant,
-        slug);
-    JdbcStatements.update(connection, "DELETE FROM notebook_document" + BY_NOTEBOOK, tenant, slug);
-  }
 }

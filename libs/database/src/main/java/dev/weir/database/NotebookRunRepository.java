@@ -1,6 +1,8 @@
 package dev.weir.database;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Stores the latest automatic run of each notebook. Thread-safe. */
 public final class NotebookRunRepository {
@@ -45,6 +47,20 @@ public final class NotebookRunRepository {
                         row.getString(8)),
                 tenant,
                 slug));
+  }
+
+  /** Returns the end time of each notebook's latest run, by slug, if that run failed. */
+  public Map<String, Long> listFailureTimes(String tenant) {
+    return database
+        .transact(
+            connection ->
+                JdbcStatements.list(
+                    connection,
+                    "SELECT slug, ended_at FROM notebook_run WHERE tenant = ? AND state = 'FAILED'",
+                    row -> Map.entry(row.getString(1), row.getLong(2)),
+                    tenant))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   /** Stores a run, replacing the previous one. */

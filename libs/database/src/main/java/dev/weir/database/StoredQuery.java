@@ -1,5 +1,6 @@
 package dev.weir.database;
 
+import dev.weir.contracts.query.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param statement one or more SQL statements
  * @param parameters the inputs of its named parameters as JSON; null if there are none
  * @param owner ID of the user who first saved it
- * @param shared whether all users can see it
+ * @param sharing the other users who may view and edit it
  * @param updatedEpochMillis time of the last change
  */
 public record StoredQuery(
@@ -21,5 +22,20 @@ public record StoredQuery(
     String statement,
     @Nullable String parameters,
     String owner,
-    boolean shared,
-    long updatedEpochMillis) {}
+    Sharing sharing,
+    long updatedEpochMillis) {
+  /** Returns whether all users can see it. */
+  public boolean shared() {
+    return sharing.audience() == Sharing.Audience.EVERYONE;
+  }
+
+  /** Returns whether it is listed for the caller. Administrators can also open unlisted queries. */
+  public boolean isListedFor(Caller caller) {
+    return caller.id().equals(owner) || sharing.allowsReading(caller);
+  }
+
+  /** Returns whether the caller may change its title and SQL. */
+  public boolean mayEdit(Caller caller) {
+    return caller.isAdminOr(owner) || sharing.allowsEditing(caller);
+  }
+}

@@ -12,6 +12,8 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.SourceColumn;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.contracts.query.TableUseLog;
+import dev.weir.database.ContentUseRepository.DailyUse;
+import dev.weir.database.TrashRepository.Restoration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,6 +130,100 @@ abstract class MetadataContractTest {
     assertThat(contents().find(KEY)).isEmpty();
     assertThat(marks().listFavorites(BOB)).isEmpty();
     assertThat(marks().listVisits(BOB)).isEmpty();
+  }
+
+  @Test
+  void shouldMoveAllRowsOfANotebookToTheTrashAndBack() {
+    // Given
+    ContentKey key = new ContentKey("default", ContentKind.NOTEBOOK, "late");
+    ContentKey renamed = new ContentKey("default", ContentKind.NOTEBOOK, "other");
+    NotebookDocumentRepository documents = new NotebookDocumentRepository(database);
+    TrashRepository trash = new TrashRepository(database);
+    TrashEntry entry = new TrashEntry("1", key, "Late", "ada", "bob", 5);
+    contents().insert(notebook(key, 1), "ada");
+    documents.create("default", "late", "one", 1, new byte[] {0, -1});
+    documents.add("one", "bob", new byte[] {7});
+    marks().addFavorite(BOB, key.kind(), key.slug(), 1);
+
+    // When
+    assertThat(trash.add(entry)).isTrue();
+
+    // Then
+    assertThat(trash.add(entry)).isFalse();
+    assertThat(trash.list("default", 0)).containsExactly(entry);
+    assertThat(contents().find(key)).isEmpty();
+    assertThat(documents.listAfter("one", 0)).isEmpty();
+
+    // When
+    contents().insert(notebook(key, 3), "eve");
+
+    // Then
+    assertThat(trash.restore(entry, "late", json -> json)).isEqualTo(Restoration.SLUG_TAKEN);
+    assertThat(trash.restore(entry, "other", json -> json)).isEqualTo(Restoration.RESTORED);
+    assertThat(trash.restore(entry, "third", json -> json)).isEqualTo(Restoration.GONE);
+    assertThat(contents().find(key)).contains(notebook(key, 3));
+    assertThat(contents().find(renamed)).contains(notebook(renamed, 1));
+    assertThat(documents.find("default", "other").orElseThrow().updates())
+        .containsExactly(new byte[] {0, -1}, new byte[] {7});
+    assertThat(marks().listFavorites(BOB))
+        .containsExactly(new MarkedContent(key.kind(), "other", 1));
+  }
+
+  @Test
+  void shouldCountVisitsAndQueriesByDay() {
+    // Given
+    ContentUseRepository uses = new ContentUseRepository(database);
+    long tomorrow = Duration.ofDays(1).toMillis();
+    Origin chart = new Origin(Origin.Kind.DASHBOARD, "ops/on-time", "total");
+    List<TableUse> queries = new ArrayList<>();
+    for (Origin origin :
+        List.of(chart, Origin.of(Origin.Kind.CONSOLE), Origin.of(Origin.Kind.SYSTEM))) {
+      queries.add(
+          new TableUse(
+              queries.size() + 1,
+              "default",
+              "ada",
+              origin,
+              "q",
+              1,
+              List.of("s.t"),
+              List.of(),
+              List.of(),
+              2));
+    }
+
+    // When
+    List.of(ADA, BOB, BOB).forEach(user -> uses.addVisit(user, KEY.kind(), KEY.slug(), 1));
+    new TableUseRepository(database).add(new TableUseLog("log", queries), 0);
+
+    // Then
+    assertThat(uses.listVisits("default", tomorrow))
+        .containsExactly(new DailyUse(KEY.kind(), KEY.slug(), 1, 2, 3));
+    assertThat(uses.listQueries("default", tomorrow))
+        .containsExactlyInAnyOrder(
+            new DailyUse(ContentKind.DASHBOARD, "ops/on-time", 1, 1, 3),
+            new DailyUse(ContentKind.TABLE, "s.t", 1, 1, 3));
+    assertThat(uses.listVisits("default", Duration.ofDays(31).toMillis())).isEmpty();
+  }
+
+  @Test
+  void shouldShareASavedQueryAndChangeItsFingerprint() {
+    // Given
+    ConsoleRepository console = new ConsoleRepository(database);
+    Sharing nobody = new Sharing(Sharing.Audience.PRIVATE, List.of());
+    Sharing bob = new Sharing(nobody.audience(), List.of(new Sharing.Grant(true, "bob", true)));
+    console.putQuery(new StoredQuery("default", "q", "Q", "SELECT 1", null, "ada", nobody, 9));
+    String before = console.loadFingerprint("default");
+
+    // When it is shared in the same millisecond
+    console.share("default", "q", bob, 9);
+
+    // Then
+    assertThat(console.loadFingerprint("default")).isNotEqualTo(before);
+    assertThat(console.listQueries(BOB)).hasSize(1);
+    assertThat(console.listTitles("default"))
+        .extracting(StoredQuery::statement, StoredQuery::sharing)
+        .containsExactly(tuple("", bob));
   }
 
   @Test

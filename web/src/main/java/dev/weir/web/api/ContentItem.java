@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param updatedEpochMillis time of the last change; null for tables
  * @param visitedEpochMillis when the caller last opened the object; null if never
  * @param state whether the object is working
+ * @param owner the user who created the object; null for tables
  */
 public record ContentItem(
     ContentKind kind,
@@ -17,4 +18,5 @@ public record ContentItem(
     String title,
     @Nullable Long updatedEpochMillis,
     @Nullable Long visitedEpochMillis,
-    ContentState state) {}
+    ContentState state,
+    @Nullable String owner) {}

@@ -18,7 +18,12 @@ public enum HitKind {
   /** A cell of a notebook. */
   @JsonProperty("cell")
   CELL,
-  /** The owner of a dashboard or notebook. */
+  /** The owner of a visible object. */
   @JsonProperty("person")
-  PERSON
+  PERSON,
+  @JsonProperty("model")
+  MODEL,
+  /** A saved query of the SQL console. */
+  @JsonProperty("query")
+  QUERY
 }

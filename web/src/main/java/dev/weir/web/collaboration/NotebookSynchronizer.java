@@ -52,6 +52,8 @@ final class NotebookSynchronizer {
   /** Maximum number of attempts when the notebook is stored concurrently. */
   private static final int ATTEMPTS_MAX = 20;
 
+  private static final List<String> SHARING_FIELDS = List.of("visibility", "grants");
+
   private final ContentStore<Notebook, StoredContent> store;
   private final ContentRepository notebooks;
   private final NotebookDocumentRepository documents;
@@ -186,9 +188,9 @@ final class NotebookSynchronizer {
     ObjectNode resource = store.document(load(caller, slug));
     JsonNode before = resource.path("spec").deepCopy();
     ObjectNode next = json(spec);
-    // Preserve the stored grants: editors may not change who has access.
-    next.remove("grants");
-    next.setAll(resource.withObject("/spec").retain("grants"));
+    // Preserve the stored sharing: editors may not change who has access.
+    next.remove(SHARING_FIELDS);
+    next.setAll(resource.withObject("/spec").retain(SHARING_FIELDS));
     resource.set("spec", next);
     resource.remove("status");
     try {

@@ -5,6 +5,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.database.ConsoleRepository;
+import dev.weir.database.ContentKind;
+import dev.weir.database.Sharing;
 import dev.weir.database.StoredQuery;
 import dev.weir.database.StoredTab;
 import dev.weir.database.activity.AuditLog;
@@ -12,6 +14,7 @@ import dev.weir.web.api.ConsoleTab;
 import dev.weir.web.api.ConsoleTabRequest;
 import dev.weir.web.api.SavedQueryRequest;
 import dev.weir.web.api.SavedQueryResponse;
+import dev.weir.web.content.VisitLog;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
@@ -34,16 +37,21 @@ public final class ConsoleService {
   private static final Pattern TAB_ID = Pattern.compile("[A-Za-z0-9_-]{1,36}");
 
   private final ConsoleRepository repository;
+  private final VisitLog visits;
   private final AuditLog audit;
   private final InstantSource clock;
 
-  public ConsoleService(ConsoleRepository repository, AuditLog audit, InstantSource clock) {
+  public ConsoleService(
+      ConsoleRepository repository, VisitLog visits, AuditLog audit, InstantSource clock) {
     this.repository = repository;
+    this.visits = visits;
     this.audit = audit;
     this.clock = clock;
   }
 
-  /** Lists the caller's own and all shared queries, most recently changed first. */
+  /**
+   * Lists the caller's own queries and those shared with the caller, most recently changed first.
+   */
   public List<SavedQueryResponse> listQueries(Caller caller) {
     return repository.listQueries(caller).stream().map(query -> toResponse(caller, query)).toList();
   }
@@ -54,7 +62,9 @@ public final class ConsoleService {
    * @throws WeirException RESOURCE_NOT_FOUND if it does not exist or is private to another user
    */
   public SavedQueryResponse readQuery(Caller caller, String id) {
-    return toResponse(caller, find(caller, id));
+    StoredQuery query = loadQuery(caller, id);
+    visits.visit(caller, ContentKind.QUERY, id);
+    return toResponse(caller, query);
   }
 
   /**
@@ -71,19 +81,26 @@ public final class ConsoleService {
           "You have reached the limit of " + QUERIES_MAX + " saved queries.",
           "Delete saved queries that you no longer need.");
     }
-    return store(caller, UUID.randomUUID().toString(), caller.id(), validated);
+    return store(caller, UUID.randomUUID().toString(), caller.id(), List.of(), validated);
   }
 
   /**
    * Updates a saved query.
    *
-   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or PERMISSION_DENIED if another user
-   *     owns it
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, or PERMISSION_DENIED if the caller may
+   *     not make the change
    */
   public SavedQueryResponse putQuery(
       Caller caller, String id, @Nullable SavedQueryRequest request) {
-    StoredQuery old = findEditable(caller, id);
-    return store(caller, id, old.owner(), check(request));
+    StoredQuery old = loadQuery(caller, id);
+    if (!old.mayEdit(caller)) {
+      throw notOwned(old);
+    }
+    SavedQueryRequest validated = check(request);
+    if (validated.shared() != old.shared() && !caller.isAdminOr(old.owner())) {
+      throw notOwned(old);
+    }
+    return store(caller, id, old.owner(), old.sharing().grants(), validated);
   }
 
   /**
@@ -92,9 +109,15 @@ public final class ConsoleService {
    * @throws WeirException RESOURCE_NOT_FOUND, or PERMISSION_DENIED if another user owns it
    */
   public void deleteQuery(Caller caller, String id) {
-    StoredQuery old = findEditable(caller, id);
+    StoredQuery old = loadOwnQuery(caller, id);
     repository.deleteQuery(caller.tenant(), id);
     audit.record(caller, "delete", "SavedQuery " + old.title(), AuditLog.OK);
+  }
+
+  /** Replaces the sharing of a query that {@link #loadOwnQuery} returned. */
+  public void shareQuery(Caller caller, StoredQuery query, Sharing sharing) {
+    repository.share(caller.tenant(), query.id(), sharing, clock.millis());
+    audit.record(caller, "share", "SavedQuery " + query.title(), AuditLog.OK);
   }
 
   /** Lists the caller's tabs in order. */
@@ -155,7 +178,11 @@ public final class ConsoleService {
   }
 
   private SavedQueryResponse store(
-      Caller caller, String id, String owner, SavedQueryRequest validated) {
+      Caller caller,
+      String id,
+      String owner,
+      List<Sharing.Grant> grants,
+      SavedQueryRequest validated) {
     StoredQuery query =
         new StoredQuery(
             caller.tenant(),
@@ -164,17 +191,23 @@ public final class ConsoleService {
             validated.sql(),
             ConsoleParameters.encode(validated.parameters()),
             owner,
-            validated.shared(),
+            new Sharing(
+                validated.shared() ? Sharing.Audience.EVERYONE : Sharing.Audience.PRIVATE, grants),
             clock.millis());
     repository.putQuery(query);
     audit.record(caller, "apply", "SavedQuery " + query.title(), AuditLog.OK);
     return toResponse(caller, query);
   }
 
-  private StoredQuery find(Caller caller, String id) {
+  /**
+   * Loads a query that the caller may view.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND
+   */
+  public StoredQuery loadQuery(Caller caller, String id) {
     return repository
         .findQuery(caller.tenant(), id)
-        .filter(query -> query.shared() || isEditable(caller, query))
+        .filter(query -> caller.admin() || query.isListedFor(caller))
         .orElseThrow(
             () ->
                 new WeirException(
@@ -183,15 +216,24 @@ public final class ConsoleService {
                     "Ask the query's owner to share it."));
   }
 
-  private StoredQuery findEditable(Caller caller, String id) {
-    StoredQuery query = find(caller, id);
-    if (!isEditable(caller, query)) {
-      throw new WeirException(
-          ErrorCode.PERMISSION_DENIED,
-          "The query '" + query.title() + "' belongs to " + Ids.name(query.owner()) + ".",
-          "Save your changes as a new query.");
+  /**
+   * Loads a query that the caller may share and delete.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, or PERMISSION_DENIED if another user owns it
+   */
+  public StoredQuery loadOwnQuery(Caller caller, String id) {
+    StoredQuery query = loadQuery(caller, id);
+    if (!caller.isAdminOr(query.owner())) {
+      throw notOwned(query);
     }
     return query;
+  }
+
+  private static WeirException notOwned(StoredQuery query) {
+    return new WeirException(
+        ErrorCode.PERMISSION_DENIED,
+        "The query '" + query.title() + "' belongs to " + Ids.name(query.owner()) + ".",
+        "Save your changes as a new query.");
   }
 
   private static SavedQueryRequest check(@Nullable SavedQueryRequest request) {
@@ -219,10 +261,6 @@ public final class ConsoleService {
     }
   }
 
-  private static boolean isEditable(Caller caller, StoredQuery query) {
-    return caller.isAdminOr(query.owner());
-  }
-
   private static SavedQueryResponse toResponse(Caller caller, StoredQuery query) {
     return new SavedQueryResponse(
         query.id(),
@@ -231,7 +269,7 @@ public final class ConsoleService {
         ConsoleParameters.decode(query.parameters()),
         query.shared(),
         Ids.name(query.owner()),
-        isEditable(caller, query),
+        query.mayEdit(caller),
         query.updatedEpochMillis());
   }
 }

@@ -73,7 +73,7 @@ public final class ContentIndex {
     return switch (kind) {
       case DASHBOARD -> dashboards.list(tenant).stream();
       case NOTEBOOK -> notebooks.list(tenant).stream();
-      case TABLE, COLUMN, REPORT, MODEL -> Stream.empty();
+      case TABLE, COLUMN, REPORT, MODEL, QUERY -> Stream.empty();
     };
   }
 }

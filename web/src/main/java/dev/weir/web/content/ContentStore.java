@@ -58,6 +58,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
     this.validator = validator;
     this.cache = cache;
     this.dependencies = dependencies;
+    dependencies.changes().subscribe(kind, cache::invalidate);
   }
 
   /** Validates a resource. */
@@ -77,7 +78,8 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
       ContentVersionRepository versions,
       FavoriteAndVisitRepository marks,
       VisitLog visits,
-      ContentHealth health) {}
+      ContentHealth health,
+      ContentChanges changes) {}
 
   /** Lists the objects that the caller may view, sorted by title. */
   public List<ContentSummary> list(Caller caller) {
@@ -162,8 +164,9 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
    * @throws WeirException if {@link #put} would fail
    */
   public void check(Caller caller, Slug slug, String json) {
-    ContentValidation validation = validator.validate(caller, slug, parse(slug, json));
-    dependencies.writer().check(caller, key(caller, slug), validation);
+    R resource = parse(slug, json);
+    ContentValidation validation = validator.validate(caller, slug, resource);
+    dependencies.writer().check(caller, key(caller, slug), resource, validation);
   }
 
   /**
@@ -223,7 +226,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
    * @throws WeirException RESOURCE_NOT_FOUND
    */
   public ObjectNode readVersion(Caller caller, Slug slug, long version) {
-    checkReader(caller, slug);
+    StoredContent unused = readWithoutVisit(caller, slug.text());
     return dependencies
         .versions()
         .find(key(caller, slug), version)
@@ -267,9 +270,27 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
    * file, Git or the Kubernetes API must be changed at its source.
    */
   public boolean isEditable(Caller caller, StoredContent stored, JsonNode document) {
-    return !document.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)
-        && caller.viewer() == null
-        && stored.summary().mayEdit(caller);
+    return !isManaged(document) && caller.viewer() == null && stored.summary().mayEdit(caller);
+  }
+
+  /** Returns whether a file, Git or the Kubernetes API manages the resource. */
+  public static boolean isManaged(JsonNode document) {
+    return document.at("/metadata/annotations").has(ApiGroup.MANAGED_BY);
+  }
+
+  /**
+   * Checks that no applier would revert a change to the resource.
+   *
+   * @throws WeirException BAD_REQUEST with the given hint
+   */
+  public static void checkUnmanaged(StoredContent stored, String hint) {
+    if (isManaged(ResourceDocument.read(stored.resource()))) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The %s '%s' is managed by a file, Git or kubectl."
+              .formatted(stored.key().kind().label(), stored.key().slug()),
+          hint);
+    }
   }
 
   /** Describes the object's current failure, if any. */

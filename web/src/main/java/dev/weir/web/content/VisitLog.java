@@ -6,16 +6,18 @@ import dev.weir.content.ObjectLabel;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.ContentKind;
+import dev.weir.database.ContentUseRepository;
 import dev.weir.database.FavoriteAndVisitRepository;
 import dev.weir.database.activity.AuditLog;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records which user opened which object, for the home page and the audit log, at most once a
- * minute per user and object. A failure to record is logged and does not fail the read.
+ * Records which user opened which object, for the home page, search ranking and the audit log, at
+ * most once a minute per user and object. A failure to record is logged and does not fail the read.
  * Thread-safe.
  */
 public final class VisitLog {
@@ -23,7 +25,12 @@ public final class VisitLog {
   private static final Duration DEDUPLICATION_WINDOW = Duration.ofMinutes(1);
   private static final long RECENT_VISITS_MAX = 100_000;
 
+  /** The kinds in the list of recent visits. Earlier releases fail on any other kind there. */
+  private static final Set<ContentKind> LISTED =
+      Set.of(ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.TABLE);
+
   private final FavoriteAndVisitRepository marks;
+  private final ContentUseRepository uses;
   private final AuditLog audit;
   private final InstantSource clock;
   private final Cache<Visit, Boolean> recentVisits =
@@ -32,8 +39,13 @@ public final class VisitLog {
           .expireAfterWrite(DEDUPLICATION_WINDOW)
           .build();
 
-  public VisitLog(FavoriteAndVisitRepository marks, AuditLog audit, InstantSource clock) {
+  public VisitLog(
+      FavoriteAndVisitRepository marks,
+      ContentUseRepository uses,
+      AuditLog audit,
+      InstantSource clock) {
     this.marks = marks;
+    this.uses = uses;
     this.audit = audit;
     this.clock = clock;
   }
@@ -50,9 +62,14 @@ public final class VisitLog {
     if (recentVisits.asMap().putIfAbsent(visit, true) != null) {
       return;
     }
-    audit.record(caller, "view", ObjectLabel.of(kind, slug), AuditLog.OK);
+    if (kind != ContentKind.QUERY) {
+      audit.record(caller, "view", ObjectLabel.of(kind, slug), AuditLog.OK);
+    }
     try {
-      marks.recordVisit(caller, kind, slug, clock.millis());
+      uses.addVisit(caller, kind, slug, clock.millis());
+      if (LISTED.contains(kind)) {
+        marks.recordVisit(caller, kind, slug, clock.millis());
+      }
     } catch (WeirException e) {
       recentVisits.invalidate(visit);
       LOG.atWarn().addKeyValue("slug", slug).setCause(e).log("failed to record visit");

@@ -119,7 +119,7 @@ public final class DashboardService {
   private static void hideStatements(ObjectNode document) {
     ((ObjectNode) document.path("metadata")).remove("annotations");
     ObjectNode spec = (ObjectNode) document.path("spec");
-    spec.remove(List.of("queries", "grants"));
+    spec.remove(List.of("queries", "visibility", "grants"));
     spec.path("charts").forEach(chart -> ((ObjectNode) chart).remove(List.of("sql", "query")));
   }
 

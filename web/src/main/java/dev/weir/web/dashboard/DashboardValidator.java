@@ -60,7 +60,7 @@ final class DashboardValidator {
         queries.relations(),
         problems,
         status,
-        ContentValidation.sharing(spec.grants()));
+        ContentValidation.sharing(spec.visibility(), spec.grants()));
   }
 
   private static List<Problem> encodings(DashboardSpec spec, QueryChecks queries) {

@@ -66,7 +66,7 @@ final class ContentStatements {
             .map(sql -> request(caller, sql, spec.namespace()))
             .toList();
       }
-      case TABLE, COLUMN, MODEL -> List.of();
+      case TABLE, COLUMN, MODEL, QUERY -> List.of();
     };
   }
 

@@ -71,7 +71,7 @@ final class NotebookValidator {
         queries.relations(),
         problems,
         status,
-        ContentValidation.sharing(spec.grants()));
+        ContentValidation.sharing(spec.visibility(), spec.grants()));
   }
 
   private static Map<String, Optional<StatementDescription>> describe(

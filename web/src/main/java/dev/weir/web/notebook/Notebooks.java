@@ -52,27 +52,34 @@ public final class Notebooks {
     ContentStore<Notebook, StoredContent> store =
         new ContentStore<>(
             ContentKind.NOTEBOOK, Notebook.class, validator::validate, cache, dependencies);
-    return new NotebookService(
-        store,
-        new NotebookRuns(
-            new NotebookRunRepository(database), results, guard, InstantSource.system()),
-        new InteractiveCellRunner(gateway, results, new NotebookEvents(topics)),
-        new BackgroundCells(gateway, coordination.jobs(), guard),
-        new CollaborationService(
-            new ContentStore<>(
-                ContentKind.NOTEBOOK,
-                Notebook.class,
-                cachingValidator::validate,
-                cache,
-                dependencies),
-            database,
-            topics,
-            users),
-        new NotebookCommentService(
+    NotebookService service =
+        new NotebookService(
             store,
-            new NotebookCommentRepository(database),
-            users,
-            new NotebookEvents(topics),
-            InstantSource.system()));
+            new NotebookRuns(
+                new NotebookRunRepository(database), results, guard, InstantSource.system()),
+            new InteractiveCellRunner(gateway, results, new NotebookEvents(topics)),
+            new BackgroundCells(gateway, coordination.jobs(), guard),
+            new CollaborationService(
+                new ContentStore<>(
+                    ContentKind.NOTEBOOK,
+                    Notebook.class,
+                    cachingValidator::validate,
+                    cache,
+                    dependencies),
+                database,
+                topics,
+                users),
+            new NotebookCommentService(
+                store,
+                new NotebookCommentRepository(database),
+                users,
+                new NotebookEvents(topics),
+                InstantSource.system()));
+    dependencies
+        .changes()
+        .subscribe(
+            ContentKind.NOTEBOOK,
+            key -> service.collaboration().notifyExternalChange(key.tenant(), key.slug()));
+    return service;
   }
 }

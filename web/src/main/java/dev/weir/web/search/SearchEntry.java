@@ -5,7 +5,7 @@ import dev.weir.web.api.HitKind;
 /**
  * A searchable item: an object, or one of its charts, cells or columns.
  *
- * @param object a dashboard or notebook slug, {@code namespace.table}, or a user name
+ * @param object a content slug, a saved query's ID, {@code namespace.table}, or a user name
  * @param part name of the chart, cell or column; empty for the object itself
  * @param detail secondary text shown next to the title
  * @param body additional searchable text; may be empty

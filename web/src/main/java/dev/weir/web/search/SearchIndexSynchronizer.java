@@ -1,20 +1,15 @@
 package dev.weir.web.search;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Ids;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
-import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
-import dev.weir.database.StoredContent;
+import dev.weir.database.StoredQuery;
 import dev.weir.web.api.CatalogNamespace;
 import dev.weir.web.api.CatalogResponse;
 import dev.weir.web.api.CatalogTable;
 import dev.weir.web.api.HitKind;
 import dev.weir.web.api.RelationType;
-import dev.weir.web.content.ContentIndex;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * indexes the changes made by this or any other server. Thread-safe.
  */
 final class SearchIndexSynchronizer {
-  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final String TABLES = "table/";
 
   /**
@@ -43,8 +37,7 @@ final class SearchIndexSynchronizer {
 
   private final String tenant;
   private final SearchIndex index;
-  private final ContentIndex content;
-  private final ContentRepository repository;
+  private final SearchSources sources;
 
   /**
    * A table with the cached version stamp of its search entries. The stamp is reused while the
@@ -58,17 +51,15 @@ final class SearchIndexSynchronizer {
    */
   private final Map<String, StampedTable> stampedTables = new HashMap<>();
 
-  /** The lists of dashboards and notebooks as of the last synchronization of the index. */
-  private List<List<ContentSummary>> comparedContent = List.of(List.of());
+  /** The stored objects as of the last synchronization of the index. */
+  private SearchSources.@Nullable Snapshot comparedContent;
 
   private Map<String, String> comparedStamps = Map.of();
 
-  SearchIndexSynchronizer(
-      String tenant, SearchIndex index, ContentIndex content, ContentRepository repository) {
+  SearchIndexSynchronizer(String tenant, SearchIndex index, SearchSources sources) {
     this.tenant = tenant;
     this.index = index;
-    this.content = content;
-    this.repository = repository;
+    this.sources = sources;
   }
 
   /**
@@ -77,17 +68,13 @@ final class SearchIndexSynchronizer {
    * @param visible one user's view of the catalog; tables that this user cannot see stay in the
    *     index
    */
-  synchronized void update(CatalogResponse visible) {
+  synchronized void update(CatalogResponse visible, SearchSources.Snapshot all) {
     Map<String, String> stamps = index.stamps(tenant);
-    List<List<ContentSummary>> all = content.cachedLists(tenant);
     List<SearchObject> objects = tables(visible);
     List<SearchObject> changed = new ArrayList<>();
-    // Detect changes by identity. The caches return the same instances until they reload, so most
-    // searches skip comparing every object with the index.
-    boolean same =
-        stamps == comparedStamps
-            && all.getFirst() == comparedContent.getFirst()
-            && all.getLast() == comparedContent.getLast();
+    // The caches return the same instances until they reload, so most searches skip comparing every
+    // object with the index.
+    boolean same = stamps == comparedStamps && all.equals(comparedContent);
     if (!same) {
       List<SearchObject> created = content(all);
       Set<String> deleted = new HashSet<>(stamps.keySet());
@@ -115,35 +102,37 @@ final class SearchIndexSynchronizer {
    */
   synchronized int rebuild(CatalogResponse everything) {
     List<SearchObject> objects = tables(everything);
-    objects.addAll(content(content.cachedLists(tenant)));
+    objects.addAll(content(sources.load(tenant)));
     index.replace(tenant, objects);
     return objects.size();
   }
 
-  /** Returns the search objects for dashboards, notebooks and their owners. */
-  private List<SearchObject> content(List<List<ContentSummary>> all) {
+  /** Returns the search objects for content, saved queries and their owners. */
+  private List<SearchObject> content(SearchSources.Snapshot all) {
     List<SearchObject> objects = new ArrayList<>();
-    Map<String, Integer> people = new TreeMap<>();
-    for (ContentSummary summary : all.stream().flatMap(List::stream).toList()) {
-      people.merge(summary.owner(), 1, Integer::sum);
+    Set<String> owners = new TreeSet<>();
+    for (ContentSummary summary : all.content().toList()) {
+      owners.add(summary.owner());
       objects.add(
           new SearchObject(
               key(summary.key()),
               // Include the creation time because a recreated object reuses version numbers.
               FORMAT_VERSION + summary.createdEpochMillis() + "-" + summary.version(),
-              () ->
-                  repository
-                      .find(summary.key())
-                      .map(SearchIndexSynchronizer::entries)
-                      .orElse(List.of())));
+              () -> sources.find(summary.key()).map(ContentEntries::of).orElse(List.of())));
     }
-    people.forEach(
-        (owner, count) ->
-            objects.add(
-                new SearchObject(
-                    "person/" + owner,
-                    FORMAT_VERSION + count,
-                    () -> List.of(person(owner, count)))));
+    for (StoredQuery query : all.queries()) {
+      owners.add(Ids.name(query.owner()));
+      objects.add(
+          new SearchObject(
+              key(new ContentKey(tenant, ContentKind.QUERY, query.id())),
+              FORMAT_VERSION + query.updatedEpochMillis(),
+              () ->
+                  sources.findQuery(tenant, query.id()).map(ContentEntries::of).stream().toList()));
+    }
+    for (String owner : owners) {
+      SearchEntry person = new SearchEntry(HitKind.PERSON, owner, "", owner, "", "", "", 0);
+      objects.add(new SearchObject("person/" + owner, FORMAT_VERSION, () -> List.of(person)));
+    }
     return objects;
   }
 
@@ -169,11 +158,6 @@ final class SearchIndexSynchronizer {
 
   private static String key(ContentKey key) {
     return key.kind().label() + "/" + key.slug();
-  }
-
-  private static SearchEntry person(String owner, int count) {
-    String created = count == 1 ? "1 dashboard or notebook" : count + " dashboards and notebooks";
-    return new SearchEntry(HitKind.PERSON, owner, "", owner, created, "", "", 0);
   }
 
   private static List<SearchEntry> entries(String namespace, String name, CatalogTable table) {
@@ -204,61 +188,5 @@ final class SearchIndexSynchronizer {
     return Stream.of(doc, tags == null ? null : String.join(", ", tags), owner)
         .filter(Objects::nonNull)
         .collect(Collectors.joining(" · "));
-  }
-
-  private static List<SearchEntry> entries(StoredContent stored) {
-    ContentSummary summary = stored.summary();
-    boolean dashboard = summary.key().kind() == ContentKind.DASHBOARD;
-    JsonNode spec = read(stored).path("spec");
-    List<SearchEntry> entries = new ArrayList<>();
-    entries.add(
-        entry(
-            summary,
-            dashboard ? HitKind.DASHBOARD : HitKind.NOTEBOOK,
-            "",
-            summary.title(),
-            spec.path("description").asText()));
-    Map<String, String> queries = new HashMap<>();
-    spec.path("queries")
-        .forEach(query -> queries.put(query.path("name").asText(), query.path("sql").asText()));
-    for (JsonNode part : spec.path(dashboard ? "charts" : "cells")) {
-      String name = part.path("name").asText();
-      JsonNode chart = dashboard ? part : part.path("chart");
-      String text = text(part.path("text"), part.path("sql"));
-      entries.add(
-          entry(
-              summary,
-              dashboard ? HitKind.CHART : HitKind.CELL,
-              name,
-              chart.path("title").asText(name),
-              text.isEmpty() ? queries.getOrDefault(chart.path("query").asText(), "") : text));
-    }
-    return entries;
-  }
-
-  private static String text(JsonNode text, JsonNode sql) {
-    return text.isTextual() ? text.asText() : sql.asText();
-  }
-
-  private static SearchEntry entry(
-      ContentSummary summary, HitKind kind, String part, String title, @Nullable String body) {
-    String folder = summary.folder() == null ? "" : summary.folder();
-    return new SearchEntry(
-        kind,
-        summary.key().slug(),
-        part,
-        title,
-        part.isEmpty() ? folder : "in " + summary.title(),
-        body == null ? "" : body,
-        summary.owner(),
-        summary.updatedEpochMillis());
-  }
-
-  private static JsonNode read(StoredContent stored) {
-    try {
-      return JSON.readTree(stored.resource());
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a stored resource is not valid JSON", e);
-    }
   }
 }

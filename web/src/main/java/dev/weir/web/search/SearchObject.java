@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A dashboard, notebook, table or user with its search entries.
+ * A dashboard, notebook, model, saved query, table or user with its search entries.
  *
  * @param key unique within the tenant
  * @param stamp a version string that changes whenever the entries may have changed

@@ -42,6 +42,20 @@ final class SearchRank {
     return ALL_WORDS;
   }
 
+  /**
+   * Groups ranks whose difference matters less than use: equal names, names with a word that starts
+   * with the text, other name matches, and no name match. Lower is better.
+   */
+  static int tier(int rank) {
+    if (rank < PREFIX) {
+      return EQUAL;
+    }
+    if (rank < INSIDE) {
+      return PREFIX;
+    }
+    return rank < NONE ? INSIDE : NONE;
+  }
+
   private static boolean startsWord(String text, String query) {
     for (int at = text.indexOf(query); at > 0; at = text.indexOf(query, at + 1)) {
       if (!Character.isLetterOrDigit(text.charAt(at - 1))) {

@@ -1,5 +1,6 @@
 package dev.weir.web.search;
 
+import dev.weir.web.api.HitKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.text.Normalizer;
@@ -106,6 +107,10 @@ public final class SearchWords {
 
   /** Returns the text to index in an entry's name field. */
   public static String name(SearchEntry entry) {
+    if (entry.kind() == HitKind.QUERY) {
+      // Its slug is a random ID.
+      return normalize(entry.title());
+    }
     return normalize(
         entry.title() + " " + (entry.part().isEmpty() ? entry.object() : entry.part()));
   }

@@ -2,9 +2,7 @@ package dev.weir.web.search;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.database.ContentRepository;
 import dev.weir.web.api.CatalogResponse;
-import dev.weir.web.content.ContentIndex;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -45,9 +43,9 @@ public final class SharedIndex implements AutoCloseable {
     }
   }
 
-  SharedIndex(SearchServer server, ContentIndex content, ContentRepository repository) {
+  SharedIndex(SearchServer server, SearchSources sources) {
     this.server = server;
-    this.index = new SynchronizingIndex(server, content, repository);
+    this.index = new SynchronizingIndex(server, sources);
     healthChecker.scheduleWithFixedDelay(
         this::checkHealth, 0, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
   }

@@ -1,8 +1,6 @@
 package dev.weir.web.search;
 
-import dev.weir.database.ContentRepository;
 import dev.weir.web.api.CatalogResponse;
-import dev.weir.web.content.ContentIndex;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,31 +9,31 @@ import java.util.function.UnaryOperator;
 /** Wraps a search index and synchronizes it before each search. Thread-safe. */
 final class SynchronizingIndex implements AutoCloseable {
   private final SearchIndex index;
-  private final ContentIndex content;
-  private final ContentRepository repository;
+  private final SearchSources sources;
   private final Map<String, SearchIndexSynchronizer> synchronizers = new ConcurrentHashMap<>();
 
-  SynchronizingIndex(SearchIndex index, ContentIndex content, ContentRepository repository) {
+  SynchronizingIndex(SearchIndex index, SearchSources sources) {
     this.index = index;
-    this.content = content;
-    this.repository = repository;
+    this.sources = sources;
   }
 
   /**
    * A search request. The last three components are the arguments of {@link SearchIndex#find}.
    *
    * @param visible the caller's view of the catalog
+   * @param stored the tenant's stored objects
    */
   record Request(
       String tenant,
       CatalogResponse visible,
+      SearchSources.Snapshot stored,
       String owner,
       String words,
       UnaryOperator<List<SearchIndex.Match>> choose) {}
 
   /** Synchronizes the index, then calls {@link SearchIndex#find}. */
   List<SearchIndex.Highlighted> find(Request request) {
-    synchronizer(request.tenant()).update(request.visible());
+    synchronizer(request.tenant()).update(request.visible(), request.stored());
     return index.find(request.tenant(), request.owner(), request.words(), request.choose());
   }
 
@@ -46,7 +44,7 @@ final class SynchronizingIndex implements AutoCloseable {
 
   private SearchIndexSynchronizer synchronizer(String tenant) {
     return synchronizers.computeIfAbsent(
-        tenant, name -> new SearchIndexSynchronizer(name, index, content, repository));
+        tenant, name -> new SearchIndexSynchronizer(name, index, sources));
   }
 
   @Override

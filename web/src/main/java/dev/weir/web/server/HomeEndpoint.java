@@ -4,7 +4,9 @@ import dev.weir.database.ContentKind;
 import dev.weir.web.api.HomeResponse;
 import dev.weir.web.api.SearchHit;
 import dev.weir.web.api.SearchRebuild;
+import dev.weir.web.api.UploadTargets;
 import dev.weir.web.home.HomeService;
+import dev.weir.web.home.UploadTargetFinder;
 import dev.weir.web.search.SearchService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
@@ -35,10 +37,12 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class HomeEndpoint {
   private final HomeService home;
   private final SearchService search;
+  private final UploadTargetFinder uploadTargets;
 
-  public HomeEndpoint(HomeService home, SearchService search) {
+  public HomeEndpoint(HomeService home, SearchService search, UploadTargetFinder uploadTargets) {
     this.home = home;
     this.search = search;
+    this.uploadTargets = uploadTargets;
   }
 
   /** Returns the caller's recent objects, favorites and attention items. */
@@ -49,6 +53,16 @@ public class HomeEndpoint {
       summary = "Returns your recent objects, favorites and items that need attention")
   public HomeResponse readHome(@Context ContainerRequestContext request) {
     return home.read(Callers.of(request));
+  }
+
+  /** Returns the destinations into which the caller may load a file. */
+  @GET
+  @Path("/upload-targets")
+  @Operation(
+      operationId = "readUploadTargets",
+      summary = "Lists the namespaces and tables into which you may load a file")
+  public UploadTargets readUploadTargets(@Context ContainerRequestContext request) {
+    return uploadTargets.find(Callers.of(request));
   }
 
   /** Adds a dashboard, notebook or table to the caller's favorites. */
@@ -82,13 +96,14 @@ public class HomeEndpoint {
     home.removeFavourite(Callers.of(request), kind, slug);
   }
 
-  /** Searches all visible objects, ranking name matches before body matches. */
+  /** Searches all visible objects, ranking by name match and then by use. */
   @GET
   @Path("/search")
   @Operation(
       operationId = "search",
       summary =
-          "Searches dashboards, notebooks, charts, cells, tables, columns and users; a "
+          "Searches dashboards, notebooks, models, saved queries, charts, cells, tables, columns"
+              + " and users; a "
               + "prefix such as '@ana' restricts results to that user's objects")
   public List<SearchHit> search(
       @Context ContainerRequestContext request,

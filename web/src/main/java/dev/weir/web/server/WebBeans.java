@@ -23,6 +23,7 @@ import dev.weir.web.dashboard.FilterOptionService;
 import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.embed.GuestService;
 import dev.weir.web.home.HomeService;
+import dev.weir.web.home.UploadTargetFinder;
 import dev.weir.web.job.JobService;
 import dev.weir.web.lineage.LineageService;
 import dev.weir.web.lineage.RemovalService;
@@ -35,7 +36,9 @@ import dev.weir.web.role.RoleService;
 import dev.weir.web.search.SearchService;
 import dev.weir.web.session.SessionService;
 import dev.weir.web.session.SingleSignOnService;
+import dev.weir.web.sharing.SharingService;
 import dev.weir.web.token.TokenService;
+import dev.weir.web.trash.TrashService;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -173,6 +176,24 @@ public class WebBeans {
   @Singleton
   SearchService search(WebNode node) {
     return node.search();
+  }
+
+  @Produces
+  @Singleton
+  SharingService sharing(WebNode node) {
+    return node.sharing();
+  }
+
+  @Produces
+  @Singleton
+  TrashService trash(WebNode node) {
+    return node.trash();
+  }
+
+  @Produces
+  @Singleton
+  UploadTargetFinder uploadTargets(WebNode node) {
+    return node.uploadTargets();
   }
 
   @Produces

@@ -292,6 +292,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(87)
+  void shouldSharePrivateContentAndRestoreItFromTheTrash() throws Exception {
+    SharedContent.shareTrashAndRestore(this);
+  }
+
+  @Test
   @Order(90)
   void shouldApplyTheLimitsOfTheChosenComputeCluster() throws Exception {
     target.apply(resource("limited.yaml"));

@@ -225,6 +225,7 @@ public final class NotebookChartSource implements ChartSource {
             .toList(),
         spec.schedule(),
         spec.after(),
+        spec.visibility(),
         spec.grants(),
         spec.cells());
   }

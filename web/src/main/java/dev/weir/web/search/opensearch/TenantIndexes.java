@@ -50,7 +50,7 @@ final class TenantIndexes {
   }
 
   String alias(String tenant) {
-    return prefix + "-search-" + OpenSearchIds.of(tenant);
+    return prefix + "-search-" + OpenSearchIds.ofTenant(tenant);
   }
 
   /** Lists the objects in the active index, creating an empty index if there is none. */

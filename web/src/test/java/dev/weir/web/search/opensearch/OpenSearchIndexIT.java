@@ -93,7 +93,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
       assertThat(other.stamps("emptied")).containsEntry("k", "1");
 
       // When
-      String name = "/weir-search-" + OpenSearchIds.of("emptied") + "-0";
+      String name = "/weir-search-" + OpenSearchIds.ofTenant("emptied") + "-0";
       assertThat(server.request("DELETE", name)).contains("true");
       List<SearchObject> objects = List.of(object("k", "1", entry("a", "Delay", "")));
 
@@ -116,7 +116,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
     // Then
     assertThat(
             server
-                .request("GET", "/_cat/indices/*" + OpenSearchIds.of("rebuilt") + "*?h=index")
+                .request("GET", "/_cat/indices/*" + OpenSearchIds.ofTenant("rebuilt") + "*?h=index")
                 .lines())
         .singleElement()
         .asString()
@@ -137,7 +137,9 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
       index.replace("zones", List.of(object("k", "1", entry("b", "Delay", ""))));
 
       assertThat(find(index, "zones", "delay")).containsExactly("b");
-      assertThat(server.request("GET", "/weir-search-" + OpenSearchIds.of("zones") + "/_settings"))
+      assertThat(
+              server.request(
+                  "GET", "/weir-search-" + OpenSearchIds.ofTenant("zones") + "/_settings"))
           .contains("\"auto_expand_replicas\":\"0-2\"");
     } finally {
       server.request(
@@ -164,7 +166,7 @@ class OpenSearchIndexIT extends SearchIndexContractTest {
   @Test
   void shouldNotReportAHealthyServerWithoutAWritableIndex(@TempDir Path data) throws Exception {
     index.verifyIndex("default");
-    String settings = "/weir-search-" + OpenSearchIds.of("default") + "/_settings";
+    String settings = "/weir-search-" + OpenSearchIds.ofTenant("default") + "/_settings";
     server.request("PUT", settings, "{\"index.blocks.write\": true}");
     try (TestingWebWarehouse warehouse = new TestingWebWarehouse();
         WebNode web = web(data, warehouse)) {

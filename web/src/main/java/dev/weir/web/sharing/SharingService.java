@@ -1,0 +1,172 @@
+package dev.weir.web.sharing;
+
+import dev.weir.content.ContentValidation;
+import dev.weir.content.ContentWriter;
+import dev.weir.content.ResourceDocument;
+import dev.weir.content.SharingBinder;
+import dev.weir.content.Slug;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.UserDirectory;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
+import dev.weir.crds.Patterns;
+import dev.weir.crds.sharing.ContentGrant;
+import dev.weir.crds.sharing.ContentPrivilege;
+import dev.weir.crds.sharing.Visibility;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.Sharing;
+import dev.weir.database.StoredContent;
+import dev.weir.database.StoredQuery;
+import dev.weir.web.api.SharingGrant;
+import dev.weir.web.api.SharingRequest;
+import dev.weir.web.api.SharingResponse;
+import dev.weir.web.console.ConsoleService;
+import dev.weir.web.content.ContentChanges;
+import dev.weir.web.content.ContentStore;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and changes the sharing of dashboards, notebooks, models and saved queries. Thread-safe.
+ */
+public final class SharingService {
+  private static final Set<ContentKind> KINDS =
+      Set.of(ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.MODEL, ContentKind.QUERY);
+
+  private final ContentRepository repository;
+  private final ContentWriter writer;
+  private final ContentChanges changes;
+  private final ConsoleService console;
+  private final UserDirectory users;
+  private final RecipientInspector inspector;
+
+  public SharingService(
+      ContentRepository repository,
+      ContentStore.Dependencies content,
+      ConsoleService console,
+      UserDirectory users,
+      RecipientInspector inspector) {
+    this.repository = repository;
+    this.writer = content.writer();
+    this.changes = content.changes();
+    this.console = console;
+    this.users = users;
+    this.inspector = inspector;
+  }
+
+  /**
+   * Returns the sharing of an object that the caller may view.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED, or BAD_REQUEST for a kind that
+   *     cannot be shared
+   */
+  public SharingResponse read(Caller caller, String kind, String slug) {
+    if (parseKind(kind) == ContentKind.QUERY) {
+      StoredQuery query = console.loadQuery(caller, slug);
+      List<String> tables =
+          caller.isAdminOr(query.owner()) && !query.sharing().grants().isEmpty()
+              ? inspector.listTables(caller, query.statement())
+              : List.of();
+      return toResponse(caller, query.sharing(), query.owner(), false, tables);
+    }
+    return toResponse(caller, load(caller, kind, slug));
+  }
+
+  /**
+   * Replaces the sharing of an object that the caller owns.
+   *
+   * @throws WeirException as {@link #read}; BAD_REQUEST for a malformed request or a managed
+   *     object; INVALID_RESOURCE for an unknown user
+   */
+  public SharingResponse put(
+      Caller caller, String kind, String slug, @Nullable SharingRequest request) {
+    if (request == null || request.visibility() == null || request.grants() == null) {
+      throw badRequest("The request must contain both 'visibility' and 'grants'.");
+    }
+    if (request.grants().size() > ContentGrant.GRANTS_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "An object can be shared with at most " + ContentGrant.GRANTS_MAX + " users and roles.",
+          "Share it with a role instead of its members.");
+    }
+    List<ContentGrant> grants = request.grants().stream().map(SharingService::toGrant).toList();
+    if (parseKind(kind) == ContentKind.QUERY) {
+      StoredQuery query = console.loadOwnQuery(caller, slug);
+      Sharing wanted = ContentValidation.sharing(request.visibility(), grants);
+      console.shareQuery(
+          caller, query, SharingBinder.bind(users, caller.tenant(), wanted, query.sharing()));
+      return read(caller, kind, slug);
+    }
+    StoredContent old = load(caller, kind, slug);
+    ContentStore.checkUnmanaged(old, "Set 'visibility' and 'grants' at its source.");
+    StoredContent stored = writer.share(caller, old.key(), request.visibility(), grants);
+    changes.publish(old.key());
+    return toResponse(caller, stored);
+  }
+
+  private StoredContent load(Caller caller, String kind, String slug) {
+    ContentKey key = new ContentKey(caller.tenant(), parseKind(kind), Slug.parse(slug).text());
+    StoredContent stored = repository.find(key).orElseThrow(() -> ContentWriter.notFound(key));
+    ContentWriter.checkReader(caller, stored.summary());
+    return stored;
+  }
+
+  private SharingResponse toResponse(Caller caller, StoredContent stored) {
+    return toResponse(
+        caller,
+        stored.summary().sharing(),
+        stored.summary().ownerId(),
+        ContentStore.isManaged(ResourceDocument.read(stored.resource())),
+        stored.summary().isOwnedBy(caller) ? stored.summary().relations() : List.of());
+  }
+
+  private SharingResponse toResponse(
+      Caller caller, Sharing sharing, String ownerId, boolean managed, List<String> tables) {
+    return new SharingResponse(
+        sharing.audience() == Sharing.Audience.EVERYONE ? Visibility.EVERYONE : Visibility.PRIVATE,
+        inspector.inspect(caller, sharing.grants(), tables),
+        Ids.name(ownerId),
+        managed,
+        !managed && caller.viewer() == null && caller.isAdminOr(ownerId));
+  }
+
+  private static ContentGrant toGrant(@Nullable SharingGrant grant) {
+    if (grant == null || (grant.user() == null) == (grant.role() == null)) {
+      throw badRequest("A grant must contain exactly one of 'user' and 'role'.");
+    }
+    String name = Objects.requireNonNullElse(grant.user(), grant.role());
+    if (name.isEmpty()
+        || name.length() > Patterns.IDENTIFIER_MAX
+        || name.chars().anyMatch(Character::isISOControl)) {
+      throw badRequest(
+          "The name in a grant must have 1 to "
+              + Patterns.IDENTIFIER_MAX
+              + " characters and no control characters.");
+    }
+    ContentPrivilege privilege = grant.editor() ? ContentPrivilege.UPDATE : ContentPrivilege.SELECT;
+    return new ContentGrant(grant.user(), grant.role(), List.of(privilege));
+  }
+
+  private static ContentKind parseKind(String label) {
+    return ContentKind.find(label)
+        .filter(KINDS::contains)
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.BAD_REQUEST,
+                    "Objects of this kind cannot be shared.",
+                    "Use dashboard, notebook, model or query."));
+  }
+
+  private static WeirException badRequest(String message) {
+    return new WeirException(
+        ErrorCode.BAD_REQUEST,
+        message,
+        "Send {\"visibility\": \"Private\", \"grants\": [{\"user\": \"…\", \"editor\": false}]}.");
+  }
+}

@@ -1,0 +1,199 @@
+package dev.weir.web.trash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.query.Caller;
+import dev.weir.crds.sharing.Visibility;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ReportRun;
+import dev.weir.database.ReportRunRepository;
+import dev.weir.database.ScheduleRepository;
+import dev.weir.database.TrashRepository;
+import dev.weir.web.WebNode;
+import dev.weir.web.api.AttentionItem;
+import dev.weir.web.api.CommentRequest;
+import dev.weir.web.api.CommentResponse;
+import dev.weir.web.api.GuestRequest;
+import dev.weir.web.api.NotebookResponse;
+import dev.weir.web.api.RestoredObject;
+import dev.weir.web.api.SavedQueryRequest;
+import dev.weir.web.api.SavedQueryResponse;
+import dev.weir.web.api.SharingGrant;
+import dev.weir.web.api.SharingRequest;
+import dev.weir.web.api.TrashItem;
+import dev.weir.web.api.TrashRequest;
+import dev.weir.web.content.ContentChanges;
+import dev.weir.web.notebook.NotebookService;
+import dev.weir.web.testing.TestingDashboards;
+import dev.weir.web.testing.TestingWebWarehouse;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the trash. Only ada is an administrator. */
+class TrashIT {
+  private static final String NOTEBOOK = "why-late";
+  private static final String REPORT =
+      """
+      {"apiVersion": "weir.dev/v1alpha1", "kind": "Report", "metadata": {"name": "daily"},
+       "spec": {"title": "Daily", "warehouseRef": {"name": "local"}, "after": ["default.flights"],
+        "content": {"sql": "SELECT count(*) AS n FROM flights"},
+        "recipients": [{"mail": {"to": ["ada@example.test"]}}]}}
+      """;
+
+  private final TestingWebWarehouse warehouse = new TestingWebWarehouse();
+  private final Caller ada = warehouse.ada();
+  private final Caller bob = warehouse.bob();
+  private final Caller eve = warehouse.eve();
+  private WebNode.Ports ports;
+  private WebNode node;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    ports = warehouse.ports(folder);
+    node = WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), ports);
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+    warehouse.close();
+  }
+
+  @Test
+  void shouldRestoreANotebookBesideAnotherThatTookItsName() {
+    // Given
+    NotebookService notebooks = node.notebooks();
+    notebooks.put(bob, NOTEBOOK, TestingDashboards.notebook("First"), OptionalLong.of(0));
+    List<SharingGrant> grants = List.of(new SharingGrant("eve", null, true));
+    node.sharing().put(bob, "notebook", NOTEBOOK, new SharingRequest(Visibility.PRIVATE, grants));
+    notebooks.comments().add(eve, NOTEBOOK, new CommentRequest("delays", "Why?", null));
+    var versions = notebooks.listVersions(bob, NOTEBOOK);
+    assertThatThrownBy(() -> trash(eve, ContentKind.NOTEBOOK, NOTEBOOK))
+        .hasMessageContaining("belongs to bob");
+
+    // When
+    TrashItem item = trash(bob, ContentKind.NOTEBOOK, NOTEBOOK);
+
+    // Then
+    assertThatThrownBy(() -> notebooks.read(bob, NOTEBOOK)).hasMessageContaining("no notebook");
+    assertThat(node.search().search(bob, "first", 10)).isEmpty();
+    assertThat(node.trash().list(bob).items()).containsExactly(item);
+    assertThat(node.trash().list(ada).items()).containsExactly(item);
+    assertThat(node.trash().list(eve).items()).isEmpty();
+    assertThatThrownBy(() -> node.trash().restore(eve, item.id())).hasMessageContaining("not in");
+    assertThatThrownBy(() -> node.trash().delete(eve, item.id())).hasMessageContaining("not in");
+
+    // When
+    notebooks.put(eve, NOTEBOOK, TestingDashboards.notebook("Second"), OptionalLong.of(0));
+    RestoredObject restored = node.trash().restore(bob, item.id());
+
+    // Then
+    String slug = "why-late-restored";
+    assertThat(restored).isEqualTo(new RestoredObject(ContentKind.NOTEBOOK, slug, "First", true));
+    NotebookResponse notebook = notebooks.read(eve, slug);
+    assertThat(notebook.editable()).isTrue();
+    assertThat(notebook.resource().at("/spec/visibility").asText()).isEqualTo("Private");
+    assertThat(notebook.resource().at("/metadata/name").asText()).isEqualTo(slug);
+    assertThat(notebook.resource().at("/status/url").asText()).endsWith("/n/" + slug);
+    assertThat(notebooks.listVersions(bob, slug)).isEqualTo(versions);
+    assertThat(notebooks.comments().list(bob, slug))
+        .extracting(CommentResponse::text)
+        .containsExactly("Why?");
+    assertThat(notebooks.read(eve, NOTEBOOK).owner()).isEqualTo("eve");
+    assertThat(notebooks.comments().list(eve, NOTEBOOK)).isEmpty();
+    assertThatThrownBy(() -> node.trash().restore(bob, item.id())).hasMessageContaining("not in");
+  }
+
+  @Test
+  void shouldStopGuestsAndSchedulesUntilRestored() {
+    // Given an embedded dashboard, and a report that has failed
+    String dashboard = TestingDashboards.onTime("On time");
+    node.dashboards().service().put(ada, "on-time", dashboard, OptionalLong.of(0));
+    GuestRequest embed = new GuestRequest("readers", List.of("https://a.example"), 600L);
+    String url = node.guests().add(ada, "on-time", embed).url();
+    String token = url.substring(url.lastIndexOf('/') + 1);
+    node.reports().service().put(ada, "daily", REPORT, OptionalLong.of(0));
+    new ReportRunRepository(ports.database())
+        .put(
+            new ReportRun(
+                "default", "daily", "j", ReportRun.State.FAILED, 1, 2, null, 0, "", null));
+    ScheduleRepository schedules = new ScheduleRepository(ports.database());
+    assertThat(node.readers().read(bob, "default", "flights").toString()).doesNotContain("Daily");
+
+    // When
+    List<TrashItem> items =
+        List.of(
+            trash(ada, ContentKind.DASHBOARD, "on-time"), trash(ada, ContentKind.REPORT, "daily"));
+
+    // Then a new dashboard of that name does not revive the token
+    node.dashboards().service().put(ada, "on-time", dashboard, OptionalLong.of(0));
+    assertThat(node.guests().listSites(token)).isEmpty();
+    assertThat(schedules.listVersions(ContentKind.REPORT)).isEmpty();
+    assertThat(node.home().read(ada).attention()).isEmpty();
+
+    // When the released API deletes that dashboard, which bypasses the trash
+    node.dashboards().service().delete(ada, "on-time");
+    items.forEach(item -> node.trash().restore(ada, item.id()));
+
+    // Then
+    assertThat(node.trash().list(ada).items()).isEmpty();
+    assertThat(node.guests().authenticate(token, "GET", "/api/v1/dashboards/on-time").roles())
+        .containsExactly("readers");
+    assertThat(schedules.listVersions(ContentKind.REPORT)).hasSize(1);
+    assertThat(node.home().read(ada).attention())
+        .extracting(AttentionItem::link)
+        .containsExactly("/reports/daily");
+  }
+
+  @Test
+  void shouldDeleteItemsOnRequestAndAfterTheirRetention() {
+    // Given
+    SavedQueryResponse query =
+        node.console().addQuery(bob, new SavedQueryRequest("One", "SELECT 1", true, null));
+    node.trash().restore(bob, trash(bob, ContentKind.QUERY, query.id()).id());
+    assertThat(node.console().listQueries(bob)).containsExactly(query);
+    node.notebooks().put(bob, NOTEBOOK, TestingDashboards.notebook("N"), OptionalLong.of(0));
+    TrashItem expiring = trash(bob, ContentKind.NOTEBOOK, NOTEBOOK);
+
+    // When
+    node.trash().delete(bob, trash(bob, ContentKind.QUERY, query.id()).id());
+    purgeAt(expiring.expiresEpochMillis() - 1);
+
+    // Then
+    assertThat(node.console().listQueries(bob)).isEmpty();
+    assertThat(node.trash().list(bob).items()).containsExactly(expiring);
+
+    // When
+    purgeAt(expiring.expiresEpochMillis());
+
+    // Then
+    assertThat(new TrashRepository(ports.database()).list("default", 0)).isEmpty();
+  }
+
+  private void purgeAt(long epochMillis) {
+    InstantSource clock = InstantSource.fixed(Instant.ofEpochMilli(epochMillis));
+    try (TrashService later =
+        new TrashService(
+            ports.database(),
+            node.console(),
+            new ContentChanges(),
+            (caller, key) -> {},
+            ports.audit(),
+            clock)) {
+      later.purge();
+    }
+  }
+
+  private TrashItem trash(Caller caller, ContentKind kind, String slug) {
+    return node.trash().add(caller, new TrashRequest(kind, slug));
+  }
+}
