@@ -1,4 +1,4 @@
-import { apiUrl, firstBytes, sendFile } from './client.ts';
+import { apiUrl, call, firstBytes, sendFile } from './client.ts';
 import type { QueryStatus } from './types.ts';
 
 export interface FileColumn {
@@ -26,6 +26,11 @@ export interface FilePreview {
   rows: (string | null)[][];
   notes: FileNote[];
 }
+
+export type { UploadTargets } from './schema.ts';
+
+/** Loads the namespaces and tables into which the user may load a file. */
+export const loadUploadTargets = () => call('GET /upload-targets', {});
 
 export type Options = Record<string, string>;
 

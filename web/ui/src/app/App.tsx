@@ -4,6 +4,7 @@ import { DashboardPage } from '../features/dashboards/DashboardPage.tsx';
 import { LoginPage } from '../features/session/LoginPage.tsx';
 import { SessionGate } from '../features/session/SessionGate.tsx';
 import { Shell } from '../features/shell/Shell.tsx';
+import { TrashToast } from '../features/trash/TrashToast.tsx';
 import { Loading } from '../ui/Loading.tsx';
 import { lazyComponent } from '../ui/lazyComponent.tsx';
 import { NotFound } from './NotFound.tsx';
@@ -14,6 +15,8 @@ const page = <Props extends object>(load: () => Promise<ComponentType<Props>>) =
   lazyComponent(load, PageLoading);
 
 const HomePage = page(() => import('../features/home/HomePage.tsx').then((m) => m.HomePage));
+const TrashPage = page(() => import('../features/trash/TrashPage.tsx').then((m) => m.TrashPage));
+const FilePage = page(() => import('../features/upload/FilePage.tsx').then((m) => m.FilePage));
 const DashboardsPage = page(() =>
   import('../features/dashboards/DashboardsPage.tsx').then((m) => m.DashboardsPage),
 );
@@ -42,6 +45,8 @@ function Pages() {
     <PageBoundary>
       <Switch>
         <Route path="/" component={HomePage} />
+        <Route path="/trash" component={TrashPage} />
+        <Route path="/upload" component={FilePage} />
         <Route path="/d" component={DashboardsPage} />
         <Route path="/d/:slug">{({ slug }) => <DashboardPage key={slug} slug={slug} />}</Route>
         <Route path="/d/:slug/edit">{({ slug }) => <DashboardEditor key={slug} slug={slug} />}</Route>
@@ -90,6 +95,7 @@ export function App() {
         <SessionGate>
           <Shell>
             <Pages />
+            <TrashToast />
           </Shell>
         </SessionGate>
       </Route>

@@ -2,17 +2,18 @@ import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-quer
 import { WeirError } from '../../api/client.ts';
 import { listDashboards, loadDashboard, saveDashboard } from '../../api/index.ts';
 import type { ChartSpec, DashboardResponse, DashboardSpec } from '../../api/types.ts';
-import { createUnique, warehouseName } from '../resources/create.ts';
+import { createPrivate, warehouseName } from '../resources/create.ts';
 import { nameFrom } from '../resources/names.ts';
+import { withSharingOf } from '../sharing/visibility.ts';
 import { dashboardKey } from './keys.ts';
 import { tabOf } from './layout.ts';
 import { addChart, emptySpec, resourceOf } from './spec.ts';
 
-/** Creates a dashboard under a name derived from its title. */
+/** Creates a private dashboard under a name derived from its title. */
 export async function createDashboard(spec: DashboardSpec): Promise<DashboardResponse> {
   const taken = (await listDashboards()).map((dashboard) => dashboard.slug);
-  return createUnique(nameFrom(spec.title, 'dashboard'), taken, (slug) =>
-    saveDashboard(slug, resourceOf(slug, spec), 0),
+  return createPrivate(spec, nameFrom(spec.title, 'dashboard'), taken, (slug, own) =>
+    saveDashboard(slug, resourceOf(slug, own), 0),
   );
 }
 
@@ -52,7 +53,10 @@ export function useAddToDashboard() {
 
 export const useDashboards = () => useQuery({ queryKey: ['dashboards'], queryFn: listDashboards });
 
-/** Imports a dashboard from YAML and returns its slug. Replaces an existing dashboard only if `overwrite`. */
+/**
+ * Imports a dashboard from YAML as a private dashboard, and returns its slug. If the user can see a dashboard
+ * of that name, it is replaced only if `overwrite`, and retains its sharing.
+ */
 export async function importDashboard(
   client: QueryClient,
   text: string,
@@ -62,7 +66,15 @@ export async function importDashboard(
   const { metadata, spec } = fromYaml(text);
   const namespace = metadata.namespace ?? 'default';
   const slug = namespace === 'default' ? metadata.name : `${namespace}~${metadata.name}`;
-  const response = await saveDashboard(slug, resourceOf(slug, spec), overwrite ? undefined : 0);
+  const create = (name: string, own: DashboardSpec) => saveDashboard(name, resourceOf(name, own), 0);
+  let response: DashboardResponse;
+  if (!(await listDashboards()).some((dashboard) => dashboard.slug === slug)) {
+    response = await createPrivate(spec, slug, [], create);
+  } else {
+    const old = await loadDashboard(slug);
+    const next = resourceOf(slug, withSharingOf(spec, old.resource.spec));
+    response = await saveDashboard(slug, next, overwrite ? old.version : 0);
+  }
   cacheSavedDashboard(client, response);
   return response.slug;
 }

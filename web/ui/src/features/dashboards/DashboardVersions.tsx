@@ -4,6 +4,7 @@ import type { DashboardResponse } from '../../api/types.ts';
 import { cacheSavedDashboard } from '../dashboard-model/save.ts';
 import { changesBetween, resourceOf } from '../dashboard-model/spec.ts';
 import { VersionsDialog } from '../resources/VersionsDialog.tsx';
+import { withSharingOf } from '../sharing/visibility.ts';
 
 export function DashboardVersions({
   dashboard: { slug, resource, version, editable },
@@ -28,7 +29,11 @@ export function DashboardVersions({
           : async (old) =>
               cacheSavedDashboard(
                 client,
-                await saveDashboard(slug, resourceOf(slug, old.spec, resource), version),
+                await saveDashboard(
+                  slug,
+                  resourceOf(slug, withSharingOf(old.spec, resource.spec), resource),
+                  version,
+                ),
               )
       }
       onClose={onClose}

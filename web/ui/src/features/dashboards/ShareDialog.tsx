@@ -1,46 +1,26 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
-import { addGuest, removeGuests, saveDashboard } from '../../api/index.ts';
+import { addGuest, removeGuests } from '../../api/index.ts';
 import type { DashboardResponse } from '../../api/types.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
-import { cacheSavedDashboard } from '../dashboard-model/save.ts';
-import { resourceOf } from '../dashboard-model/spec.ts';
-import { RoleGrants } from '../sharing/RoleGrants.tsx';
 import { useCanShare, useRoles } from '../sharing/roles.ts';
+import { SharingDialog } from '../sharing/SharingDialog.tsx';
 
-/** Edits the role grants of a dashboard and embeds it in other sites. */
+/** Edits who can view or edit a dashboard, and embeds it in other sites. */
 export function ShareDialog({ dashboard, onClose }: { dashboard: DashboardResponse; onClose: () => void }) {
   const roles = useRoles();
-  const client = useQueryClient();
-  const { slug, resource, version } = dashboard;
   const own = useCanShare(dashboard.owner);
   return (
-    <Dialog label="Share" className="share-dialog" onClose={onClose}>
-      <div className="card-head">
-        <h2 className="grow">Share “{dashboard.resource.spec.title}”</h2>
-      </div>
-      <div className="share-body">
-        <RoleGrants
-          kind="dashboard"
-          owner={dashboard.owner}
-          grants={resource.spec.grants ?? []}
-          readOnly={!own || dashboard.editable === false}
-          save={(grants) =>
-            saveDashboard(slug, resourceOf(slug, { ...resource.spec, grants }, resource), version)
-          }
-          onSaved={(response) => cacheSavedDashboard(client, response)}
-        />
-        {own && <EmbedForm dashboard={dashboard} roles={roles} />}
-      </div>
-      <div className="dialog-foot">
-        <button type="button" className="btn" onClick={onClose}>
-          Close
-        </button>
-      </div>
-    </Dialog>
+    <SharingDialog
+      kind="dashboard"
+      slug={dashboard.slug}
+      title={dashboard.resource.spec.title}
+      onClose={onClose}
+    >
+      {own && <EmbedForm dashboard={dashboard} roles={roles} />}
+    </SharingDialog>
   );
 }
 
@@ -83,7 +63,7 @@ function EmbedForm({ dashboard, roles }: EmbedFormProps) {
       <h3>Embed in another site</h3>
       <p className="t2">
         Embeds only this dashboard in an iframe on the sites that you list. All visitors see the rows that the
-        selected role can read.
+        selected role can read. A private dashboard must be shared with that role.
       </p>
       <form
         className="save-form"

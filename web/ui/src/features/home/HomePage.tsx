@@ -1,22 +1,20 @@
 import { useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { Link } from 'wouter';
 import { loadHome } from '../../api/index.ts';
-import type { ContentItem, Home } from '../../api/types.ts';
+import type { Home } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
-import { ago, dateTime } from '../../ui/format.ts';
-import { CircleCheck, LayoutDashboard, NotebookPen, Table, TriangleAlert } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { useSession } from '../session/session.ts';
-import { objectPath } from '../shell/sections.ts';
+import { AttentionCard, ItemsCard, ReportsCard } from './cards.tsx';
+import { StartActions } from './StartActions.tsx';
+import { Welcome } from './Welcome.tsx';
 import './home.css';
 
-const ICONS: Record<string, typeof Table> = { dashboard: LayoutDashboard, notebook: NotebookPen };
-const RECENT_ROWS = 8;
+const ROWS = 8;
 
-/** The home page: recent items, favorites and items that need attention. */
+/** The home page: ways to start, problems, and the user's own, shared and popular content. */
 export function HomePage() {
-  const home = useQuery({ queryKey: ['home'], queryFn: loadHome });
+  const home = useQuery({ queryKey: ['home'], queryFn: loadHome, staleTime: 0 });
   const session = useSession();
   useEffect(() => {
     document.title = 'Home · Weir';
@@ -42,93 +40,32 @@ export function HomePage() {
 function HomeView({ home }: { home: Home }) {
   return (
     <div className="home">
-      <section className="card">
-        <div className="card-head">
-          <h2>Recent</h2>
+      {(home.firstVisit || home.tables === 0) && <Welcome tables={home.tables} />}
+      <StartActions hasTables={home.tables > 0} />
+      {home.attention.length > 0 && <AttentionCard items={home.attention} />}
+      <div className="home-columns">
+        <div>
+          <ItemsCard
+            title="Recent"
+            items={home.recent.slice(0, ROWS)}
+            empty="Dashboards, notebooks and tables that you open or create appear here."
+          />
+          <ItemsCard
+            title="Popular"
+            items={home.popular.slice(0, ROWS)}
+            empty="The most used dashboards, notebooks and tables appear here."
+          />
         </div>
-        {home.recent.length === 0 && (
-          <p className="note mut">
-            {home.tables > 0 ? 'No recent items. ' : 'No tables yet. '}
-            {home.tables > 0 ? (
-              <Link href="/sql/new">Write a query</Link>
-            ) : (
-              <code className="mono">./weir up -f examples/flights</code>
-            )}
-          </p>
-        )}
-        <Items items={home.recent.slice(0, RECENT_ROWS)} />
-      </section>
-      <div className="home-side">
-        {home.attention.length > 0 && (
-          <section className="card">
-            <div className="card-head">
-              <h2>Needs attention</h2>
-            </div>
-            {home.attention.map((item) => (
-              <Link key={item.title + item.link} href={item.link} className="home-item">
-                <TriangleAlert size={16} className="warn" aria-hidden="true" />
-                <span className="ell">
-                  {item.title} <span className="mut">{item.detail}</span>
-                </span>
-              </Link>
-            ))}
-          </section>
-        )}
-        <section className="card">
-          <div className="card-head">
-            <h2>Favorites</h2>
-          </div>
-          {home.favourites.length === 0 && <p className="note mut">Star a dashboard to list it here.</p>}
-          <Items items={home.favourites} />
-        </section>
-        <section className="card">
-          <div className="card-head">
-            <h2>Start</h2>
-          </div>
-          <Link href="/sql/new" className="home-item">
-            New query <kbd>g s</kbd>
-          </Link>
-          <Link href="/catalog" className="home-item">
-            Browse {home.tables} {home.tables === 1 ? 'table' : 'tables'} <kbd>g c</kbd>
-          </Link>
-        </section>
+        <div>
+          <ItemsCard
+            title="Shared with me"
+            items={home.shared.slice(0, ROWS)}
+            empty="Content that others share with you or your roles appears here."
+          />
+          <ItemsCard title="Favorites" items={home.favourites} empty="Star a dashboard to list it here." />
+          <ReportsCard reports={home.reports} />
+        </div>
       </div>
     </div>
-  );
-}
-
-function Items({ items }: { items: ContentItem[] }) {
-  return (
-    <ul>
-      {items.map((item) => {
-        const Icon = ICONS[item.kind] ?? Table;
-        return (
-          <li key={`${item.kind}/${item.slug}`}>
-            <Link href={objectPath(item.kind, item.slug)} className="home-item">
-              <Icon size={16} className="mut" aria-hidden="true" />
-              <span className="ell grow">{item.title}</span>
-              {item.state === 'FAILING' ? (
-                <span className="row sm warn">
-                  <TriangleAlert size={14} aria-hidden="true" />
-                  failing
-                </span>
-              ) : (
-                <CircleCheck size={14} className="ok" aria-label="ready" />
-              )}
-              <When item={item} />
-            </Link>
-          </li>
-        );
-      })}
-    </ul>
-  );
-}
-
-function When({ item }: { item: ContentItem }) {
-  const at = item.visitedEpochMillis ?? item.updatedEpochMillis;
-  return at == null ? null : (
-    <time className="sm mut tn when" dateTime={new Date(at).toISOString()} title={dateTime(at)}>
-      {ago(at)}
-    </time>
   );
 }

@@ -1,6 +1,7 @@
 import { listNotebookVersions, loadNotebookVersion } from '../../api/index.ts';
 import type { NotebookResponse, NotebookSpec } from '../../api/types.ts';
 import { VersionsDialog } from '../resources/VersionsDialog.tsx';
+import { withSharingOf } from '../sharing/visibility.ts';
 import { changesBetween } from './notebook.ts';
 
 interface NotebookVersionsProps {
@@ -24,7 +25,7 @@ export function NotebookVersions({ notebook, spec, change, onClose }: NotebookVe
       list={() => listNotebookVersions(slug)}
       load={(old) => loadNotebookVersion(slug, old)}
       changesSince={(old) => changesBetween(old.spec, spec)}
-      restore={change && (async (old) => change(old.spec))}
+      restore={change && (async (old) => change(withSharingOf(old.spec, spec)))}
       onClose={onClose}
     />
   );

@@ -1,7 +1,7 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { listNotebooks, loadCatalog, saveNotebook } from '../../api/index.ts';
 import type { Notebook, NotebookSpec } from '../../api/types.ts';
-import { createUnique, warehouseName } from '../resources/create.ts';
+import { createPrivate, warehouseName } from '../resources/create.ts';
 import { nameFrom } from '../resources/names.ts';
 import { emptyCell, resourceOf } from './notebook.ts';
 import { notebookKey } from './useNotebookDraft.ts';
@@ -12,11 +12,11 @@ import { notebookKey } from './useNotebookDraft.ts';
  */
 const FILE_MB_MAX = 100;
 
-/** Creates a notebook under a name derived from its title, and returns its slug. */
+/** Creates a private notebook under a name derived from its title, and returns its slug. */
 export async function createNotebook(client: QueryClient, spec: NotebookSpec): Promise<string> {
   const taken = (await listNotebooks()).map((notebook) => notebook.slug);
-  const response = await createUnique(nameFrom(spec.title, 'notebook'), taken, (slug) =>
-    saveNotebook(slug, resourceOf(slug, spec), 0),
+  const response = await createPrivate(spec, nameFrom(spec.title, 'notebook'), taken, (slug, own) =>
+    saveNotebook(slug, resourceOf(slug, own), 0),
   );
   client.setQueryData(notebookKey(response.slug), response);
   await client.invalidateQueries({ queryKey: ['notebooks'] });

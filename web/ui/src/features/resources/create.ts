@@ -1,8 +1,12 @@
 import { WeirError } from '../../api/client.ts';
 import { listDashboards, loadDashboard } from '../../api/index.ts';
+import { type SharingFields, withSharingOf } from '../sharing/visibility.ts';
 import { uniqueName } from './names.ts';
 
 const ATTEMPTS_MAX = 20;
+/** After this many conflicts the suffix is random, because many users may have a private “untitled”. */
+const NUMBERED_ATTEMPTS = 3;
+const STEM_MAX = 56;
 /** The Warehouse name in standalone mode. In a cluster, the name is read from an existing dashboard. */
 const WAREHOUSE = 'local';
 
@@ -16,15 +20,28 @@ export async function createUnique<T>(
 ): Promise<T> {
   const tried = [...taken];
   for (let i = 0; ; i++) {
-    const slug = uniqueName(name, tried);
+    const slug =
+      i < NUMBERED_ATTEMPTS
+        ? uniqueName(name, tried)
+        : `${name.slice(0, STEM_MAX)}-${Math.random().toString(36).slice(2, 8)}`;
     try {
       return await store(slug);
     } catch (error) {
-      // On a conflict, another user took the name first: try the next suffix.
+      // On a conflict, the name belongs to an object that is new or hidden from this user: try the next suffix.
       if (!isTaken(error) || i >= ATTEMPTS_MAX) throw error;
       tried.push(slug);
     }
   }
+}
+
+/** Creates a private resource under a free name. A copy or import does not inherit the original's sharing. */
+export function createPrivate<Spec extends SharingFields, T>(
+  spec: Spec,
+  name: string,
+  taken: string[],
+  store: (slug: string, spec: Spec) => Promise<T>,
+): Promise<T> {
+  return createUnique(name, taken, (slug) => store(slug, withSharingOf(spec, { visibility: 'Private' })));
 }
 
 /** Returns the name of the Warehouse for new dashboards. */

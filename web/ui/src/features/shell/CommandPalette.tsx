@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useDeferredValue, useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
-import { listSavedQueries, search } from '../../api/index.ts';
+import { search } from '../../api/index.ts';
 import type { SearchHit, TextPart } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import {
@@ -15,6 +15,7 @@ import {
   Sun,
   Table,
   Terminal,
+  Waypoints,
 } from '../../ui/icons.ts';
 import { chooseTheme, useTheme } from '../../ui/theme.ts';
 import { objectPath, SECTIONS } from './sections.ts';
@@ -38,9 +39,10 @@ const HIT_ICONS: Record<SearchHit['kind'], typeof Table> = {
   chart: ChartLine,
   cell: Terminal,
   person: Search,
+  model: Waypoints,
+  query: Terminal,
 };
 const SHOWN = 12;
-const QUERIES_SHOWN = 4;
 
 function useCommands(navigate: (path: string) => void, onKeys: () => void): Entry[] {
   const theme = useTheme();
@@ -103,28 +105,13 @@ export function CommandPalette({ onClose, onKeys }: { onClose: () => void; onKey
     enabled: searchText !== '',
     placeholderData: keepPreviousData,
   });
-  const saved = useQuery({
-    queryKey: ['saved-queries'],
-    queryFn: listSavedQueries,
-    enabled: searchText !== '',
-  });
-  const queries: Entry[] = (saved.data ?? [])
-    .filter((query) => searchText !== '' && query.title.toLowerCase().includes(searchText.toLowerCase()))
-    .slice(0, QUERIES_SHOWN)
-    .map((query) => ({
-      id: `query/${query.id}`,
-      title: query.title,
-      detail: `saved query of ${query.owner}`,
-      icon: Terminal,
-      run: () => navigate(`/sql/saved/${query.id}`),
-    }));
   const commands = useCommands(navigate, onKeys).filter((c) =>
     c.title.toLowerCase().includes(text.trim().toLowerCase()),
   );
   const found = searchText === '' ? [] : (hits.data ?? []).map((hit) => hitEntry(hit, navigate));
   /** Returns the user name of a user entry. Selecting one searches for that user's content. */
   const userOf = (entry: Entry) => /^person\/(.+)\/$/.exec(entry.id)?.[1];
-  const entries = [...queries, ...found, ...commands].slice(0, SHOWN);
+  const entries = [...found, ...commands].slice(0, SHOWN);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: reset the selection when the text changes.
   useEffect(() => setAt(0), [text]);

@@ -1,4 +1,13 @@
-import { Activity, Database, House, LayoutDashboard, Mail, NotebookPen, Terminal } from '../../ui/icons.ts';
+import {
+  Activity,
+  Database,
+  House,
+  LayoutDashboard,
+  Mail,
+  NotebookPen,
+  Terminal,
+  Trash2,
+} from '../../ui/icons.ts';
 
 /** A section in the sidebar. In `workbench` sections the sidebar is collapsed by default. */
 export interface Section {
@@ -17,10 +26,16 @@ export const SECTIONS: Section[] = [
   { path: '/sql', title: 'SQL console', letter: 's', icon: Terminal, workbench: true },
   { path: '/catalog', title: 'Catalog', letter: 'c', icon: Database, workbench: false },
   { path: '/activity/queries', title: 'Activity', letter: 'a', icon: Activity, workbench: false },
+  { path: '/trash', title: 'Trash', letter: 't', icon: Trash2, workbench: false },
 ];
 
 /** Maps top-level paths to the section that they belong to, where the two differ. */
-const SECTION_ALIASES: Record<string, string> = { new: 'd', explore: 'd', connections: 'catalog' };
+const SECTION_ALIASES: Record<string, string> = {
+  new: 'd',
+  explore: 'd',
+  connections: 'catalog',
+  upload: 'catalog',
+};
 
 /** Returns the section that a path belongs to. */
 export function sectionOf(path: string): Section | undefined {
@@ -38,6 +53,8 @@ export function objectPath(kind: string, slug: string): string {
       return `/n/${encoded}`;
     case 'report':
       return `/reports/${encoded}`;
+    case 'model':
+      return `/models/${encoded}`;
     case 'query':
       return `/sql/saved/${encoded}`;
     default:

@@ -1,9 +1,31 @@
 import { useEffect, useRef, useState } from 'react';
+import { Link } from 'wouter';
 import { Upload } from '../../ui/icons.ts';
+import { canUpload, useUploadTargets } from './targets.ts';
 import './upload.css';
 
+interface ChooseFileProps {
+  onFile: (file: File) => void;
+}
+
+/** A file picker for users who may load files. For other users, a link to the page that explains why not. */
+export function ChooseFile({ onFile }: ChooseFileProps) {
+  const targets = useUploadTargets();
+  if (targets.data && canUpload(targets.data)) return <FilePicker onFile={onFile} label="Load a file" />;
+  return (
+    <Link className="btn" href="/upload">
+      <Upload size={14} aria-hidden="true" />
+      Load a file
+    </Link>
+  );
+}
+
 /** A file picker button. A file can also be dropped anywhere on the page. */
-export function ChooseFile({ onFile }: { onFile: (file: File) => void }) {
+export function FilePicker({
+  onFile,
+  label,
+  primary,
+}: ChooseFileProps & { label: string; primary?: boolean }) {
   const input = useRef<HTMLInputElement>(null);
   const [over, setOver] = useState(false);
   const [many, setMany] = useState(false);
@@ -32,9 +54,13 @@ export function ChooseFile({ onFile }: { onFile: (file: File) => void }) {
           Drop one file at a time.
         </span>
       )}
-      <button type="button" className="btn" onClick={() => input.current?.click()}>
+      <button
+        type="button"
+        className={primary ? 'btn primary' : 'btn'}
+        onClick={() => input.current?.click()}
+      >
         <Upload size={14} aria-hidden="true" />
-        Load a file
+        {label}
       </button>
       <input
         ref={input}

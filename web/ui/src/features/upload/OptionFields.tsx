@@ -18,7 +18,7 @@ export function failureFrom(error: unknown, shown: string[]): Failure {
   return { error, option: optionIn(text, shown) };
 }
 
-interface OptionFieldsProps {
+export interface OptionFieldsProps {
   fields: FileOption[];
   /** The options that the user has set. */
   explicit: Options;

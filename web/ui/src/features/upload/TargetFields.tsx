@@ -1,8 +1,11 @@
 import type { Catalog } from '../../api/types.ts';
+import type { UploadTargets } from '../../api/uploads.ts';
 import type { Target } from './plan.ts';
+import { newTableIn, writableTables } from './targets.ts';
 
 interface TargetFieldsProps {
-  catalog: Catalog | undefined;
+  catalog: Catalog;
+  targets: UploadTargets;
   target: Target;
   /** The suggested name for a new table. */
   proposed: string;
@@ -10,15 +13,15 @@ interface TargetFieldsProps {
 }
 
 /** Selects the target table of a load: a new table or an existing one. */
-export function TargetFields({ catalog, target, proposed, onChange }: TargetFieldsProps) {
-  const namespaces = catalog?.namespaces ?? [];
+export function TargetFields({ catalog, targets, target, proposed, onChange }: TargetFieldsProps) {
+  const namespaces = writableTables(catalog, targets);
   const choose = (value: string) => {
     const [namespace = '', name = ''] = value.split('\0');
     const table = namespaces.find((ns) => ns.name === namespace)?.tables.find((t) => t.name === name);
     onChange(
       table
         ? { namespace, name, columns: table.columns.map((column) => column.name) }
-        : { namespace: target.namespace, name: proposed, columns: null },
+        : newTableIn(targets, target.namespace, proposed),
     );
   };
   return (
@@ -31,16 +34,14 @@ export function TargetFields({ catalog, target, proposed, onChange }: TargetFiel
           value={target.columns ? `${target.namespace}\0${target.name}` : ''}
           onChange={(event) => choose(event.target.value)}
         >
-          <option value="">a new table</option>
+          {targets.namespaces.length > 0 && <option value="">a new table</option>}
           {namespaces.map((ns) => (
             <optgroup key={ns.name} label={ns.name}>
-              {ns.tables
-                .filter((table) => table.kind === 'TABLE')
-                .map((table) => (
-                  <option key={table.name} value={`${ns.name}\0${table.name}`}>
-                    {table.name}
-                  </option>
-                ))}
+              {ns.tables.map((table) => (
+                <option key={table.name} value={`${ns.name}\0${table.name}`}>
+                  {table.name}
+                </option>
+              ))}
             </optgroup>
           ))}
         </select>
@@ -55,8 +56,8 @@ export function TargetFields({ catalog, target, proposed, onChange }: TargetFiel
               value={target.namespace}
               onChange={(event) => onChange({ ...target, namespace: event.target.value })}
             >
-              {namespaces.map((ns) => (
-                <option key={ns.name}>{ns.name}</option>
+              {targets.namespaces.map((name) => (
+                <option key={name}>{name}</option>
               ))}
             </select>
           </div>

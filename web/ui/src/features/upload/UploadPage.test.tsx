@@ -39,6 +39,7 @@ class TestingRequest {
 
 const responses: Record<string, unknown> = {
   '/api/v1/catalog': { namespaces: [{ name: 'default', tables: [] }], version: 1 },
+  '/api/v1/upload-targets': { namespaces: ['default'], tables: [] },
   '/api/v1/queries': done,
   '/api/v1/queries/q1/rows?offset=0&limit=1': { rows: [[1]] },
 };

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
 import { loadCatalog } from '../../api/index.ts';
 import type { Catalog } from '../../api/types.ts';
-import { previewFile } from '../../api/uploads.ts';
+import { previewFile, type UploadTargets } from '../../api/uploads.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { bytes } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
@@ -13,8 +13,9 @@ import { LoadedNote } from './LoadedNote.tsx';
 import { LoadProgress } from './LoadProgress.tsx';
 import type { Loaded } from './load.ts';
 import { NoPreview } from './NoPreview.tsx';
-import { failureFrom, OptionFields } from './OptionFields.tsx';
-import { FORMAT_OPTIONS, LOAD_OPTIONS, optionsFor } from './options.ts';
+import { failureFrom } from './OptionFields.tsx';
+import { OptionSections } from './OptionSections.tsx';
+import { FORMAT_OPTIONS, formatByName, LOAD_OPTIONS, optionsFor } from './options.ts';
 import {
   type Choices,
   nameForTable,
@@ -25,6 +26,7 @@ import {
   type Target,
 } from './plan.ts';
 import { TargetFields } from './TargetFields.tsx';
+import { defaultTarget, useUploadTargets } from './targets.ts';
 import { useLoad } from './useLoad.ts';
 
 interface UploadPageProps {
@@ -38,29 +40,21 @@ interface UploadPageProps {
 /** Previews how a file will be parsed and loads it into a table. */
 export function UploadPage(props: UploadPageProps) {
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
+  const targets = useUploadTargets();
   useEffect(() => {
     document.title = `Load ${props.file.name} · Weir`;
   }, [props.file]);
-  if (catalog.error) return <ErrorNote error={catalog.error} />;
-  return catalog.data ? <UploadForm {...props} catalog={catalog.data} /> : <Loading />;
+  const error = catalog.error ?? targets.error;
+  if (error) return <ErrorNote error={error} />;
+  if (!catalog.data || !targets.data) return <Loading />;
+  return <UploadForm {...props} catalog={catalog.data} targets={targets.data} />;
 }
 
-const DEFAULT_NAMESPACE = 'default';
-
-function defaultTarget(catalog: Catalog, { file, namespace, table }: UploadPageProps): Target {
-  const open = catalog.namespaces
-    .find((ns) => ns.name === namespace)
-    ?.tables.find((t) => t.name === table && t.kind === 'TABLE');
-  return namespace && open
-    ? { namespace, name: open.name, columns: open.columns.map((column) => column.name) }
-    : { namespace: namespace ?? DEFAULT_NAMESPACE, name: nameForTable(file.name), columns: null };
-}
-
-function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
-  const { file, catalog, onClose } = props;
+function UploadForm(props: UploadPageProps & { catalog: Catalog; targets: UploadTargets }) {
+  const { file, catalog, targets, onClose } = props;
   const [, navigate] = useLocation();
   const [choices, setChoices] = useState<Choices>(() => ({
-    target: defaultTarget(catalog, props),
+    target: defaultTarget(catalog, targets, { ...props, proposed: nameForTable(file.name) }),
     options: {},
     names: {},
     types: {},
@@ -90,7 +84,7 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
 
   const found = preview.data ?? null;
   const columns = plannedColumns(found, choices);
-  const format = options.format ?? found?.format ?? (preview.data === null ? 'parquet' : 'csv');
+  const format = options.format ?? found?.format ?? formatByName(file.name, preview.data === null);
   const reading = optionsFor(FORMAT_OPTIONS, format, target.columns !== null, found?.sheets);
   const loading = optionsFor(LOAD_OPTIONS, format, target.columns !== null);
   const shown = [...reading, ...loading].map((field) => field.name);
@@ -140,6 +134,7 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
             <h2>Destination</h2>
             <TargetFields
               catalog={catalog}
+              targets={targets}
               target={target}
               proposed={nameForTable(file.name)}
               onChange={(chosen) =>
@@ -150,9 +145,7 @@ function UploadForm(props: UploadPageProps & { catalog: Catalog }) {
                 )
               }
             />
-            <OptionFields fields={loading} {...fields} onChange={setOptions} />
-            <h2>File format</h2>
-            <OptionFields fields={reading} {...fields} onChange={setOptions} />
+            <OptionSections loading={loading} reading={reading} {...fields} onChange={setOptions} />
           </form>
           <div className="upload-main" aria-busy={preview.isFetching}>
             {!preview.isPending && (

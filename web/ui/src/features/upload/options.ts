@@ -8,6 +8,8 @@ export interface FileOption {
   example?: string;
   /** The formats that the option applies to; by default, all except Parquet. */
   formats?: string[];
+  /** Whether the option is shown before the user asks for more options. */
+  common?: boolean;
 }
 
 const TEXT = ['csv'];
@@ -15,7 +17,7 @@ const ROWS = ['csv', 'xlsx'];
 
 /** Options that describe the file's format, most common first. */
 export const FORMAT_OPTIONS: FileOption[] = [
-  { name: 'sheet', label: 'Sheet', formats: ['xlsx'] },
+  { name: 'sheet', label: 'Sheet', formats: ['xlsx'], common: true },
   {
     name: 'header',
     label: 'Header row',
@@ -24,6 +26,7 @@ export const FORMAT_OPTIONS: FileOption[] = [
       ['false', 'no'],
     ],
     formats: ROWS,
+    common: true,
   },
   {
     name: 'delimiter',
@@ -36,6 +39,7 @@ export const FORMAT_OPTIONS: FileOption[] = [
     ],
     example: '::',
     formats: TEXT,
+    common: true,
   },
   {
     name: 'encoding',
@@ -135,6 +139,7 @@ export const LOAD_OPTIONS: FileOption[] = [
       ['error', 'reject the file'],
       ['replace', 'replace the existing row'],
     ],
+    common: true,
     formats: ['csv', 'json', 'xlsx', 'parquet'],
   },
   {
@@ -160,3 +165,13 @@ export const optionsFor = (all: FileOption[], format: string, tableExists: boole
         ? { ...option, choices: sheets.map((sheet) => [sheet, sheet] as const) }
         : option,
     );
+
+const EXTENSIONS: [RegExp, string][] = [
+  [/\.(json|jsonl|ndjson)(\.gz|\.zst)?$/i, 'json'],
+  [/\.xlsx?$/i, 'xlsx'],
+  [/\.parquet$/i, 'parquet'],
+];
+
+/** Guesses the format of a file that has no preview, only to choose the options to show. */
+export const formatByName = (fileName: string, binary: boolean) =>
+  EXTENSIONS.find(([pattern]) => pattern.test(fileName))?.[1] ?? (binary ? 'parquet' : 'csv');

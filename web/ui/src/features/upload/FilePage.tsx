@@ -1,0 +1,49 @@
+import { useEffect, useState } from 'react';
+import { ErrorNote } from '../../ui/ErrorNote.tsx';
+import { Loading } from '../../ui/Loading.tsx';
+import { FilePicker } from './ChooseFile.tsx';
+import { canUpload, useUploadTargets } from './targets.ts';
+import { UploadPage } from './UploadPage.tsx';
+
+/** Asks for the file to load, or explains why the user cannot load one. */
+export function FilePage() {
+  const [file, setFile] = useState<File | null>(null);
+  const targets = useUploadTargets();
+  useEffect(() => {
+    if (!file) document.title = 'Upload · Weir';
+  }, [file]);
+  if (file)
+    return <UploadPage file={file} namespace={undefined} table={undefined} onClose={() => setFile(null)} />;
+  return (
+    <>
+      <header className="page-head">
+        <div className="crumb">
+          <h1>Upload</h1>
+        </div>
+      </header>
+      <div className="page-body">
+        {targets.error && <ErrorNote error={targets.error} />}
+        {targets.isPending && <Loading />}
+        {targets.data &&
+          (canUpload(targets.data) ? (
+            <section className="card file-page">
+              <h2>Load a file into a table</h2>
+              <p className="t2">
+                Choose a CSV, Excel, JSON or Parquet file, or drop it anywhere on this page. You can check its
+                columns before anything is stored.
+              </p>
+              <FilePicker onFile={setFile} label="Choose a file" primary />
+            </section>
+          ) : (
+            <section className="card file-page">
+              <h2>You cannot upload files</h2>
+              <p className="t2">
+                Your roles do not allow creating tables or adding rows. Ask an administrator for the Create
+                privilege on a namespace, or the Insert privilege on a table.
+              </p>
+            </section>
+          ))}
+      </div>
+    </>
+  );
+}
