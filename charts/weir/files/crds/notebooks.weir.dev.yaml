@@ -592,6 +592,21 @@ spec:
                       minLength: 1
                       pattern: ^[a-z][a-z0-9_]*$
                       type: string
+                    options:
+                      description: Values that the web app offers in a drop-down list.
+                      items:
+                        maxLength: 1000
+                        minLength: 1
+                        type: string
+                      maxItems: 1000
+                      type: array
+                    optionsSql:
+                      description: A query without parameters whose first column supplies
+                        the values of the drop-down list. It runs with the privileges
+                        of each viewer.
+                      maxLength: 100000
+                      minLength: 1
+                      type: string
                     type:
                       description: Data type of the parameter.
                       enum:
@@ -605,6 +620,9 @@ spec:
                   - name
                   - type
                   type: object
+                  x-kubernetes-validations:
+                  - message: at most one of options and optionsSql may be given
+                    rule: '!has(self.options) || !has(self.optionsSql)'
                 maxItems: 50
                 type: array
               schedule:

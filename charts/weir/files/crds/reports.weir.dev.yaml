@@ -81,6 +81,18 @@ spec:
                   this condition holds for at least one row. If omitted, the report
                   is sent on every run.
                 properties:
+                  chart:
+                    description: Name of a chart of the report's dashboard, or of
+                      a cell of its notebook, whose rows are checked instead of those
+                      of `sql`. The report's filter values apply.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
+                  column:
+                    description: The numeric result column of `chart` that is compared.
+                    maxLength: 255
+                    minLength: 1
+                    type: string
                   onlyOnChange:
                     default: true
                     description: If true, the report is sent only when the condition
@@ -110,13 +122,23 @@ spec:
                     type: number
                 required:
                 - operator
-                - sql
                 - threshold
                 type: object
+                x-kubernetes-validations:
+                - message: exactly one of sql and chart must be given
+                  rule: has(self.sql) != has(self.chart)
+                - message: chart and column must be given together
+                  rule: has(self.chart) == has(self.column)
               content:
                 description: 'Content of the report: a dashboard, a notebook or a
                   query result.'
                 properties:
+                  chart:
+                    description: Name of the only chart of the dashboard, or cell
+                      of the notebook, to send. If omitted, all are sent.
+                    maxLength: 63
+                    minLength: 1
+                    type: string
                   dashboardRef:
                     description: The Dashboard to render.
                     properties:
@@ -160,15 +182,18 @@ spec:
                     given
                   rule: '(has(self.dashboardRef) ? 1 : 0) + (has(self.notebookRef)
                     ? 1 : 0) + (has(self.sql) ? 1 : 0) == 1'
+                - message: chart needs dashboardRef or notebookRef
+                  rule: '!has(self.chart) || !has(self.sql)'
               failuresTo:
                 description: Email address to notify when a run fails. Defaults to
-                  the owner's user name if that is an email address.
+                  the owner's address.
                 maxLength: 320
                 minLength: 3
                 type: string
               format:
                 default: Pdf
-                description: File format of the report. Csv requires `content.sql`.
+                description: File format of the report. Csv requires `content.sql`
+                  or `content.chart`.
                 enum:
                 - Csv
                 - Excel
@@ -208,10 +233,10 @@ spec:
                           maxLength: 200
                           type: string
                         to:
-                          description: Email addresses. If an address is the name
-                            of a Weir user, the report contains the rows that this
-                            user may see; otherwise it contains the rows that the
-                            report's owner may see.
+                          description: Email addresses. If an address belongs to a
+                            Weir user, the report contains the rows that this user
+                            may see; otherwise it contains the rows that the report's
+                            owner may see.
                           items:
                             maxLength: 320
                             minLength: 3
@@ -219,9 +244,21 @@ spec:
                           maxItems: 100
                           minItems: 1
                           type: array
-                      required:
-                      - to
+                        users:
+                          description: Names of Weir users. Each receives, at their
+                            own address, only the rows that they may see, and can
+                            unsubscribe. A user who cannot open the content is skipped.
+                          items:
+                            maxLength: 255
+                            minLength: 1
+                            type: string
+                          maxItems: 100
+                          minItems: 1
+                          type: array
                       type: object
+                      x-kubernetes-validations:
+                      - message: to or users is required
+                        rule: has(self.to) || has(self.users)
                     webhook:
                       description: Posts the report to a webhook.
                       properties:
@@ -325,8 +362,10 @@ spec:
             x-kubernetes-validations:
             - message: schedule or after is required, otherwise the report never runs
               rule: has(self.schedule) || (has(self.after) && size(self.after) > 0)
-            - message: format Csv needs content.sql
-              rule: self.format != 'Csv' || has(self.content.sql)
+            - message: format Csv needs content.sql or content.chart
+              rule: self.format != 'Csv' || has(self.content.sql) || has(self.content.chart)
+            - message: condition.chart needs content.dashboardRef or content.notebookRef
+              rule: '!has(self.condition) || !has(self.condition.chart) || !has(self.content.sql)'
           status:
             default:
               observedGeneration: -1

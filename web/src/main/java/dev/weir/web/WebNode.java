@@ -160,14 +160,12 @@ public final class WebNode implements AutoCloseable {
             users);
     this.reports =
         Reports.create(
-            ports.gateway(),
+            config,
+            new Reports.Ports(ports.gateway(), database, coordination.jobs(), users, audit),
             dashboards.reports(),
             Notebooks.reports(ports.gateway(), notebookCache),
             contentDependencies,
-            database,
-            coordination.jobs(),
-            guard,
-            config.contentRecheckMillis());
+            guard);
     this.thumbnails =
         dashboards.thumbnails(
             new DashboardLoader(dashboardCache),

@@ -9,9 +9,11 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -119,6 +121,34 @@ public record CellStatement(
         0,
         ROWS_MAX,
         true);
+  }
+
+  /**
+   * Returns the statement with a literal in place of each parameter, so that it can run without the
+   * notebook.
+   */
+  public String withLiterals() {
+    Map<String, String> literals = new HashMap<>();
+    for (int i = 0; i < parameters.size(); i++) {
+      literals.put("$" + (i + 1), literal(parameters.get(i)));
+    }
+    return StatementText.replaceTokens(sql, token -> literals.getOrDefault(token, token));
+  }
+
+  private static String literal(@Nullable Object value) {
+    return switch (value) {
+      case null -> "NULL";
+      case Boolean truth -> truth ? "TRUE" : "FALSE";
+      // The casts retain the type of the bound value, and prevent that ORDER BY and GROUP BY read a
+      // number as a column position.
+      case Long number -> "CAST(" + number + " AS BIGINT)";
+      case BigDecimal number -> "(" + number + ")";
+      case LocalDate day -> "DATE " + SqlText.string(day.toString());
+      case LocalDateTime time ->
+          "TIMESTAMP " + SqlText.string(DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time));
+      case Instant time -> "TIMESTAMPTZ " + SqlText.string(time.toString());
+      default -> SqlText.string(value.toString());
+    };
   }
 
   private static boolean isTable(

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
     value =
         "(has(self.dashboardRef) ? 1 : 0) + (has(self.notebookRef) ? 1 : 0) + (has(self.sql) ? 1 : 0) == 1",
     message = "exactly one of dashboardRef, notebookRef and sql must be given")
+@ValidationRule(
+    value = "!has(self.chart) || !has(self.sql)",
+    message = "chart needs dashboardRef or notebookRef")
 public record ReportContent(
     @JsonPropertyDescription("The Dashboard to render.") @Nullable ObjectRef dashboardRef,
     @JsonPropertyDescription("The Notebook to render, with its text, tables and charts.")
@@ -23,6 +26,11 @@ public record ReportContent(
     @Size(min = 1, max = Patterns.SQL_MAX)
         @JsonPropertyDescription("A SQL query whose result is sent.")
         @Nullable String sql,
+    @Size(min = 1, max = Patterns.ELEMENT_NAME_MAX)
+        @JsonPropertyDescription(
+            "Name of the only chart of the dashboard, or cell of the notebook, to send. If"
+                + " omitted, all are sent.")
+        @Nullable String chart,
     @JsonPropertyDescription(
             "Values of the dashboard's filters, by filter name: `ORD` or `ORD,JFK` for "
                 + "values, `10..20` or `month-1m..` for a range. For a notebook, the values "

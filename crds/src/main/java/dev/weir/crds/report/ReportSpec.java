@@ -11,6 +11,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The desired state of a Report. */
@@ -19,8 +20,11 @@ import org.jspecify.annotations.Nullable;
     value = "has(self.schedule) || (has(self.after) && size(self.after) > 0)",
     message = "schedule or after is required, otherwise the report never runs")
 @ValidationRule(
-    value = "self.format != 'Csv' || has(self.content.sql)",
-    message = "format Csv needs content.sql")
+    value = "self.format != 'Csv' || has(self.content.sql) || has(self.content.chart)",
+    message = "format Csv needs content.sql or content.chart")
+@ValidationRule(
+    value = "!has(self.condition) || !has(self.condition.chart) || !has(self.content.sql)",
+    message = "condition.chart needs content.dashboardRef or content.notebookRef")
 public record ReportSpec(
     @Required @JsonPropertyDescription("The Warehouse whose tables the report queries.")
         ObjectRef warehouseRef,
@@ -53,7 +57,8 @@ public record ReportSpec(
             "Content of the report: a dashboard, a notebook or a query result.")
         ReportContent content,
     @Default("Pdf")
-        @JsonPropertyDescription("File format of the report. Csv requires `content.sql`.")
+        @JsonPropertyDescription(
+            "File format of the report. Csv requires `content.sql` or `content.chart`.")
         ReportFormat format,
     @Required
         @Size(min = 1, max = 50)
@@ -62,8 +67,7 @@ public record ReportSpec(
         List<Recipient> recipients,
     @Size(min = 3, max = 320)
         @JsonPropertyDescription(
-            "Email address to notify when a run fails. Defaults to the owner's user "
-                + "name if that is an email address.")
+            "Email address to notify when a run fails. Defaults to the owner's address.")
         @Nullable String failuresTo,
     @Default("false")
         @JsonPropertyDescription("Whether to pause the report, so that it is not sent.")
@@ -74,5 +78,15 @@ public record ReportSpec(
     after = SpecDefaults.copyOf(after);
     format = SpecDefaults.orElse(format, ReportFormat.PDF);
     recipients = SpecDefaults.copyOf(recipients);
+  }
+
+  /** Returns the names of the Weir users among the recipients, without duplicates. */
+  public List<String> subscriberNames() {
+    return recipients.stream()
+        .map(Recipient::mail)
+        .filter(Objects::nonNull)
+        .flatMap(mail -> mail.users().stream())
+        .distinct()
+        .toList();
   }
 }

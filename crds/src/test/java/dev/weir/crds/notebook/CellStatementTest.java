@@ -64,6 +64,14 @@ class CellStatementTest {
   }
 
   @Test
+  void shouldWriteLiteralsInPlaceOfParametersOnly() {
+    assertThat(last("'$1' $late_from $city $share $all $day $at $moment $wrong").withLiterals())
+        .isEqualToNormalizingWhitespace(
+            "'$1' CAST(15 AS BIGINT) NULL (0.5) TRUE DATE '2001-02-03'"
+                + " TIMESTAMP '2001-02-03T04:05:00' TIMESTAMPTZ '2001-02-03T04:05:00Z' 'yesterday'");
+  }
+
+  @Test
   void shouldConvertParameterValuesToTheirTypes() {
     assertThat(last("$share $all $day $at $moment $wrong").parameters())
         .isEqualTo(

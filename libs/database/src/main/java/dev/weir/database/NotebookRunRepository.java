@@ -3,9 +3,15 @@ package dev.weir.database;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Stores the latest automatic run of each notebook. Thread-safe. */
+/** Stores each notebook's latest automatic run, and the outcomes of earlier runs. Thread-safe. */
 public final class NotebookRunRepository {
+  /** Maximum number of outcomes retained per notebook. */
+  private static final int OUTCOMES_MAX = 50;
+
+  private static final String HISTORY_KEY = " WHERE tenant = ? AND kind = 'notebook' AND slug = ?";
   private static final String BY_KEY = " WHERE tenant = ? AND slug = ?";
 
   private final MetadataDatabase database;
@@ -63,9 +69,31 @@ public final class NotebookRunRepository {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  /** Stores a run, replacing the previous one. */
+  /** Lists the outcomes of the recent runs, newest first. */
+  public List<NotebookRunOutcome> listOutcomes(String tenant, String slug) {
+    return database.transact(
+        connection ->
+            JdbcStatements.list(
+                connection,
+                "SELECT job, started_at, ended_at, failure, failure_access"
+                    + " FROM notebook_run_history"
+                    + HISTORY_KEY
+                    + " ORDER BY started_at DESC, job DESC LIMIT "
+                    + OUTCOMES_MAX,
+                row ->
+                    new NotebookRunOutcome(
+                        row.getString(1),
+                        row.getLong(2),
+                        row.getLong(3),
+                        row.getString(4),
+                        AccessJson.read(row.getString(5))),
+                tenant,
+                slug));
+  }
+
+  /** Stores a run, replacing the previous one, and adds its outcome to the history. */
   public void put(NotebookRun run) {
-    String failure = run.failure() == null ? null : JdbcStatements.replaceNul(run.failure());
+    String failure = run.failure() == null ? null : shorten(run.failure());
     database.put(
         "UPDATE notebook_run SET job = ?, owner = ?, state = ?, started_at = ?, ended_at = ?,"
             + " failure = ?, failure_access = ?, document = ?"
@@ -77,12 +105,50 @@ public final class NotebookRunRepository {
         run.succeeded() ? "SUCCEEDED" : "FAILED",
         run.startedEpochMillis(),
         run.endedEpochMillis(),
-        failure == null || failure.length() <= NotebookRun.FAILURE_MAX
-            ? failure
-            : failure.substring(0, NotebookRun.FAILURE_MAX),
+        failure,
         AccessJson.write(run.failureAccess()),
         run.document(),
         run.tenant(),
         run.slug());
+    addOutcome(run, failure);
+  }
+
+  private static String shorten(String failure) {
+    return JdbcStatements.replaceNul(
+        failure.substring(0, Math.min(failure.length(), NotebookRun.FAILURE_MAX)));
+  }
+
+  private void addOutcome(NotebookRun run, @Nullable String failure) {
+    List<NotebookRunOutcome> earlier = listOutcomes(run.tenant(), run.slug());
+    long evictedUpTo =
+        earlier.size() < OUTCOMES_MAX ? Long.MIN_VALUE : earlier.getLast().startedEpochMillis();
+    int unused =
+        database.transact(
+            connection -> {
+              JdbcStatements.update(
+                  connection,
+                  "DELETE FROM notebook_run_history"
+                      + HISTORY_KEY
+                      + " AND (job = ? OR started_at <= ?)",
+                  run.tenant(),
+                  run.slug(),
+                  run.job(),
+                  evictedUpTo);
+              // Selecting from content stores nothing if the notebook was deleted during the run.
+              return JdbcStatements.update(
+                  connection,
+                  "INSERT INTO notebook_run_history (tenant, kind, slug, job, started_at, ended_at,"
+                      + " failure, failure_access) SELECT tenant, kind, slug, CAST(? AS VARCHAR),"
+                      + " CAST(? AS BIGINT), CAST(? AS BIGINT), CAST(? AS VARCHAR),"
+                      + " CAST(? AS VARCHAR) FROM content"
+                      + HISTORY_KEY,
+                  run.job(),
+                  run.startedEpochMillis(),
+                  run.endedEpochMillis(),
+                  failure,
+                  AccessJson.write(run.failureAccess()),
+                  run.tenant(),
+                  run.slug());
+            });
   }
 }

@@ -46,6 +46,26 @@ abstract class MetadataContractTest {
   }
 
   @Test
+  void shouldRetainTheLatestOutcomesOfANotebookUntilItIsDeleted() {
+    ContentKey key = new ContentKey("default", ContentKind.NOTEBOOK, "nightly");
+    assertThat(contents().insert(notebook(key, 1), "ada")).isTrue();
+    NotebookRunRepository runs = new NotebookRunRepository(database);
+
+    for (int i = 1; i <= 52; i++) {
+      String failure = i == 52 ? "broken" : null;
+      runs.put(
+          new NotebookRun("default", "nightly", "j" + i, "ada", i < 52, i, i, failure, null, "[]"));
+    }
+
+    assertThat(runs.listOutcomes("default", "nightly"))
+        .hasSize(50)
+        .startsWith(new NotebookRunOutcome("j52", 52, 52, "broken", null))
+        .endsWith(new NotebookRunOutcome("j3", 3, 3, null, null));
+    assertThat(contents().delete(key)).isTrue();
+    assertThat(runs.listOutcomes("default", "nightly")).isEmpty();
+  }
+
+  @Test
   void shouldRoundTripLargeUnicodeContent() {
     // Given text longer than any VARCHAR, with UTF-8 characters of every byte length
     String resource = "{\"text\": \"aé日🙂\"}" + " ".repeat(2_000_000);

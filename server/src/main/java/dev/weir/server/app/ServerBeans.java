@@ -160,6 +160,10 @@ public class ServerBeans {
   @Produces
   @Singleton
   WebConfig web(ServerSettings settings, @ConfigProperty(name = "quarkus.http.port") int port) {
-    return WebConfig.standard(settings.publicUrl(port)).withSearch(settings.search());
+    return WebConfig.standard(settings.publicUrl(port))
+        .withSearch(settings.search())
+        .withMail(
+            settings.config().mail().server().isPresent()
+                && settings.config().mail().from().isPresent());
   }
 }

@@ -1,11 +1,10 @@
 package dev.weir.server.app;
 
+import static dev.weir.server.app.TestingMailbox.attachment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
-import com.icegreen.greenmail.util.ServerSetup;
 import com.sun.net.httpserver.HttpServer;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.config.ServerSettings;
@@ -14,11 +13,8 @@ import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
-import jakarta.mail.BodyPart;
 import jakarta.mail.Message;
-import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMultipart;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -27,7 +23,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -55,7 +50,7 @@ class ReportIT {
         schedule: { cron: "0 7 1 1 *" }
       """;
 
-  private static GreenMail mails;
+  private static TestingMailbox mails;
 
   @TestHTTPResource("/")
   URI base;
@@ -67,17 +62,12 @@ class ReportIT {
   /** Starts the mail server at the address that the process was configured with. */
   @BeforeAll
   static void startMailServer() {
-    URI server =
-        URI.create(
-            org.eclipse.microprofile.config.ConfigProvider.getConfig()
-                .getValue("weir.mail.server", String.class));
-    mails = new GreenMail(new ServerSetup(server.getPort(), server.getHost(), "smtp"));
-    mails.start();
+    mails = new TestingMailbox();
   }
 
   @AfterAll
   static void stopMailServer() {
-    mails.stop();
+    mails.close();
   }
 
   private void apply(TestingApi api, String yaml) {
@@ -160,26 +150,6 @@ class ReportIT {
     return TestingApi.json(api.get("/api/v1/reports/" + name)).at("/runs/0");
   }
 
-  private static List<Message> mailsTo(String address) {
-    return Arrays.stream(mails.getReceivedMessages())
-        .filter(mail -> GreenMailUtil.getAddressList(recipients(mail)).equals(address))
-        .map(Message.class::cast)
-        .toList();
-  }
-
-  private static jakarta.mail.Address[] recipients(Message mail) {
-    try {
-      return mail.getAllRecipients();
-    } catch (MessagingException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static byte[] attachment(Message mail) throws MessagingException, IOException {
-    BodyPart part = ((MimeMultipart) mail.getContent()).getBodyPart(1);
-    return part.getInputStream().readAllBytes();
-  }
-
   @Test
   void shouldSendEachRecipientTheirOwnRows() throws Exception {
     // Given a user who can see the rows of one airport and is identified by email address
@@ -202,15 +172,15 @@ class ReportIT {
     // Then
     assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
     assertThat(run.path("sent").asInt()).isEqualTo(4);
-    Message all = mailsTo("all@example.com").getFirst();
-    Message bobs = mailsTo("bob@example.com").getFirst();
+    Message all = mails.mailsTo("all@example.com").getFirst();
+    Message bobs = mails.mailsTo("bob@example.com").getFirst();
     assertThat(all.getSubject()).isEqualTo("Rows & more");
     assertThat(all.getHeader("Message-ID")[0]).contains(run.path("job").asText());
     assertThat(new String(attachment(all), StandardCharsets.UTF_8)).contains("ORD,10", "JFK,50");
     assertThat(new String(attachment(bobs), StandardCharsets.UTF_8))
         .contains("JFK,50")
         .doesNotContain("ORD");
-    assertThat(attachment(mailsTo("also@example.com").getFirst())).isEqualTo(attachment(all));
+    assertThat(attachment(mails.mailsTo("also@example.com").getFirst())).isEqualTo(attachment(all));
     try (Stream<Path> files = Files.list(node.folder().objects().resolve("reports/rows"))) {
       assertThat(files.toList())
           .singleElement()
@@ -244,7 +214,7 @@ class ReportIT {
     JsonNode job = access.runReport(access.put(access.user, "Report", "#", spec));
 
     assertThat(job.path("state").asText()).as(job.toString()).isEqualTo("SUCCEEDED");
-    Message mail = mailsTo("boss@example.com").getFirst();
+    Message mail = mails.mailsTo("boss@example.com").getFirst();
     assertThat(new String(attachment(mail), StandardCharsets.UTF_8).lines().skip(1))
         .containsExactly("-1,both,-1");
     assertThat(((MimeMultipart) mail.getContent()).getBodyPart(0).getContent().toString())
@@ -282,7 +252,7 @@ class ReportIT {
 
     assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("FAILED");
     assertThat(run.path("message").asText()).contains("new@example.com");
-    assertThat(mailsTo("new@example.com")).isEmpty();
+    assertThat(mails.mailsTo("new@example.com")).isEmpty();
   }
 
   @Test
@@ -318,7 +288,7 @@ class ReportIT {
 
     // Then
     assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
-    Message mail = mailsTo("pdf@example.com").getFirst();
+    Message mail = mails.mailsTo("pdf@example.com").getFirst();
     assertThat(new String(attachment(mail), 0, 5, StandardCharsets.US_ASCII)).isEqualTo("%PDF-");
     assertThat(GreenMailUtil.getBody(mail)).contains("origin: JFK", "/d/delays?asof=", "&f.origin");
     assertThat(admin.get("/api/v1/reports/delays/file").headers().firstValue("Content-Type"))
@@ -374,7 +344,7 @@ class ReportIT {
 
     // Then
     assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
-    Message mail = mailsTo("why@example.com").getFirst();
+    Message mail = mails.mailsTo("why@example.com").getFirst();
     assertThat(GreenMailUtil.getBody(mail)).contains("least: 20", "/n/why");
     assertThat(new String(attachment(mail), StandardCharsets.UTF_8))
         .contains("Delays travel.", "By airport", ">JFK</text>", ">airports</text>", ">1</text>")
@@ -472,8 +442,8 @@ class ReportIT {
       // Then
       assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
       assertThat(keys).hasSize(2).containsOnly(keys.getFirst());
-      assertThat(mailsTo("once@example.com")).hasSize(1);
-      assertThat(mailsTo("calm@example.com")).isEmpty();
+      assertThat(mails.mailsTo("once@example.com")).hasSize(1);
+      assertThat(mails.mailsTo("calm@example.com")).isEmpty();
       String job = keys.getFirst().substring(0, keys.getFirst().indexOf('.'));
       assertThat(TestingApi.json(admin.get("/api/v1/jobs/" + job)).path("attempt").asInt())
           .isEqualTo(1);
@@ -504,8 +474,9 @@ class ReportIT {
     assertThat(run.path("state").asText()).isEqualTo("FAILED");
     assertThat(run.path("message").asText())
         .contains("1 of 2 recipients did not receive the report", "\"nobodys\"");
-    assertThat(mailsTo("still@example.com")).hasSize(1);
-    assertThat(mailsTo("owner@example.com").getFirst().getSubject()).isEqualTo("Failed: Broken");
+    assertThat(mails.mailsTo("still@example.com")).hasSize(1);
+    assertThat(mails.mailsTo("owner@example.com").getFirst().getSubject())
+        .isEqualTo("Failed: Broken");
 
     // And an invalid report is rejected with the name of the field
     JsonNode refused =

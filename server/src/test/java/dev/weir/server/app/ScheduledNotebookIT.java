@@ -99,10 +99,19 @@ class ScheduledNotebookIT {
     TestingApi other = admin.asNewUser("uninvited", meta);
     assertThat(TestingApi.json(other.get("/api/v1/notebooks/watcher/run")).path("cells")).isEmpty();
 
+    // And the history shows the error only to users who could produce it
+    TestingAccess.await(
+        "the history",
+        () -> admin.get("/api/v1/notebooks/watcher/runs").body().contains("nothing"));
+    assertThat(other.get("/api/v1/notebooks/watcher/runs").body())
+        .contains("is hidden")
+        .doesNotContain("nothing");
+
     // And the run's job is visible to its owner
     String job = run.path("job").asText();
     JsonNode failed =
         await(admin, "/api/v1/jobs/" + job, j -> j.path("state").asText().equals("FAILED"));
+    assertThat(failed.path("message").asText()).isEmpty();
     assertThat(failed.path("subject").asText()).isEqualTo("Notebook default/watcher");
     assertThat(other.get("/api/v1/jobs/" + job).statusCode()).isEqualTo(404);
     assertThat(TestingApi.json(other.get("/api/v1/jobs"))).isEmpty();

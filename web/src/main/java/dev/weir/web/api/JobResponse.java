@@ -72,9 +72,8 @@ public record JobResponse(
         job.attempt(),
         job.attemptsMax(),
         job.progress().percent(),
-        // Omit the last progress message of a successful job: it would suggest that the job stopped
-        // early.
-        job.state() == JobState.SUCCEEDED ? "" : job.progress().message(),
+        // Omit the last progress message of a finished job: it would suggest that work continues.
+        job.state() == JobState.RUNNING ? job.progress().message() : "",
         file(job),
         error,
         job.worker(),

@@ -19,6 +19,7 @@ import dev.weir.database.NotebookRun;
 import dev.weir.database.NotebookRunRepository;
 import dev.weir.web.api.CellRun;
 import dev.weir.web.api.NotebookRunResponse;
+import dev.weir.web.api.NotebookRunSummary;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -69,6 +70,22 @@ final class NotebookRuns {
         run.startedEpochMillis(),
         run.endedEpochMillis(),
         visibleCells(guard.forViewer(caller), run.owner(), run.document()));
+  }
+
+  /** Lists the outcomes of background runs, hiding errors that the caller may not see. */
+  List<NotebookRunSummary> list(Caller caller, String slug) {
+    OutputGuard.Check check = guard.forViewer(caller);
+    return runs.listOutcomes(caller.tenant(), slug).stream()
+        .map(
+            run ->
+                new NotebookRunSummary(
+                    run.job(),
+                    run.startedEpochMillis(),
+                    run.endedEpochMillis(),
+                    run.failure() == null || check.allows(run.failureAccess())
+                        ? run.failure()
+                        : OutputGuard.HIDDEN_ERROR))
+        .toList();
   }
 
   /**

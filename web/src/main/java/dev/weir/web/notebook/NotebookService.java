@@ -17,9 +17,12 @@ import dev.weir.database.ContentSummary;
 import dev.weir.database.NotebookCommentRepository;
 import dev.weir.database.StoredContent;
 import dev.weir.web.api.CellRun;
+import dev.weir.web.api.DependentCells;
 import dev.weir.web.api.NotebookResponse;
 import dev.weir.web.api.NotebookRunResponse;
+import dev.weir.web.api.NotebookRunSummary;
 import dev.weir.web.api.NotebookSummary;
+import dev.weir.web.api.StandaloneStatement;
 import dev.weir.web.api.StartedCell;
 import dev.weir.web.api.VersionResponse;
 import dev.weir.web.collaboration.CellRenameDetector;
@@ -35,6 +38,7 @@ public final class NotebookService {
   private final ContentStore<Notebook, StoredContent> store;
   private final NotebookRuns runs;
   private final InteractiveCellRunner cells;
+  private final CellAnalyzer analyzer;
   private final BackgroundCells backgroundCells;
   private final CollaborationService collaboration;
   private final NotebookCommentService comments;
@@ -43,12 +47,14 @@ public final class NotebookService {
       ContentStore<Notebook, StoredContent> store,
       NotebookRuns runs,
       InteractiveCellRunner cells,
+      CellAnalyzer analyzer,
       BackgroundCells backgroundCells,
       CollaborationService collaboration,
       NotebookCommentService comments) {
     this.store = store;
     this.runs = runs;
     this.cells = cells;
+    this.analyzer = analyzer;
     this.backgroundCells = backgroundCells;
     this.collaboration = collaboration;
     this.comments = comments;
@@ -156,6 +162,39 @@ public final class NotebookService {
     Slug name = Slug.parse(slug);
     store.checkReader(caller, name);
     return runs.read(caller, name.text());
+  }
+
+  /**
+   * Lists the outcomes of the notebook's background runs, newest first.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
+   */
+  public List<NotebookRunSummary> listRuns(Caller caller, String slug) {
+    return runs.list(caller, store.readWithoutVisit(caller, slug).key().slug());
+  }
+
+  /**
+   * Returns a cell's query in a form that runs without the notebook.
+   *
+   * @param json see {@link #run}
+   * @throws WeirException INVALID_RESOURCE, RESOURCE_NOT_FOUND for an unknown cell,
+   *     STATEMENT_NOT_SUPPORTED if the cell is not a query
+   */
+  public StandaloneStatement readStatement(Caller caller, String slug, String cell, String json) {
+    Slug name = Slug.parse(slug);
+    return analyzer.standalone(caller, name, store.parse(name, json).getSpec(), cell);
+  }
+
+  /**
+   * Lists the cells that use any of the parameters.
+   *
+   * @param json see {@link #run}
+   * @throws WeirException INVALID_RESOURCE
+   */
+  public DependentCells listDependents(
+      Caller caller, String slug, List<String> parameters, String json) {
+    Slug name = Slug.parse(slug);
+    return analyzer.dependents(caller, name, store.parse(name, json).getSpec(), parameters);
   }
 
   /**

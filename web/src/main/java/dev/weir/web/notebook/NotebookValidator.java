@@ -13,6 +13,7 @@ import dev.weir.crds.notebook.CellChart;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.crds.notebook.Parameter;
 import dev.weir.crds.validation.Problem;
 import dev.weir.web.chart.EncodingChecks;
 import dev.weir.web.chart.QueryChecks;
@@ -54,6 +55,16 @@ final class NotebookValidator {
             new Origin(Origin.Kind.NOTEBOOK, slug.label(), null));
     Map<String, Optional<StatementDescription>> rows =
         describe(spec, queries, CellStatement.tables(describer, caller, spec.namespace()));
+    for (int i = 0; i < spec.parameters().size(); i++) {
+      Parameter parameter = spec.parameters().get(i);
+      if (parameter.optionsSql() != null) {
+        var unused =
+            queries.describe(
+                "spec.parameters[" + i + "].optionsSql",
+                "parameter \"" + parameter.name() + "\"",
+                parameter.optionsSql());
+      }
+    }
     List<Problem> problems = new ArrayList<>();
     for (int i = 0; i < spec.cells().size(); i++) {
       problems.addAll(encoding("spec.cells[" + i + "].chart", spec.cells().get(i), rows));

@@ -58,6 +58,7 @@ public final class Notebooks {
             new NotebookRuns(
                 new NotebookRunRepository(database), results, guard, InstantSource.system()),
             new InteractiveCellRunner(gateway, results, new NotebookEvents(topics)),
+            new CellAnalyzer(gateway),
             new BackgroundCells(gateway, coordination.jobs(), guard),
             new CollaborationService(
                 new ContentStore<>(

@@ -13,6 +13,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
@@ -20,6 +21,7 @@ import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ReportRun;
 import dev.weir.database.ReportRunRepository;
+import dev.weir.database.ReportSubscribers;
 import dev.weir.database.StoredContent;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
@@ -51,29 +53,30 @@ public final class ReportService {
   private final ContentStore<Report, Report> store;
   private final ContentCache<Report> cache;
   private final ReportRunRepository runs;
+  private final ReportSubscribers subscribers;
   private final JobQueue queue;
   private final OutputGuard guard;
   private final ReportReader reader;
   private final DocumentWriter writer;
-  private final InstantSource clock;
+  private final InstantSource clock = InstantSource.system();
 
   ReportService(
       ContentStore<Report, Report> store,
       ContentCache<Report> cache,
       ReportRunRepository runs,
+      ReportSubscribers subscribers,
       JobQueue queue,
       OutputGuard guard,
       ReportReader reader,
-      DocumentWriter writer,
-      InstantSource clock) {
+      DocumentWriter writer) {
     this.store = store;
     this.cache = cache;
     this.runs = runs;
+    this.subscribers = subscribers;
     this.queue = queue;
     this.guard = guard;
     this.reader = reader;
     this.writer = writer;
-    this.clock = clock;
   }
 
   /** Lists the caller's reports, or all reports for an administrator, sorted by title. */
@@ -81,17 +84,22 @@ public final class ReportService {
     return store.list(caller).stream()
         .flatMap(summary -> cache.find(caller.tenant(), summary.key().slug()).stream())
         .filter(entry -> isOwn(caller, entry.stored()))
-        .map(entry -> summary(caller, entry.stored()))
+        .map(entry -> summary(caller, entry.stored(), entry.parsed()))
         .toList();
   }
 
-  private ReportSummary summary(Caller caller, StoredContent stored) {
+  private ReportSummary summary(Caller caller, StoredContent stored, Report report) {
     ObjectNode document = store.document(stored);
+    ObjectRef dashboard = report.getSpec().content().dashboardRef();
+    ObjectRef notebook = report.getSpec().content().notebookRef();
     return new ReportSummary(
         stored.key().slug(),
         stored.summary().title(),
         stored.summary().owner(),
-        document.at("/spec/suspend").asBoolean(),
+        dashboard == null ? null : ReportReader.slug(report, dashboard.name()),
+        notebook == null ? null : ReportReader.slug(report, notebook.name()),
+        report.getSpec().condition() != null,
+        report.getSpec().suspend(),
         next(document).map(Instant::toEpochMilli).orElse(null),
         last(caller, stored.key(), 1).stream().findFirst().map(ReportRunResponse::of).orElse(null));
   }
@@ -114,7 +122,15 @@ public final class ReportService {
    *     is a missing table, dashboard or notebook, PERMISSION_DENIED, COMMIT_CONFLICT
    */
   public ReportResponse put(Caller caller, String slug, String json, OptionalLong version) {
-    return toResponse(caller, store.put(caller, Slug.parse(slug), json, version));
+    Slug name = Slug.parse(slug);
+    List<String> before =
+        store
+            .find(caller, name)
+            .map(old -> report(old).getSpec().subscriberNames())
+            .orElse(List.of());
+    StoredContent stored = store.put(caller, name, json, version);
+    subscribers.bind(stored.key(), before, report(stored).getSpec().subscriberNames());
+    return toResponse(caller, stored);
   }
 
   /**

@@ -7,7 +7,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
-import dev.weir.crds.reference.ObjectRef;
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.crds.report.AlertCondition;
 import dev.weir.crds.report.BucketRecipient;
 import dev.weir.crds.report.MailRecipient;
 import dev.weir.crds.report.Recipient;
@@ -16,7 +17,12 @@ import dev.weir.crds.report.ReportContent;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.crds.validation.Problem;
-import dev.weir.report.rows.ChartSource;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ReportSubscribers;
+import dev.weir.report.rows.ConditionRows;
+import dev.weir.report.rows.ReportCharts;
+import dev.weir.report.rows.ReportReader;
 import dev.weir.web.chart.QueryChecks;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -32,13 +38,13 @@ final class ReportValidator {
   private static final Pattern PREFIX = Pattern.compile("reports(/[\\w=-][\\w.=-]*)+/?");
 
   private final QueryGateway gateway;
-  private final ChartSource dashboards;
-  private final ChartSource notebooks;
+  private final ReportReader reader;
+  private final ReportSubscribers subscribers;
 
-  ReportValidator(QueryGateway gateway, ChartSource dashboards, ChartSource notebooks) {
+  ReportValidator(QueryGateway gateway, ReportReader reader, ReportSubscribers subscribers) {
     this.gateway = gateway;
-    this.dashboards = dashboards;
-    this.notebooks = notebooks;
+    this.reader = reader;
+    this.subscribers = subscribers;
   }
 
   ContentValidation validate(Caller caller, Slug slug, Report report) {
@@ -53,19 +59,14 @@ final class ReportValidator {
     if (spec.content().sql() != null) {
       var unused = queries.describe("spec.content.sql", "the query", spec.content().sql());
     }
-    if (spec.condition() != null) {
+    if (spec.condition() != null && spec.condition().sql() != null) {
       var unused = queries.describe("spec.condition.sql", "the condition", spec.condition().sql());
     }
     List<Problem> problems = new ArrayList<>(queries.problems());
-    ReportContent content = spec.content();
-    if (content.dashboardRef() != null) {
-      problems.addAll(
-          check(caller, slug, content, "dashboardRef", content.dashboardRef(), dashboards));
+    if (spec.content().sql() == null) {
+      checkContent(caller, report, problems);
     }
-    if (content.notebookRef() != null) {
-      problems.addAll(
-          check(caller, slug, content, "notebookRef", content.notebookRef(), notebooks));
-    }
+    checkUsers(caller, slug, spec, problems);
     for (int i = 0; i < spec.recipients().size(); i++) {
       WebhookRecipient webhook = spec.recipients().get(i).webhook();
       if (webhook != null) {
@@ -85,31 +86,55 @@ final class ReportValidator {
         JsonNodeFactory.instance.objectNode());
   }
 
-  private static List<Problem> check(
-      Caller caller,
-      Slug slug,
-      ReportContent content,
-      String field,
-      ObjectRef shown,
-      ChartSource source) {
+  /** Checks the dashboard or notebook, and the filters, charts and column that the report names. */
+  private void checkContent(Caller caller, Report report, List<Problem> problems) {
+    ReportContent content = report.getSpec().content();
+    AlertCondition condition = report.getSpec().condition();
+    String path = "spec.content.filters";
     try {
-      var unused =
-          source.load(
-              caller,
-              new Slug(slug.namespace(), shown.name()).text(),
-              content.filters(),
-              ZonedDateTime.now(ZoneOffset.UTC));
-      return List.of();
+      ReportCharts charts = reader.load(report, caller, ZonedDateTime.now(ZoneOffset.UTC));
+      if (content.chart() != null) {
+        path = "spec.content.chart";
+        var unused = charts.query(content.chart());
+      }
+      if (condition != null && condition.chart() != null && condition.column() != null) {
+        path = "spec.condition.chart";
+        List<ResultColumn> columns = gateway.describe(charts.query(condition.chart())).columns();
+        // The columns are unknown while the chart's Trino cluster is not running.
+        if (!columns.isEmpty()) {
+          path = "spec.condition.column";
+          int unused = ConditionRows.numericColumn(columns, condition.column());
+        }
+      }
     } catch (WeirException e) {
-      return switch (e.code()) {
-        // Report a missing dashboard or notebook like a missing table, because it may be created
-        // later.
-        case RESOURCE_NOT_FOUND ->
-            List.of(
-                Problem.of("spec.content." + field, e.getMessage(), e.hint()).withMissingTable());
-        case BAD_REQUEST -> List.of(Problem.of("spec.content.filters", e.getMessage(), e.hint()));
-        default -> throw e;
-      };
+      problems.add(
+          switch (e.code()) {
+            // Report a missing dashboard or notebook like a missing table, because it may be
+            // created later.
+            case RESOURCE_NOT_FOUND ->
+                Problem.of(
+                        content.dashboardRef() == null
+                            ? "spec.content.notebookRef"
+                            : "spec.content.dashboardRef",
+                        e.getMessage(),
+                        e.hint())
+                    .withMissingTable();
+            case BAD_REQUEST -> Problem.of(path, e.getMessage(), e.hint());
+            default -> throw e;
+          });
+    }
+  }
+
+  private void checkUsers(Caller caller, Slug slug, ReportSpec spec, List<Problem> problems) {
+    ContentKey key = new ContentKey(caller.tenant(), ContentKind.REPORT, slug.text());
+    for (String name : subscribers.listUnknown(key, spec.subscriberNames())) {
+      // Like a table, the user may be created later, so an applier tries again.
+      problems.add(
+          Problem.of(
+                  "spec.recipients",
+                  "there is no user \"" + name + "\"",
+                  "create or invite the user, or list an email address in mail.to")
+              .withMissingTable());
     }
   }
 

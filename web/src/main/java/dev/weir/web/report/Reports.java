@@ -1,17 +1,22 @@
 package dev.weir.web.report;
 
 import dev.weir.content.ContentCache;
+import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.report.Report;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.ReportRunRepository;
+import dev.weir.database.ReportSubscribers;
+import dev.weir.database.activity.AuditLog;
 import dev.weir.queue.JobQueue;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportReader;
+import dev.weir.web.api.ReportingSettings;
 import dev.weir.web.content.ContentStore;
 import java.time.InstantSource;
 
@@ -19,38 +24,70 @@ import java.time.InstantSource;
  * The report service, with the reader and writer that it shares with thumbnails.
  *
  * @param service lists, reads, stores, deletes and runs reports
+ * @param subscriptions lists a user's subscriptions and stores opt-outs
+ * @param form predicts the behavior of a report that is being edited
  * @param reader runs a report's queries as a user
  * @param writer writes the results to files
  */
-public record Reports(ReportService service, ReportReader reader, DocumentWriter writer) {
+public record Reports(
+    ReportService service,
+    SubscriptionService subscriptions,
+    ReportFormService form,
+    ReportReader reader,
+    DocumentWriter writer) {
+
+  /** The external dependencies of the report services. */
+  public record Ports(
+      QueryGateway gateway,
+      MetadataDatabase database,
+      JobQueue queue,
+      UserDirectory users,
+      AuditLog audit) {}
 
   /** Creates the report services. */
   public static Reports create(
-      QueryGateway gateway,
+      WebConfig config,
+      Ports ports,
       ChartSource dashboards,
       ChartSource notebooks,
       ContentStore.Dependencies dependencies,
-      MetadataDatabase database,
-      JobQueue queue,
-      OutputGuard guard,
-      long recheckMillis) {
+      OutputGuard guard) {
+    QueryGateway gateway = ports.gateway();
+    MetadataDatabase database = ports.database();
+    ContentRepository contents = new ContentRepository(database);
+    ReportSubscribers subscribers = new ReportSubscribers(database, ports.users());
     InstantSource clock = InstantSource.system();
     ReportReader reader = new ReportReader(gateway, dashboards, notebooks);
     DocumentWriter writer = new DocumentWriter();
     ContentCache<Report> cache =
         new ContentCache<>(
-            new ContentRepository(database),
+            contents,
             ContentKind.REPORT,
             ReportService::report,
             clock,
-            recheckMillis);
-    ReportValidator validator = new ReportValidator(gateway, dashboards, notebooks);
+            config.contentRecheckMillis());
+    ReportValidator validator = new ReportValidator(gateway, reader, subscribers);
     ContentStore<Report, Report> store =
         new ContentStore<>(
             ContentKind.REPORT, Report.class, validator::validate, cache, dependencies);
     return new Reports(
         new ReportService(
-            store, cache, new ReportRunRepository(database), queue, guard, reader, writer, clock),
+            store,
+            cache,
+            new ReportRunRepository(database),
+            subscribers,
+            ports.queue(),
+            guard,
+            reader,
+            writer),
+        new SubscriptionService(cache, contents, subscribers, ports.audit(), clock),
+        new ReportFormService(
+            gateway,
+            dashboards,
+            notebooks,
+            contents,
+            subscribers,
+            new ReportingSettings(config.mailConfigured())),
         reader,
         writer);
   }

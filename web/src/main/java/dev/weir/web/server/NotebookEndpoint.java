@@ -3,9 +3,12 @@ package dev.weir.web.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.CellProgress;
 import dev.weir.web.api.CellRun;
+import dev.weir.web.api.DependentCells;
 import dev.weir.web.api.NotebookResponse;
 import dev.weir.web.api.NotebookRunResponse;
+import dev.weir.web.api.NotebookRunSummary;
 import dev.weir.web.api.NotebookSummary;
+import dev.weir.web.api.StandaloneStatement;
 import dev.weir.web.api.StartedCell;
 import dev.weir.web.api.VersionResponse;
 import dev.weir.web.notebook.NotebookService;
@@ -76,6 +79,57 @@ public class NotebookEndpoint {
   public NotebookRunResponse readRun(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
     return notebooks.readRun(Callers.of(request), slug);
+  }
+
+  /** Lists the outcomes of a notebook's scheduled and triggered runs. */
+  @GET
+  @Path("/{slug}/runs")
+  @Operation(
+      operationId = "listNotebookRuns",
+      summary = "Lists the outcomes of the last 50 scheduled or triggered runs, newest first")
+  public List<NotebookRunSummary> listRuns(
+      @Context ContainerRequestContext request, @PathParam("slug") String slug) {
+    return notebooks.listRuns(Callers.of(request), slug);
+  }
+
+  /** Returns a cell's query in a form that runs without the notebook. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/{slug}/cells/{cell}/statement")
+  @Operation(
+      operationId = "readCellStatement",
+      summary = "Returns a cell's query with the cells that it reads and its parameter values")
+  public StandaloneStatement statement(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @PathParam("cell") String cell,
+      @RequestBody(
+              required = true,
+              description = "The Notebook resource, with parameter values as defaults",
+              content = @Content(schema = @Schema(ref = "#/components/schemas/Notebook")))
+          String resource) {
+    return notebooks.readStatement(Callers.of(request), slug, cell, resource);
+  }
+
+  /** Lists the cells that use certain parameters. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/{slug}/dependents")
+  @Operation(
+      operationId = "listDependentCells",
+      summary = "Lists the cells that use certain parameters, and which of them only read data",
+      description = "'parameters' is a comma-separated list of names.")
+  public DependentCells dependents(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @QueryParam("parameters") @DefaultValue("") String parameters,
+      @RequestBody(
+              required = true,
+              description = "The Notebook resource, with parameter values as defaults",
+              content = @Content(schema = @Schema(ref = "#/components/schemas/Notebook")))
+          String resource) {
+    return notebooks.listDependents(
+        Callers.of(request), slug, List.of(parameters.split(",")), resource);
   }
 
   /** Returns the latest result of each cell, regardless of which user ran it. */

@@ -31,7 +31,9 @@ import dev.weir.web.lineage.TableReaderService;
 import dev.weir.web.live.LiveConnectionLimiter;
 import dev.weir.web.notebook.NotebookCommentService;
 import dev.weir.web.notebook.NotebookService;
+import dev.weir.web.report.ReportFormService;
 import dev.weir.web.report.ReportService;
+import dev.weir.web.report.SubscriptionService;
 import dev.weir.web.role.RoleService;
 import dev.weir.web.search.SearchService;
 import dev.weir.web.session.SessionService;
@@ -134,6 +136,18 @@ public class WebBeans {
   @Singleton
   ReportService reports(WebNode node) {
     return node.reports().service();
+  }
+
+  @Produces
+  @Singleton
+  SubscriptionService subscriptions(WebNode node) {
+    return node.reports().subscriptions();
+  }
+
+  @Produces
+  @Singleton
+  ReportFormService reportForm(WebNode node) {
+    return node.reports().form();
   }
 
   @Produces

@@ -1,26 +1,16 @@
 package dev.weir.worker.report;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.contracts.json.JsonMappers;
-import dev.weir.contracts.query.QueryHandle;
-import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.report.AlertCondition;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.weir.report.rows.ConditionRows;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,54 +20,20 @@ import org.jspecify.annotations.Nullable;
  * @param text human-readable description, such as {@code 0.34, above 0.3}
  */
 record Alert(boolean holds, String text) {
-  /** Maximum number of rows that a condition's query may return. */
-  static final int ROWS_MAX = 100_000;
-
-  private static final ObjectMapper JSON = JsonMappers.STRICT;
   private static final int DIGITS = 4;
-  private static final Pattern NUMERIC =
-      Pattern.compile("U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\([\\d, ]+\\)");
-
-  /**
-   * Evaluates the result of the condition's query.
-   *
-   * @throws WeirException RESULT_TOO_LARGE if it is truncated, because some rows would not be
-   *     checked
-   */
-  static Alert of(AlertCondition condition, QueryHandle result) {
-    QueryStatus status = result.status();
-    if (status.stats().truncated()) {
-      throw new WeirException(
-          ErrorCode.RESULT_TOO_LARGE,
-          String.format(
-              Locale.ROOT,
-              "The condition's query exceeds the limit of %,d rows.",
-              status.stats().rowsReturned()),
-          "Aggregate in the condition's query, for example with max() or min().");
-    }
-    ByteArrayOutputStream rows = new ByteArrayOutputStream();
-    try {
-      result.writeJsonRows(0, ROWS_MAX, rows);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return of(condition, status.columns(), rows.toString(StandardCharsets.UTF_8));
-  }
 
   /**
    * Compares the numeric column of every row with the threshold, skipping NULLs.
    *
-   * @param rows the rows as JSON
-   * @throws WeirException TYPE_MISMATCH if a value is not a number or several columns are numeric
+   * @throws WeirException TYPE_MISMATCH if a value is not a number or several columns are numeric;
+   *     BAD_REQUEST if the condition's chart no longer has its column
    */
-  static Alert of(AlertCondition condition, List<ResultColumn> columns, String rows) {
-    int column = valueColumn(columns);
-    JsonNode all;
-    try {
-      all = JSON.readTree(rows);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the condition's rows are not valid JSON", e);
-    }
+  static Alert of(AlertCondition condition, ConditionRows result) {
+    int column =
+        condition.column() == null
+            ? valueColumn(result.columns())
+            : ConditionRows.numericColumn(result.columns(), condition.column());
+    List<JsonNode> all = result.rows();
     Alert shown = null;
     int shownRow = 0;
     int holding = 0;
@@ -116,11 +72,7 @@ record Alert(boolean holds, String text) {
    * strings.
    */
   private static int valueColumn(List<ResultColumn> columns) {
-    List<Integer> numeric =
-        IntStream.range(0, columns.size())
-            .filter(i -> NUMERIC.matcher(columns.get(i).type()).matches())
-            .boxed()
-            .toList();
+    List<Integer> numeric = ConditionRows.numericColumns(columns);
     if (numeric.size() > 1) {
       throw new WeirException(
           ErrorCode.TYPE_MISMATCH,

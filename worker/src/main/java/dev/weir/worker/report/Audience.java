@@ -3,52 +3,66 @@ package dev.weir.worker.report;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.worker.run.JobAuthorResolver;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Determines whose privileges apply to each email recipient in one report run. A user receives the
- * rows that both they and the author may read. An external address receives the author's rows.
+ * rows that both they and the author may read, whether the report specifies their name or their
+ * address. An external address receives the author's rows. Not thread-safe.
  */
 final class Audience {
   private final Caller author;
   private final OutputGuard guard;
+  private final UserDirectory directory;
   private final Map<String, Caller> users = new HashMap<>();
+  private final Set<String> lookedUp = new HashSet<>();
   private final Set<String> knownNames;
 
   Audience(JobAuthorResolver authors, Caller author) {
     this.author = author;
     this.guard = authors.guard();
-    authors
-        .users()
+    this.directory = authors.users();
+    directory
         .list(author.tenant())
         .forEach(user -> users.merge(fold(user.principal()), user, Caller::limitedBy));
     this.knownNames =
-        authors.users().listKnownNames(author.tenant()).stream()
+        directory.listKnownNames(author.tenant()).stream()
             .map(Audience::fold)
             .collect(Collectors.toSet());
+  }
+
+  /** Returns the user as whom the report runs. */
+  Caller author() {
+    return author;
   }
 
   /**
    * Returns the identity whose privileges determine the rows that a recipient receives.
    *
-   * @param address the email address; null for a webhook or bucket
    * @throws WeirException PERMISSION_DENIED if the address belongs to a deleted user, or to a role
    *     member without a user account. Treating it as an external address would give it all of the
    *     author's rows
    */
-  Caller reader(@Nullable String address) {
-    if (isExternal(address)) {
+  Caller reader(Delivery delivery) {
+    if (delivery.subscriber() != null) {
+      return Objects.requireNonNull(delivery.subscriber().user()).limitedBy(author);
+    }
+    String address = delivery.address();
+    if (address == null || isExternal(address)) {
       return author;
     }
-    Caller user = users.get(fold(String.valueOf(address)));
+    Caller user = findUser(address);
     if (user == null) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
@@ -61,20 +75,34 @@ final class Audience {
     return user.limitedBy(author);
   }
 
-  /**
-   * Returns whether an address may receive text that was produced with the author's permissions.
-   */
-  boolean maySee(@Nullable String address, @Nullable OutputAccess access) {
-    if (isExternal(address)) {
-      return true;
+  /** Returns whether a recipient may receive text that was produced with the author's rows. */
+  boolean maySee(Delivery delivery, @Nullable OutputAccess access) {
+    if (delivery.subscriber() != null) {
+      return guard.forViewer(Objects.requireNonNull(delivery.subscriber().user())).allows(access);
     }
-    Caller user = users.get(fold(String.valueOf(address)));
-    return user != null && guard.forViewer(user).allows(access);
+    return delivery.address() == null || maySee(delivery.address(), access);
   }
 
-  private boolean isExternal(@Nullable String address) {
-    return address == null
-        || (!users.containsKey(fold(address)) && !knownNames.contains(fold(address)));
+  /** Returns whether an address may receive text that was produced with the author's rows. */
+  boolean maySee(String address, @Nullable OutputAccess access) {
+    Caller user = findUser(address);
+    return user == null ? isExternal(address) : guard.forViewer(user).allows(access);
+  }
+
+  private boolean isExternal(String address) {
+    return findUser(address) == null && !knownNames.contains(fold(address));
+  }
+
+  private @Nullable Caller findUser(String address) {
+    String folded = fold(address);
+    if (!lookedUp.contains(folded)) {
+      directory
+          .findByEmail(author.tenant(), address)
+          .ifPresent(user -> users.merge(folded, user, Caller::limitedBy));
+      // Only after a successful look-up, or a failure would make the address an external one.
+      lookedUp.add(folded);
+    }
+    return users.get(folded);
   }
 
   private static String fold(String address) {

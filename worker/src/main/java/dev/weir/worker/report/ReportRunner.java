@@ -18,7 +18,6 @@ import dev.weir.crds.report.AlertCondition;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportContent;
 import dev.weir.crds.report.ReportSpec;
-import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
@@ -26,12 +25,13 @@ import dev.weir.database.ContentSummary;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.ReportRun;
 import dev.weir.database.ReportRunRepository;
+import dev.weir.database.ReportSubscribers;
 import dev.weir.database.StoredContent;
+import dev.weir.database.Subscriber;
 import dev.weir.queue.Job;
-import dev.weir.report.document.Document;
 import dev.weir.report.document.DocumentWriter;
+import dev.weir.report.rows.ConditionRows;
 import dev.weir.report.rows.ReportReader;
-import dev.weir.report.rows.ReportRows;
 import dev.weir.storage.ObjectStore;
 import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
@@ -39,10 +39,9 @@ import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.RetryDecision;
 import dev.weir.worker.run.Worker;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +49,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Generates and sends a report. Each recipient gets the rows that they may see, and recipients with
- * identical rows share one file. A retry continues with the remaining recipients. After a crash
- * between sending and checkpointing, one message is sent again with the same ID. Thread-safe.
+ * Checks a report's condition, sends the report and records the run. A retry continues with the
+ * remaining recipients. After a crash between sending and checkpointing, one message is sent again
+ * with the same ID. Thread-safe.
  */
 public final class ReportRunner implements JobHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ReportRunner.class);
@@ -62,6 +61,7 @@ public final class ReportRunner implements JobHandler {
 
   private final ContentRepository contents;
   private final ReportRunRepository runs;
+  private final ReportSubscribers subscribers;
   private final QueryGateway gateway;
   private final JobAuthorResolver authors;
   private final Dependencies dependencies;
@@ -87,6 +87,7 @@ public final class ReportRunner implements JobHandler {
       InstantSource clock) {
     this.contents = new ContentRepository(database);
     this.runs = new ReportRunRepository(database);
+    this.subscribers = new ReportSubscribers(database, authors.users());
     this.gateway = gateway;
     this.authors = authors;
     this.dependencies = dependencies;
@@ -107,8 +108,8 @@ public final class ReportRunner implements JobHandler {
         new ContentKey(job.tenant(), ContentKind.REPORT, arguments.path("slug").asText());
     StoredContent stored = contents.find(key).orElseThrow(() -> deleted(job));
     Report report = report(stored.resource());
-    AttemptState attempt =
-        new AttemptState(
+    ReportAttempt attempt =
+        new ReportAttempt(
             run,
             key,
             report,
@@ -116,7 +117,8 @@ public final class ReportRunner implements JobHandler {
             clock.millis());
     run.checkpoint(attempt.delivered.checkpoint());
     try {
-      Caller author = authors.load(run, stored.summary(), findContent(job.tenant(), report));
+      ContentSummary content = findContent(job.tenant(), report);
+      Caller author = authors.load(run, stored.summary(), content);
       attempt.access = OutputAccess.personal(author);
       attempt.audience = new Audience(authors, author);
       AlertCondition condition = report.getSpec().condition();
@@ -129,11 +131,7 @@ public final class ReportRunner implements JobHandler {
           return null;
         }
       }
-      int failedCharts = sendAll(attempt, attempt.audience, author);
-      recordRun(
-          attempt,
-          ReportRun.State.SENT,
-          failedCharts == 0 ? "" : "sent; failed charts: " + failedCharts);
+      send(attempt, attempt.audience, content);
       return null;
     } catch (RetryDecision decision) {
       fail(attempt, decision.failure(), decision.isRetried());
@@ -145,71 +143,33 @@ public final class ReportRunner implements JobHandler {
     }
   }
 
-  /** The mutable state of one attempt. Not thread-safe. */
-  private static final class AttemptState {
-    private final JobRun run;
-    private final ContentKey key;
-    private final Report report;
-    private final DeliveryCheckpoint delivered;
-    private final long started;
-    private @Nullable Alert alert;
-    private @Nullable OutputAccess alertAccess;
-
-    /**
-     * The permissions needed to see this attempt's error message. None are needed until the author
-     * is resolved, because no query has run and no error can contain table data.
-     */
-    private OutputAccess access = OutputAccess.PUBLIC;
-
-    private @Nullable Audience audience;
-
-    private AttemptState(
-        JobRun run, ContentKey key, Report report, DeliveryCheckpoint delivered, long started) {
-      this.run = run;
-      this.key = key;
-      this.report = report;
-      this.delivered = delivered;
-      this.started = started;
-    }
-
-    private String alertText(@Nullable String address) {
-      if (alert == null) {
-        return "";
-      }
-      if (audience != null && audience.maySee(address, alertAccess)) {
-        return alert.text();
-      }
-      return alert.holds() ? "The condition of this report is met." : "";
-    }
-
-    private ReportSender.Envelope envelope(String alertText) {
-      return new ReportSender.Envelope(
-          run.job().id(),
-          ReportReader.name(report),
-          run.job().principal(),
-          alertText,
-          delivered.asOf());
-    }
-  }
-
-  private Alert alert(AttemptState attempt, AlertCondition condition, Caller author) {
+  private Alert alert(ReportAttempt attempt, AlertCondition condition, Caller author) {
     ReportSpec spec = attempt.report.getSpec();
+    Origin origin = new Origin(Origin.Kind.REPORT, ReportReader.name(attempt.report), "condition");
+    ZonedDateTime asOf = attempt.delivered.asOf().atZone(ReportReader.zone(spec));
     QueryRequest query =
-        new QueryRequest(
-            author,
-            condition.sql(),
-            List.of(),
-            List.of(),
-            spec.namespace(),
-            new Origin(Origin.Kind.REPORT, ReportReader.name(attempt.report), "condition"),
-            spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
-            attempt.delivered.asOf(),
-            0,
-            Alert.ROWS_MAX,
-            true);
-    QueryHandle result = gateway.run(query.withTimeZone(ReportReader.zone(spec)));
+        condition.chart() != null
+            ? dependencies.reader().load(attempt.report, author, asOf).query(condition.chart())
+            : new QueryRequest(
+                author,
+                Objects.requireNonNull(condition.sql()),
+                List.of(),
+                List.of(),
+                spec.namespace(),
+                origin,
+                spec.computeClusterRef() == null ? null : spec.computeClusterRef().name(),
+                asOf.toInstant(),
+                0,
+                0,
+                true);
+    QueryHandle result =
+        gateway.run(
+            query
+                .withOrigin(origin)
+                .withRowsMax(ConditionRows.ROWS_MAX)
+                .withTimeZone(asOf.getZone()));
     attempt.alertAccess = result.status().access();
-    return Alert.of(condition, result);
+    return Alert.of(condition, ConditionRows.read(result));
   }
 
   /**
@@ -244,102 +204,34 @@ public final class ReportRunner implements JobHandler {
   }
 
   /**
-   * Performs all pending deliveries and returns the highest number of failed charts in any
-   * recipient's copy.
+   * Sends the report to all recipients that can receive it, and records the run.
+   *
+   * @throws WeirException if a delivery fails, or if all recipients had to be skipped
    */
-  private int sendAll(AttemptState attempt, Audience audience, Caller author)
+  private void send(ReportAttempt attempt, Audience audience, @Nullable ContentSummary content)
       throws InterruptedException {
-    List<Delivery> all = Delivery.of(attempt.report.getSpec().recipients());
-    Map<Caller, ReportRows> rows = new HashMap<>();
-    Map<ReportRows, Document> files = new HashMap<>();
-    WeirException transientFailure = null;
-    WeirException permanentFailure = null;
-    List<WeirException> deferred = new ArrayList<>();
-    for (Delivery delivery : all) {
-      if (attempt.delivered.contains(delivery.key())) {
-        continue;
-      }
-      attempt.run.progress(
-          100.0 * attempt.delivered.size() / all.size(),
-          "sent to " + attempt.delivered.size() + " of " + all.size());
-      try {
-        requireSecretAccess(delivery, author);
-        Caller reader = audience.reader(delivery.address());
-        ReportRows seen = rows.get(reader);
-        if (seen == null) {
-          seen = dependencies.reader().read(attempt.report, reader, attempt.delivered.asOf());
-          rows.put(reader, seen);
-        }
-        Document file =
-            files.computeIfAbsent(
-                seen, one -> dependencies.writer().write(one, attempt.report.getSpec().format()));
-        deliver(attempt, delivery, seen, file).ifPresent(deferred::add);
-      } catch (WeirException e) {
-        transientFailure =
-            transientFailure == null && Worker.isTransient(e.code()) ? e : transientFailure;
-        permanentFailure =
-            permanentFailure == null && !Worker.isTransient(e.code()) ? e : permanentFailure;
-      }
-    }
-    if (!deferred.isEmpty()) {
-      WeirException summary = summarize(deferred.getFirst(), attempt, all.size());
-      throw DeliveryRetries.decide(summary, deferred, attempt.delivered.asOf(), clock.instant());
-    }
-    WeirException failure = transientFailure == null ? permanentFailure : transientFailure;
-    if (failure != null) {
-      throw summarize(failure, attempt, all.size());
-    }
-    return rows.values().stream().mapToInt(seen -> (int) seen.failures()).max().orElse(0);
-  }
-
-  /**
-   * Checks access to a webhook's secret before reading it, so that errors do not reveal which
-   * secrets exist.
-   */
-  private static void requireSecretAccess(Delivery delivery, Caller author) {
-    WebhookRecipient webhook = delivery.recipient().webhook();
-    if (webhook != null) {
-      webhook.requireUsableBy(author);
+    ReportSpec spec = attempt.report.getSpec();
+    List<Subscriber> users = subscribers.resolve(attempt.key, spec.subscriberNames(), content);
+    users.forEach(attempt.skipped::addIfUnreachable);
+    int failedCharts =
+        new ReportDispatch(attempt, audience, dependencies, sender)
+            .sendAll(Delivery.of(spec.recipients(), users), clock);
+    if (attempt.delivered.size() > 0) {
+      recordRun(
+          attempt,
+          ReportRun.State.SENT,
+          failedCharts == 0 ? "" : "Failed charts: " + failedCharts + ".");
+    } else if (attempt.skipped.describe().isEmpty()) {
+      recordRun(attempt, ReportRun.State.QUIET, "not sent: all recipients have unsubscribed");
+    } else {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "No recipient can receive the report.",
+          "The report's page shows the reason for each recipient.");
     }
   }
 
-  /**
-   * Sends the report to one recipient. A temporary failure is returned so that it can be retried; a
-   * permanent failure is thrown.
-   */
-  private Optional<WeirException> deliver(
-      AttemptState attempt, Delivery delivery, ReportRows rows, Document file)
-      throws InterruptedException {
-    try {
-      sender.send(delivery, attempt.envelope(attempt.alertText(delivery.address())), rows, file);
-    } catch (WeirException e) {
-      if (e.code() == ErrorCode.UNAVAILABLE) {
-        return Optional.of(e);
-      }
-      throw e;
-    }
-    attempt.delivered.add(delivery.key());
-    attempt.run.checkpoint(attempt.delivered.checkpoint());
-    return Optional.empty();
-  }
-
-  private static WeirException summarize(
-      WeirException failure, AttemptState attempt, int recipients) {
-    int missing = recipients - attempt.delivered.size();
-    return recipients == 1
-        ? failure
-        : new WeirException(
-            failure.code(),
-            missing
-                + " of "
-                + recipients
-                + " recipients did not receive the report. "
-                + failure.getMessage(),
-            failure.hint(),
-            failure);
-  }
-
-  private void recordRun(AttemptState attempt, ReportRun.State state, String message) {
+  private void recordRun(ReportAttempt attempt, ReportRun.State state, String message) {
     Alert alert = attempt.alert;
     if (contents.findVersion(attempt.key).isPresent()) {
       runs.put(
@@ -352,14 +244,18 @@ public final class ReportRunner implements JobHandler {
               clock.millis(),
               alert == null ? null : alert.holds(),
               attempt.delivered.size(),
-              message,
+              withSkipped(attempt, message),
               attempt.alertAccess == null
                   ? attempt.access
                   : attempt.access.and(attempt.alertAccess)));
     }
   }
 
-  private void fail(AttemptState attempt, RuntimeException failure, boolean retried) {
+  private static String withSkipped(ReportAttempt attempt, String message) {
+    return (message + " " + attempt.skipped.describe()).strip();
+  }
+
+  private void fail(ReportAttempt attempt, RuntimeException failure, boolean retried) {
     boolean known = failure instanceof WeirException;
     String message =
         known
@@ -369,19 +265,23 @@ public final class ReportRunner implements JobHandler {
                 + ".";
     recordRun(attempt, ReportRun.State.FAILED, message);
     Job job = attempt.run.job();
-    String configured = attempt.report.getSpec().failuresTo();
-    String address =
-        configured == null && job.principal().contains("@") ? job.principal() : configured;
-    if (address == null || retried) {
+    if (retried) {
       return;
     }
     try {
+      String address =
+          Optional.ofNullable(attempt.report.getSpec().failuresTo())
+              .or(() -> authors.users().findEmail(job.tenant(), job.principalId()))
+              .orElse(job.principal().contains("@") ? job.principal() : null);
+      if (address == null) {
+        return;
+      }
       boolean shown = attempt.audience == null || attempt.audience.maySee(address, attempt.access);
       sender.notifyFailure(
           address,
           attempt.envelope(""),
           attempt.report.getSpec().title(),
-          shown ? message : OutputGuard.HIDDEN_ERROR);
+          shown ? withSkipped(attempt, message) : OutputGuard.HIDDEN_ERROR);
     } catch (WeirException e) {
       LOG.atWarn()
           .addKeyValue("job", job.id())

@@ -16,6 +16,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Delivers reports by email, by webhook or to a bucket. Thread-safe. */
@@ -61,7 +63,15 @@ final class ReportSender {
     if (mail != null) {
       String subject = mail.subject() == null ? rows.title() : mail.subject();
       String to = Objects.requireNonNull(delivery.address());
-      mails.send(new MailSender.Mail(id, to, subject, text(envelope, rows, file), file));
+      String text = text(envelope, rows, file);
+      if (delivery.subscriber() == null) {
+        mails.send(new MailSender.Mail(id, to, subject, text, file));
+      } else {
+        String footer = "To unsubscribe, open " + publicUrl + "/reports\n";
+        sendToUser(
+            new MailSender.Mail(id, to, subject, text + footer, file),
+            delivery.subscriber().name());
+      }
     } else if (webhook != null) {
       String url =
           webhook.urlSecretRef() == null
@@ -84,6 +94,19 @@ final class ReportSender {
       } catch (IOException e) {
         throw StorageFailures.toWeirException("storing the report", e);
       }
+    }
+  }
+
+  /** Names the user in a failure, because the report's owner may not see the user's address. */
+  private void sendToUser(MailSender.Mail mail, String user) {
+    try {
+      mails.send(mail);
+    } catch (WeirException e) {
+      String message =
+          Pattern.compile(mail.to(), Pattern.LITERAL | Pattern.CASE_INSENSITIVE)
+              .matcher(String.valueOf(e.getMessage()))
+              .replaceAll(Matcher.quoteReplacement(user));
+      throw new WeirException(e.code(), message, e.hint(), e);
     }
   }
 

@@ -3,9 +3,13 @@ package dev.weir.worker.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.report.AlertCondition;
 import dev.weir.crds.report.AlertOperator;
+import dev.weir.report.rows.ConditionRows;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +24,36 @@ class AlertTest {
   private static Alert alert(AlertOperator operator, String rows, String... types) {
     List<ResultColumn> columns =
         Stream.of(types).map(type -> new ResultColumn("c_" + type, type, true)).toList();
-    return Alert.of(new AlertCondition("SELECT 1", operator, 0.3, true), columns, rows);
+    return Alert.of(
+        new AlertCondition("SELECT 1", null, null, operator, 0.3, true), rows(columns, rows));
+  }
+
+  private static ConditionRows rows(List<ResultColumn> columns, String json) {
+    try {
+      return ConditionRows.of(columns, JsonMappers.STRICT.readTree(json));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Test
+  void shouldCheckTheNamedColumnOfAChartWithoutItsTotals() {
+    ConditionRows chart =
+        rows(
+            List.of(
+                new ResultColumn("year", "INTEGER", true),
+                new ResultColumn("late", "BIGINT", true),
+                new ResultColumn("_grouping", "VARCHAR", true)),
+            "[[2001,4,\"v\"],[2002,5,\"v\"],[null,9,\"t\"]]");
+
+    assertThat(Alert.of(above("late", 5), chart).holds()).isFalse();
+    assertThat(Alert.of(above("late", 4), chart).text()).endsWith("of 2 rows; row 2: 5, above 4");
+    assertThatThrownBy(() -> Alert.of(above("renamed", 4), chart))
+        .hasMessageContaining("no numeric column 'renamed'");
+  }
+
+  private static AlertCondition above(String column, double threshold) {
+    return new AlertCondition(null, "bars", column, AlertOperator.ABOVE, threshold, true);
   }
 
   @Test

@@ -431,6 +431,7 @@ abstract class AcceptanceSuite {
   @Order(145)
   void shouldWriteCompleteReportFiles() throws Exception {
     ReportFiles.check(admin);
+    Subscriptions.skipAndUnsubscribe(this);
   }
 
   @Test

@@ -218,16 +218,19 @@ public final class NotebookChartSource implements ChartSource {
         spec.parameters().stream()
             .map(
                 parameter ->
-                    new Parameter(
-                        parameter.name(),
-                        parameter.type(),
-                        values.getOrDefault(parameter.name(), parameter.initial())))
+                    new Parameter(parameter.name(), parameter.type(), valueOf(parameter, values)))
             .toList(),
         spec.schedule(),
         spec.after(),
         spec.visibility(),
         spec.grants(),
         spec.cells());
+  }
+
+  /** As in the notebook's URL, an empty string unsets a parameter that is not a text. */
+  private static @Nullable String valueOf(Parameter parameter, Map<String, String> values) {
+    String value = values.getOrDefault(parameter.name(), parameter.initial());
+    return "".equals(value) && parameter.type() != ParameterType.TEXT ? null : value;
   }
 
   private static NotebookSpec spec(StoredContent stored) {

@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  *     revoked token keeps working in a browser for this long
  * @param contentRecheckMillis how long content is served from memory before the database is checked
  *     for changes by other web servers
+ * @param mailConfigured whether workers can send email
  */
 public record WebConfig(
     @Nullable SearchConfig search,
     String publicUrl,
     long sessionLifetimeMillis,
     long sessionRecheckMillis,
-    long contentRecheckMillis) {
+    long contentRecheckMillis,
+    boolean mailConfigured) {
 
   /** Default session lifetime: 30 days. */
   public static final long SESSION_LIFETIME_MILLIS_DEFAULT = 30L * 24 * 60 * 60 * 1000;
@@ -36,12 +38,29 @@ public record WebConfig(
         publicUrl,
         SESSION_LIFETIME_MILLIS_DEFAULT,
         SESSION_RECHECK_MILLIS_DEFAULT,
-        CONTENT_RECHECK_MILLIS_DEFAULT);
+        CONTENT_RECHECK_MILLIS_DEFAULT,
+        false);
   }
 
   /** Returns a copy that uses the given OpenSearch, or no OpenSearch if it is null. */
   public WebConfig withSearch(@Nullable SearchConfig replacement) {
     return new WebConfig(
-        replacement, publicUrl, sessionLifetimeMillis, sessionRecheckMillis, contentRecheckMillis);
+        replacement,
+        publicUrl,
+        sessionLifetimeMillis,
+        sessionRecheckMillis,
+        contentRecheckMillis,
+        mailConfigured);
+  }
+
+  /** Returns a copy that specifies whether workers can send email. */
+  public WebConfig withMail(boolean configured) {
+    return new WebConfig(
+        search,
+        publicUrl,
+        sessionLifetimeMillis,
+        sessionRecheckMillis,
+        contentRecheckMillis,
+        configured);
   }
 }

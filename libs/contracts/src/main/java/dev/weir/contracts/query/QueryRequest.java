@@ -209,6 +209,24 @@ public record QueryRequest(
         zone.normalized());
   }
 
+  public QueryRequest withOrigin(Origin replacement) {
+    return new QueryRequest(
+        caller,
+        sql,
+        parameters,
+        filters,
+        defaultNamespace,
+        replacement,
+        cluster,
+        asOf,
+        timeoutMillis,
+        rowsMax,
+        useCache,
+        parameterRows,
+        writeId,
+        timeZone);
+  }
+
   public QueryRequest withRowsMax(long limit) {
     return new QueryRequest(
         caller,

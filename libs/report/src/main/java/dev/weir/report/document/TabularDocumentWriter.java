@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 
 /**
  * Writes a report's query results as a CSV or Excel file, using the same writer as exports.
@@ -33,6 +34,10 @@ final class TabularDocumentWriter {
    * it is sent.
    */
   private static final long FILE_BYTES_MAX = 128_000_000;
+
+  /** Includes supplementary characters, which shortening a long name could split. */
+  private static final Pattern NOT_IN_SHEET_NAME =
+      Pattern.compile("[\\[\\]:*?/\\\\'\\p{C}\\s\\x{10000}-\\x{10FFFF}]+");
 
   /** Maximum number of files written concurrently. Each writer has its own DuckDB instance. */
   private static final int WRITERS_MAX = 2;
@@ -63,9 +68,12 @@ final class TabularDocumentWriter {
     report
         .charts()
         .forEach(
-            (sheet, chart) -> {
+            (chartName, chart) -> {
               if (chart.error() == null) {
-                sheets.put(sheet, result(chart)::writeArrow);
+                String title = sheetTitle(report, chartName);
+                sheets.put(
+                    sheets.containsKey(title) ? title + " (" + chartName + ")" : title,
+                    result(chart)::writeArrow);
               }
             });
     List<String> notices = new ArrayList<>(omissions(report));
@@ -80,6 +88,22 @@ final class TabularDocumentWriter {
                 name, ExportFormat.XLSX.mediaType(), read(file), List.copyOf(notices));
           }
         });
+  }
+
+  /** Returns a chart's title without the characters that Excel forbids in a sheet name. */
+  private static String sheetTitle(ReportRows report, String chartName) {
+    return report
+        .spec()
+        .path("charts")
+        .valueStream()
+        .filter(chart -> chart.path("name").asText().equals(chartName))
+        .map(chart -> NOT_IN_SHEET_NAME.matcher(chart.path("title").asText("")).replaceAll(" "))
+        .map(String::strip)
+        // Excel reserves the name History.
+        .map(title -> title.equalsIgnoreCase("History") ? title + " (chart)" : title)
+        .filter(title -> !title.isEmpty())
+        .findFirst()
+        .orElse(chartName);
   }
 
   /** Returns notices for failed charts and for results truncated at a requested row limit. */

@@ -1,6 +1,11 @@
 package dev.weir.report.rows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryRequest;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,6 +27,36 @@ public record ReportCharts(
     JsonNode spec,
     boolean flow,
     Map<String, QueryRequest> queries) {
+
+  /**
+   * Returns the query of a chart.
+   *
+   * @throws WeirException BAD_REQUEST if there is no such chart, or it has no rows
+   */
+  public QueryRequest query(String chart) {
+    QueryRequest query = queries.get(chart);
+    if (query == null) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "There is no chart or table '" + chart + "' in \"" + title + "\".",
+          "Choose one of: " + String.join(", ", queries.keySet()) + ".");
+    }
+    return query;
+  }
+
+  /** Returns a copy with only one chart, at the full width of the page. */
+  ReportCharts only(String chart) {
+    QueryRequest query = query(chart);
+    ObjectNode reduced = JsonNodeFactory.instance.objectNode();
+    reduced.putArray("layout");
+    ArrayNode charts = reduced.putArray("charts");
+    for (JsonNode each : spec.path("charts")) {
+      if (each.path("name").asText().equals(chart)) {
+        charts.add(each);
+      }
+    }
+    return new ReportCharts(title, note, link, reduced, true, Map.of(chart, query));
+  }
 
   /** Returns a copy whose queries have no row limit. */
   ReportCharts withoutRowLimits() {

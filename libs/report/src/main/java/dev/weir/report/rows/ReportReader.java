@@ -19,6 +19,7 @@ import dev.weir.crds.ApiGroup;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.report.Recipient;
 import dev.weir.crds.report.Report;
+import dev.weir.crds.report.ReportContent;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.report.WebhookType;
@@ -198,17 +199,10 @@ public final class ReportReader {
 
   private ReportCharts charts(Report report, Caller caller, ZonedDateTime asOf) {
     ReportSpec spec = report.getSpec();
-    ObjectRef dashboard = spec.content().dashboardRef();
-    ObjectRef notebook = spec.content().notebookRef();
-    if (dashboard != null) {
-      return titled(
-          spec,
-          dashboards.load(caller, slug(report, dashboard.name()), spec.content().filters(), asOf));
-    }
-    if (notebook != null) {
-      return titled(
-          spec,
-          notebooks.load(caller, slug(report, notebook.name()), spec.content().filters(), asOf));
+    if (spec.content().sql() == null) {
+      ReportCharts all = load(report, caller, asOf);
+      String chart = spec.content().chart();
+      return attributed(report, chart == null ? all : all.only(chart));
     }
     QueryRequest query =
         new QueryRequest(
@@ -237,9 +231,30 @@ public final class ReportReader {
     return new ReportCharts(spec.title(), "", link, charts, true, Map.of(CHART, query));
   }
 
-  private static ReportCharts titled(ReportSpec spec, ReportCharts found) {
+  /**
+   * Loads all charts of the report's dashboard or notebook, with the report's filter values.
+   *
+   * @throws WeirException see {@link ChartSource#load}
+   */
+  public ReportCharts load(Report report, Caller caller, ZonedDateTime asOf) {
+    ReportContent content = report.getSpec().content();
+    ObjectRef dashboard = content.dashboardRef();
+    ObjectRef shown = dashboard == null ? Objects.requireNonNull(content.notebookRef()) : dashboard;
+    return (dashboard == null ? notebooks : dashboards)
+        .load(caller, slug(report, shown.name()), content.filters(), asOf);
+  }
+
+  /** Gives the charts the report's title, and attributes the cost of their queries to it. */
+  private static ReportCharts attributed(Report report, ReportCharts found) {
+    Map<String, QueryRequest> queries = new LinkedHashMap<>();
+    found
+        .queries()
+        .forEach(
+            (chart, query) ->
+                queries.put(
+                    chart, query.withOrigin(new Origin(Origin.Kind.REPORT, name(report), chart))));
     return new ReportCharts(
-        spec.title(), found.note(), found.link(), found.spec(), found.flow(), found.queries());
+        report.getSpec().title(), found.note(), found.link(), found.spec(), found.flow(), queries);
   }
 
   /** Returns the web UI slug of a resource in the report's namespace. */

@@ -1,0 +1,94 @@
+package dev.weir.report.rows;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.ResultColumn;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * The rows that an alert condition checks.
+ *
+ * @param columns the result columns
+ * @param rows each row as a JSON array
+ */
+public record ConditionRows(List<ResultColumn> columns, List<JsonNode> rows) {
+  /** Maximum number of rows that a condition's query may return. */
+  public static final int ROWS_MAX = 100_000;
+
+  /** The column of a structured query that has a {@code t} for each dimension that is totaled. */
+  private static final String GROUPING = "_grouping";
+
+  private static final Pattern NUMERIC =
+      Pattern.compile("U?(TINY|SMALL|BIG|HUGE)INT|U?INTEGER|FLOAT|DOUBLE|DECIMAL\\([\\d, ]+\\)");
+
+  /**
+   * Reads the result of a successful query.
+   *
+   * @throws WeirException RESULT_TOO_LARGE if it is truncated, because some rows would not be
+   *     checked
+   */
+  public static ConditionRows read(QueryHandle result) {
+    QueryStatus status = result.status();
+    if (status.stats().truncated()) {
+      throw new WeirException(
+          ErrorCode.RESULT_TOO_LARGE,
+          String.format(
+              Locale.ROOT,
+              "The condition's query exceeds the limit of %,d rows.",
+              status.stats().rowsReturned()),
+          "Aggregate in the condition's query, for example with max() or min().");
+    }
+    ByteArrayOutputStream json = new ByteArrayOutputStream();
+    try {
+      result.writeJsonRows(0, ROWS_MAX, json);
+      return of(status.columns(), JsonMappers.STRICT.readTree(json.toByteArray()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Creates the rows from a JSON array of rows, without a chart's totals and subtotals. */
+  public static ConditionRows of(List<ResultColumn> columns, JsonNode rows) {
+    int grouping = columns.stream().map(ResultColumn::name).toList().indexOf(GROUPING);
+    return new ConditionRows(
+        columns,
+        rows.valueStream().filter(row -> !row.path(grouping).asText().contains("t")).toList());
+  }
+
+  /** Returns the positions of the numeric columns. */
+  public static List<Integer> numericColumns(List<ResultColumn> columns) {
+    return IntStream.range(0, columns.size())
+        .filter(i -> NUMERIC.matcher(columns.get(i).type()).matches())
+        .boxed()
+        .toList();
+  }
+
+  /**
+   * Returns the position of a chart's numeric column.
+   *
+   * @throws WeirException BAD_REQUEST if there is none with this name
+   */
+  public static int numericColumn(List<ResultColumn> columns, String name) {
+    List<Integer> numeric = numericColumns(columns);
+    List<String> names = numeric.stream().map(i -> columns.get(i).name()).toList();
+    if (!names.contains(name)) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The condition's chart has no numeric column '" + name + "'.",
+          names.isEmpty()
+              ? "Choose a chart that shows a number."
+              : "Choose one of: " + String.join(", ", names) + ".");
+    }
+    return numeric.get(names.indexOf(name));
+  }
+}

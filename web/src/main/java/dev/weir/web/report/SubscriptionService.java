@@ -1,0 +1,141 @@
+package dev.weir.web.report;
+
+import dev.weir.content.ContentCache;
+import dev.weir.content.ObjectLabel;
+import dev.weir.content.Slug;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.crds.reference.ObjectRef;
+import dev.weir.crds.report.Report;
+import dev.weir.crds.report.ReportSpec;
+import dev.weir.crds.schedule.CronSchedule;
+import dev.weir.crds.schedule.Schedule;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.ContentSummary;
+import dev.weir.database.ReportSubscribers;
+import dev.weir.database.StoredContent;
+import dev.weir.database.Subscriber;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.report.rows.ReportReader;
+import dev.weir.web.api.SubscriptionResponse;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Shows users the reports that name them as a recipient, and lets them opt out. Thread-safe. */
+public final class SubscriptionService {
+  private final ContentCache<Report> reports;
+  private final ContentRepository contents;
+  private final ReportSubscribers subscribers;
+  private final AuditLog audit;
+  private final InstantSource clock;
+
+  SubscriptionService(
+      ContentCache<Report> reports,
+      ContentRepository contents,
+      ReportSubscribers subscribers,
+      AuditLog audit,
+      InstantSource clock) {
+    this.reports = reports;
+    this.contents = contents;
+    this.subscribers = subscribers;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  /** Lists the caller's subscriptions, including those that they opted out of, sorted by title. */
+  public List<SubscriptionResponse> list(Caller caller) {
+    return reports.list(caller.tenant()).stream()
+        .flatMap(summary -> find(caller, summary.key().slug()).stream())
+        .sorted(Comparator.comparing(SubscriptionResponse::title, String.CASE_INSENSITIVE_ORDER))
+        .toList();
+  }
+
+  /**
+   * Stores or withdraws the caller's opt-out.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND if no such report names the caller
+   */
+  public SubscriptionResponse update(Caller caller, String slug, boolean subscribed) {
+    String text = Slug.parse(slug).text();
+    SubscriptionResponse unused = require(caller, text);
+    subscribers.setSubscribed(
+        new ContentKey(caller.tenant(), ContentKind.REPORT, text), caller, subscribed);
+    audit.record(
+        caller,
+        subscribed ? "subscribe" : "unsubscribe",
+        ObjectLabel.of(ContentKind.REPORT, text),
+        AuditLog.OK);
+    return require(caller, text);
+  }
+
+  private SubscriptionResponse require(Caller caller, String slug) {
+    return find(caller, slug)
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.RESOURCE_NOT_FOUND,
+                    "You are not a recipient of a report '" + slug + "'.",
+                    "List your subscriptions with GET /api/v1/subscriptions."));
+  }
+
+  private Optional<SubscriptionResponse> find(Caller caller, String slug) {
+    return reports
+        .find(caller.tenant(), slug)
+        .filter(entry -> entry.parsed().getSpec().subscriberNames().contains(caller.principal()))
+        .map(entry -> toResponse(caller, entry.stored(), entry.parsed()));
+  }
+
+  /** Returns null if the report names an earlier user with the caller's name. */
+  private @Nullable SubscriptionResponse toResponse(
+      Caller caller, StoredContent stored, Report report) {
+    ContentSummary content = findContent(caller.tenant(), report);
+    Subscriber subscriber =
+        subscribers.resolve(stored.key(), List.of(caller.principal()), content).getFirst();
+    if (subscriber.user() == null || !subscriber.user().id().equals(caller.id())) {
+      return null;
+    }
+    ReportSpec spec = report.getSpec();
+    Schedule schedule = spec.schedule();
+    return new SubscriptionResponse(
+        stored.key().slug(),
+        spec.title(),
+        stored.summary().owner(),
+        spec.format(),
+        spec.condition() != null,
+        spec.suspend(),
+        schedule == null ? null : schedule.cron(),
+        schedule == null ? null : schedule.timeZone(),
+        schedule == null || spec.suspend()
+            ? null
+            : CronSchedule.of(schedule)
+                .next(clock.instant())
+                .map(Instant::toEpochMilli)
+                .orElse(null),
+        subscriber.state(),
+        content == null || !content.mayRead(caller) ? null : link(content.key()));
+  }
+
+  private static String link(ContentKey key) {
+    return (key.kind() == ContentKind.DASHBOARD ? "/d/" : "/n/") + key.slug();
+  }
+
+  private @Nullable ContentSummary findContent(String tenant, Report report) {
+    ObjectRef dashboard = report.getSpec().content().dashboardRef();
+    ObjectRef shown = dashboard == null ? report.getSpec().content().notebookRef() : dashboard;
+    if (shown == null) {
+      return null;
+    }
+    ContentKind kind = dashboard == null ? ContentKind.NOTEBOOK : ContentKind.DASHBOARD;
+    return contents
+        .find(new ContentKey(tenant, kind, ReportReader.slug(report, shown.name())))
+        .map(StoredContent::summary)
+        .orElse(null);
+  }
+}

@@ -1,0 +1,58 @@
+package dev.weir.worker.report;
+
+import dev.weir.contracts.query.OutputAccess;
+import dev.weir.crds.report.Report;
+import dev.weir.database.ContentKey;
+import dev.weir.report.rows.ReportReader;
+import dev.weir.worker.run.JobRun;
+import org.jspecify.annotations.Nullable;
+
+/** The mutable state of one attempt at a report run. Not thread-safe. */
+final class ReportAttempt {
+  final JobRun run;
+  final ContentKey key;
+  final Report report;
+  final DeliveryCheckpoint delivered;
+  final SkippedSubscribers skipped = new SkippedSubscribers();
+  final long started;
+
+  @Nullable Alert alert;
+  @Nullable OutputAccess alertAccess;
+
+  /**
+   * The permissions needed to see this attempt's error message. None are needed until the author is
+   * resolved, because no query has run and no error can contain table data.
+   */
+  OutputAccess access = OutputAccess.PUBLIC;
+
+  @Nullable Audience audience;
+
+  ReportAttempt(
+      JobRun run, ContentKey key, Report report, DeliveryCheckpoint delivered, long started) {
+    this.run = run;
+    this.key = key;
+    this.report = report;
+    this.delivered = delivered;
+    this.started = started;
+  }
+
+  /** Describes the alert, without its value if the recipient could not compute it. */
+  String alertText(Delivery delivery) {
+    if (alert == null) {
+      return "";
+    }
+    if (audience != null && audience.maySee(delivery, alertAccess)) {
+      return alert.text();
+    }
+    return alert.holds() ? "The condition of this report is met." : "";
+  }
+
+  ReportSender.Envelope envelope(String alertText) {
+    return new ReportSender.Envelope(
+        run.job().id(),
+        ReportReader.name(report),
+        run.job().principal(),
+        alertText,
+        delivered.asOf());
+  }
+}
