@@ -204,9 +204,6 @@ const POLL_MILLIS = 500;
 export const thumbnailUrl = (slug: string, version: string) =>
   apiUrl('/dashboards/{slug}/thumbnail', { slug }, { of: version });
 
-/** Returns the URL of the file that a report would send now. */
-export const reportFileUrl = (slug: string) => apiUrl('/reports/{slug}/file', { slug });
-
 /** Opens the WebSocket for collaborative notebook editing. */
 export const openLiveSocket = () =>
   new WebSocket(window.location.origin.replace(/^http/, 'ws') + apiUrl('/live'));

@@ -9,6 +9,8 @@ export function AntTheme({ children }: { children: ReactNode }) {
   const t = tokensOf(theme);
   return (
     <ConfigProvider
+      // Everything outside a modal dialog is inert, so a calendar must open inside it.
+      getPopupContainer={(trigger) => trigger?.closest('dialog') ?? document.body}
       theme={{
         cssVar: { key: `weir-${theme}` },
         algorithm: theme === 'dark' ? antTheme.darkAlgorithm : antTheme.defaultAlgorithm,

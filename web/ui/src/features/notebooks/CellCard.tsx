@@ -33,6 +33,7 @@ import type { Collaborator } from './collaborators.ts';
 import { openThreads, type Thread } from './comments.ts';
 import { dragHandle, dropTarget } from './drag.ts';
 import { cellTitle, textOf } from './notebook.ts';
+import { ResultActions } from './ResultActions.tsx';
 import { ResultChart } from './ResultChart.tsx';
 import { type CellResult, cancelCell, isStale, resultOf, useProgress, useResult } from './results.ts';
 import { OpenDraft } from './useNotebookDraft.ts';
@@ -405,6 +406,12 @@ function AllRows({ result: { status, rows } }: { result: CellResult }) {
   );
 }
 
+const ROW_PIXELS = 26;
+const ROWS_VISIBLE_MAX = 8;
+
+/** Returns the height of a result table: its header, its first rows and its footer. */
+const resultHeight = ({ rows }: CellResult) => (Math.min(rows.length, ROWS_VISIBLE_MAX) + 2) * ROW_PIXELS + 8;
+
 function QueryCell(props: CellProps) {
   const { slug, cell, editable, editing, failure, run, submitError, actions } = props;
   const query = useResult(slug, cell.name);
@@ -420,11 +427,12 @@ function QueryCell(props: CellProps) {
         <span className="grow" />
         <RunState {...props} />
         <RunButton name={cell.name} busy={query.isFetching} actions={actions} />
+        {query.data && bound && <ResultActions slug={slug} spec={bound} cell={cell} />}
         <CommentButton {...props} />
         {editable && <CellTools {...props} />}
       </div>
       <Warnings warnings={query.data?.status.warnings} />
-      <div className={`cell-split ${query.data ? 'with-result' : ''}`}>
+      <div>
         <div className="cell-code">
           {editing ? (
             <StatementEditor {...props} editing={editing} error={error instanceof WeirError ? error : null} />
@@ -435,7 +443,7 @@ function QueryCell(props: CellProps) {
           )}
         </div>
         {query.data && (
-          <div className="cell-result">
+          <div className="cell-result" style={{ height: resultHeight(query.data) }}>
             <ResultChart
               spec={{ name: cell.name, title: `Result of ${cell.name}`, type: 'Table' }}
               result={query.data}
@@ -500,6 +508,7 @@ function ChartCell(props: CellProps) {
             <span className="tag warn">out of date</span>
           )}
         <RunButton name={cell.name} busy={query.isFetching} actions={actions} />
+        {query.data && bound && <ResultActions slug={slug} spec={bound} cell={cell} />}
         <CommentButton {...props} />
         {editable && <CellTools {...props} />}
       </div>

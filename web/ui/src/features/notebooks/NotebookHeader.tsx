@@ -1,9 +1,10 @@
 import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { Notebook, NotebookResponse, NotebookSpec } from '../../api/types.ts';
+import type { NotebookResponse, NotebookSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
-import { dateTime, timeOfDay } from '../../ui/format.ts';
+import { timeOfDay } from '../../ui/format.ts';
 import { CircleCheck, Redo2, Undo2, X } from '../../ui/icons.ts';
+import { AutomationButtons } from './AutomationButtons.tsx';
 import { type Collaborator, initialsOf } from './collaborators.ts';
 import type { DraftState, NotebookDraft } from './draft.ts';
 import { NotebookMenu } from './NotebookMenu.tsx';
@@ -12,19 +13,6 @@ import { NotebookMenu } from './NotebookMenu.tsx';
 export interface DraftHandle {
   draft: NotebookDraft;
   view: DraftState;
-}
-
-function RunTimes({ status }: { status: Notebook['status'] }) {
-  const last = status?.lastRunTime;
-  const next = status?.nextRunTime;
-  if (!last && !next) return null;
-  return (
-    <span className="sm mut tn" data-testid="run-times">
-      {last && `Ran ${dateTime(Date.parse(last))}${status?.lastRunState === 'Failed' ? ', failed' : ''}`}
-      {last && next && ' · '}
-      {next && `runs next ${dateTime(Date.parse(next))}`}
-    </span>
-  );
 }
 
 interface HeaderProps {
@@ -61,6 +49,7 @@ function Collaborators({ collaborators }: { collaborators: Collaborator[] }) {
 export function NotebookHeader({ notebook, spec, editor, collaborators, children }: HeaderProps) {
   const folders = (spec.folder ?? '').split('/').filter(Boolean);
   const managed = Object.keys(notebook.resource.metadata.annotations ?? {}).includes('weir.dev/managed-by');
+  const change = editor && ((next: NotebookSpec) => editor.draft.change({ ...next }));
   const { undo, redo } = editor?.view ?? {};
   return (
     <header className="page-head edit-head">
@@ -123,12 +112,8 @@ export function NotebookHeader({ notebook, spec, editor, collaborators, children
         </>
       )}
       <Collaborators collaborators={collaborators} />
-      <RunTimes status={notebook.resource.status} />
-      <NotebookMenu
-        notebook={notebook}
-        spec={spec}
-        change={editor && ((next) => editor.draft.change({ ...next }))}
-      />
+      <AutomationButtons notebook={notebook} spec={spec} change={change} />
+      <NotebookMenu notebook={notebook} spec={spec} change={change} />
       {children}
     </header>
   );

@@ -33,6 +33,7 @@ import {
 import { newParameter, Parameters } from './Parameters.tsx';
 import { useRunner, useStoredResults } from './results.ts';
 import { notebookKey, OpenDraft, useNotebookDraft } from './useNotebookDraft.ts';
+import { useRerun } from './useRerun.ts';
 import '../builder/builder.css';
 
 import './notebooks.css';
@@ -165,6 +166,7 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
   const [bound, setValue] = useBoundNotebook(spec);
   const failures = useStoredResults(slug, resource.status?.lastRunTime, spec.cells);
   const { running, run } = useRunner(slug, bound);
+  const rerun = useRerun(slug, bound);
   const background = useBackground(slug, bound);
   const client = useQueryClient();
   const keyOf = (name: string) => cellKey(client, slug, name);
@@ -326,7 +328,11 @@ function NotebookView({ notebook, spec, editor, collaborators }: NotebookViewPro
         <div className="cells scroll">
           <Parameters
             bound={bound}
-            onValue={setValue}
+            onValue={(name, value) => {
+              setValue(name, value);
+              rerun.onChanged(name);
+            }}
+            note={rerun.note}
             edit={
               editor && {
                 parameters: spec.parameters ?? [],

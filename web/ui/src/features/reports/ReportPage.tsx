@@ -1,106 +1,99 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQuery } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { Link } from 'wouter';
-import { loadReport, reportFileUrl, runReport, saveReport } from '../../api/index.ts';
-import type { Report } from '../../api/types.ts';
+import { Link, Redirect } from 'wouter';
+import { WeirError } from '../../api/client.ts';
+import { loadReport } from '../../api/index.ts';
+import type { ReportResponse } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
-import { dateTime, duration, zone } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { RunState } from './ReportsPage.tsx';
+import { RunsTable } from '../schedules/RunsTable.tsx';
+import { ReportActions } from './ReportActions.tsx';
+import { RecipientList, ReportFacts } from './ReportFacts.tsx';
+import { describeRun, RunState } from './RunState.tsx';
+import { useSubscriptions } from './Subscriptions.tsx';
+import { reportKey } from './spec.ts';
+import './reports.css';
 
 const REFETCH_MILLIS = 2000;
 
-/** Shows the run history of a report, with actions to preview, pause and send it. */
+/** Shows the content, recipients, schedule and runs of a report. */
 export function ReportPage({ slug }: { slug: string }) {
-  const client = useQueryClient();
-  const report = useQuery({
-    queryKey: ['report', slug],
+  const { data, error, isPending } = useQuery({
+    queryKey: reportKey(slug),
     queryFn: () => loadReport(slug),
-    refetchInterval: REFETCH_MILLIS,
+    refetchInterval: ({ state }) => state.data !== undefined && REFETCH_MILLIS,
   });
-  const title = report.data?.resource.spec.title ?? slug;
+  const hidden = error instanceof WeirError && error.code === 'RESOURCE_NOT_FOUND';
+  const subscriptions = useSubscriptions(hidden).data;
+  const action = useMutation({ mutationFn: (run: () => Promise<unknown>) => run() });
+  const title = data?.resource.spec.title ?? slug;
   useEffect(() => {
     document.title = `${title} · Weir`;
   }, [title]);
-  const reloadOnSettled = { onSettled: () => client.invalidateQueries({ queryKey: ['report', slug] }) };
-  const run = useMutation({ mutationFn: () => runReport(slug), ...reloadOnSettled });
-  const pause = useMutation({
-    mutationFn: ({ resource, version }: { resource: Report; version: number }) =>
-      saveReport(slug, { ...resource, spec: { ...resource.spec, suspend: !resource.spec.suspend } }, version),
-    ...reloadOnSettled,
-  });
-  const data = report.data;
-  const paused = data?.resource.spec.suspend ?? false;
+  // The email of a query report links here, but only the owner may open this page.
+  if (hidden && subscriptions?.some((each) => each.slug === slug)) return <Redirect to="/reports" replace />;
   return (
     <>
       <header className="page-head">
         <div className="crumb">
           <Link href="/reports">Reports</Link>
+          <span className="sep">/</span>
           <h1>{title}</h1>
         </div>
-        {paused && <span className="tag warn">paused</span>}
-        <span className="grow" />
-        {data && (
-          <>
-            <a className="btn" href={reportFileUrl(slug)} download>
-              Preview
-            </a>
-            <button
-              type="button"
-              className="btn"
-              disabled={!data.editable || pause.isPending}
-              title={data.editable ? undefined : 'Set spec.suspend in the file that defines this report.'}
-              onClick={() => pause.mutate(data)}
-            >
-              {paused ? 'Resume' : 'Pause'}
-            </button>
-            <button
-              type="button"
-              className="btn primary"
-              disabled={run.isPending}
-              onClick={() => run.mutate()}
-            >
-              Send now
-            </button>
-          </>
+        {data?.resource.spec.condition && <span className="tag">alert</span>}
+        {data?.resource.spec.suspend && <span className="tag warn">paused</span>}
+        {data?.editable === false && (
+          <span className="tag" title="A file, Git or kubectl manages this report. Edit or pause it there.">
+            read-only, managed externally
+          </span>
         )}
+        <span className="grow" />
+        {data && <ReportActions report={data} action={action} />}
       </header>
       <div className="page-body scroll">
-        {(report.error ?? run.error ?? pause.error) && (
-          <ErrorNote error={report.error ?? run.error ?? pause.error} />
-        )}
-        {report.isPending && <Loading />}
-        {run.isSuccess && <p role="status">Report queued as job {run.data.id}</p>}
-        {data?.runs.length === 0 && <p className="mut">This report has not run yet.</p>}
-        {data && data.runs.length > 0 && (
-          <section className="card scroll" aria-label="Runs">
-            <table className="t roomy">
-              <thead>
-                <tr>
-                  <th title={`Times in ${zone()}`}>Started</th>
-                  <th>State</th>
-                  <th className="r">Sent to</th>
-                  <th className="r">Duration</th>
-                  <th>Details</th>
-                </tr>
-              </thead>
-              <tbody>
-                {data.runs.map((item) => (
-                  <tr key={item.job}>
-                    <td className="tn">{dateTime(item.startedEpochMillis)}</td>
-                    <td>
-                      <RunState run={item} />
-                    </td>
-                    <td className="r">{item.sent}</td>
-                    <td className="r">{duration(item.endedEpochMillis - item.startedEpochMillis)}</td>
-                    <td>{item.message}</td>
-                  </tr>
-                ))}
-              </tbody>
-            </table>
-          </section>
-        )}
+        {(error ?? action.error) && <ErrorNote error={error ?? action.error} />}
+        {isPending && <Loading />}
+        {data && <Sections report={data} />}
       </div>
     </>
+  );
+}
+
+function Sections({ report }: { report: ReportResponse }) {
+  return (
+    <div className="report-page">
+      <section className="card" aria-label="Settings">
+        <div className="card-head">
+          <h2>Content and schedule</h2>
+        </div>
+        <div className="report-card-body">
+          <ReportFacts report={report} />
+        </div>
+      </section>
+      <section className="card" aria-label="Recipients">
+        <div className="card-head">
+          <h2>Recipients</h2>
+        </div>
+        <div className="report-card-body">
+          <RecipientList report={report} />
+        </div>
+      </section>
+      <section className="card report-runs" aria-label="Runs">
+        <div className="card-head">
+          <h2>Runs</h2>
+        </div>
+        {report.runs.length === 0 ? (
+          <p className="report-card-body mut">This report has not run yet.</p>
+        ) : (
+          <RunsTable
+            runs={report.runs.map((run) => ({
+              ...run,
+              state: <RunState run={run} />,
+              details: describeRun(run),
+            }))}
+          />
+        )}
+      </section>
+    </div>
   );
 }

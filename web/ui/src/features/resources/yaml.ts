@@ -1,8 +1,8 @@
 import { parseDocument, stringify } from 'yaml';
-import type { Dashboard, Notebook } from '../../api/types.ts';
+import type { Dashboard, Notebook, Report } from '../../api/types.ts';
 
-export type Resource = Dashboard | Notebook;
-const LIST_FIELDS = { Dashboard: 'charts', Notebook: 'cells' };
+export type Resource = Dashboard | Notebook | Report;
+const LIST_FIELDS = { Dashboard: 'charts', Notebook: 'cells', Report: 'recipients' };
 
 /**
  * Serializes a resource for `./weir apply` and kubectl. Uses YAML 1.1 so that the key `y` is quoted: kubectl

@@ -1,0 +1,72 @@
+import { useQuery } from '@tanstack/react-query';
+import { loadDashboard, loadNotebook } from '../../api/index.ts';
+import type { ReportSpec } from '../../api/reports.ts';
+import type { DashboardSpec, FilterSpec, NotebookSpec } from '../../api/types.ts';
+
+/** Identifies the dashboard or notebook that a report sends. */
+export interface SourceRef {
+  kind: 'dashboard' | 'notebook';
+  slug: string;
+}
+
+/** The parts of a dashboard or notebook that a report can refer to. */
+export interface Source extends SourceRef {
+  title: string;
+  warehouse: string;
+  /** The charts and tables that have rows. */
+  charts: { name: string; title: string }[];
+  filters: FilterSpec[];
+  notebook?: NotebookSpec;
+}
+
+export const slugOf = (namespace: string, name: string) =>
+  namespace === 'default' ? name : `${namespace}~${name}`;
+
+/** Returns the source of a report in a Kubernetes namespace; null if it sends a query. */
+export function sourceRefOf(namespace: string, content: ReportSpec['content']): SourceRef | null {
+  const ref = content.dashboardRef ?? content.notebookRef;
+  return ref
+    ? { kind: content.dashboardRef ? 'dashboard' : 'notebook', slug: slugOf(namespace, ref.name) }
+    : null;
+}
+
+export const pathOf = ({ kind, slug }: SourceRef) =>
+  `/${kind === 'dashboard' ? 'd' : 'n'}/${encodeURIComponent(slug)}`;
+
+const partsOfDashboard = ({ charts, filters = [] }: DashboardSpec) => ({
+  filters,
+  charts: charts
+    .filter(({ type }) => type !== 'Text')
+    .map(({ name, title }) => ({ name, title: title || name })),
+});
+
+/** As in the report itself, a query cell counts as a table only if no chart uses it. */
+const partsOfNotebook = (notebook: NotebookSpec) => ({
+  notebook,
+  filters: [],
+  charts: notebook.cells
+    .filter(
+      ({ name, chart, sql }) =>
+        chart || (sql?.trim() && !notebook.cells.some((other) => other.chart?.query === name)),
+    )
+    .map(({ name, chart }) => ({ name, title: chart?.title || name })),
+});
+
+export async function loadSource(ref: SourceRef): Promise<Source> {
+  const { spec } = (await (ref.kind === 'dashboard' ? loadDashboard : loadNotebook)(ref.slug)).resource;
+  const parts = 'cells' in spec ? partsOfNotebook(spec) : partsOfDashboard(spec);
+  return { kind: ref.kind, slug: ref.slug, title: spec.title, warehouse: spec.warehouseRef.name, ...parts };
+}
+
+/** Loads the stored version of a dashboard or notebook, which is the version that a report sends. */
+export const useSource = (ref: SourceRef | null) =>
+  useQuery({
+    queryKey: ['report-source', ref?.kind, ref?.slug],
+    queryFn: () => loadSource(ref as SourceRef),
+    enabled: ref !== null,
+    staleTime: 10_000,
+    gcTime: 0,
+  });
+
+export const chartTitle = (source: Source | undefined, name: string) =>
+  source?.charts.find((chart) => chart.name === name)?.title ?? name;
