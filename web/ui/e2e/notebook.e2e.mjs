@@ -218,8 +218,7 @@ describe('a notebook edited in the browser', () => {
     await page.getByRole('cell', { name: '42' }).waitFor();
     assert.equal(await page.title(), `${title} · Weir`);
     await button(page, 'Notebook menu').click();
-    await page.getByRole('menuitem', { name: 'Delete' }).click();
-    await button(page, 'Delete').click();
+    await page.getByRole('menuitem', { name: 'Move to trash' }).click();
     await page.waitForURL(`${url}/n`);
     assert.equal((await api(`${slug}-2`)).status, 404);
   });

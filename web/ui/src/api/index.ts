@@ -76,7 +76,6 @@ export const saveNotebook = (slug: string, body: Notebook, version?: number) =>
   call('PUT /notebooks/{slug}', { path: { slug }, body, version });
 export const checkNotebook = (slug: string, body: Notebook) =>
   call('POST /notebooks/{slug}/check', { path: { slug }, body });
-export const deleteNotebook = (slug: string) => call('DELETE /notebooks/{slug}', { path: { slug } });
 export const listNotebookVersions = (slug: string) =>
   call('GET /notebooks/{slug}/versions', { path: { slug } });
 export const loadNotebookVersion = (slug: string, version: number) =>

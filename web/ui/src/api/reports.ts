@@ -21,10 +21,6 @@ export const checkSubscribers = (body: SubscriberCheck) =>
 export const loadChartValues = (body: ChartValuesRequest, signal?: AbortSignal) =>
   call('POST /reporting/chart-values', { body, signal });
 
-export const searchUsers = (q: string, signal?: AbortSignal) =>
-  call('GET /directory', { query: { q }, signal });
-export const deleteReport = (slug: string) => call('DELETE /reports/{slug}', { path: { slug } });
-
 export const listSubscriptions = () => call('GET /subscriptions', {});
 export const setSubscribed = (slug: string, subscribed: boolean) =>
   call('PUT /subscriptions/{slug}', { path: { slug }, body: { subscribed } });

@@ -93,6 +93,20 @@ export interface ChartDataRequest {
   rowsMax?: number | null;
 }
 
+export interface ChartValueRange {
+  column: string;
+  lowest?: number | null;
+  highest?: number | null;
+}
+
+export interface ChartValuesRequest {
+  dashboard?: string | null;
+  notebook?: string | null;
+  chart?: string | null;
+  filters?: Record<string, string> | null;
+  timeZone?: string | null;
+}
+
 export interface ClusterSummary {
   name: string;
   isDefault: boolean;
@@ -365,6 +379,11 @@ export interface DashboardSummary {
 
 export interface DeletedResource {
   message: string;
+}
+
+export interface DependentCells {
+  queries: string[];
+  others: string[];
 }
 
 export interface DescribeStatement {
@@ -650,6 +669,10 @@ export interface NewUserRequest {
   roles?: string[] | null;
 }
 
+export interface NextRuns {
+  epochMillis: number[];
+}
+
 export interface Notebook {
   spec: NotebookSpec;
   status?: {
@@ -706,6 +729,13 @@ export interface NotebookRunResponse {
   startedEpochMillis: number;
   endedEpochMillis: number;
   cells: CellRun[];
+}
+
+export interface NotebookRunSummary {
+  job: string;
+  startedEpochMillis: number;
+  endedEpochMillis: number;
+  failure?: string | null;
 }
 
 export interface NotebookSpec {
@@ -768,6 +798,8 @@ export interface NotebookSpec {
   parameters?: {
     default?: string;
     name: string;
+    options?: string[];
+    optionsSql?: string;
     type: "Boolean" | "Date" | "Number" | "Text" | "Timestamp";
   }[];
   schedule?: {
@@ -946,6 +978,8 @@ export interface Report {
   kind: "Report";
 }
 
+export type ReportFormat = "Png" | "Pdf" | "Csv" | "Excel" | "Html";
+
 export interface ReportResponse {
   slug: string;
   resource: Report;
@@ -971,12 +1005,15 @@ export interface ReportSpec {
     name: string;
   };
   condition?: {
+    chart?: string;
+    column?: string;
     onlyOnChange?: boolean;
     operator: "Above" | "AtLeast" | "AtMost" | "Below" | "Equal" | "NotEqual";
-    sql: string;
+    sql?: string;
     threshold: number;
   };
   content: {
+    chart?: string;
     dashboardRef?: {
       name: string;
     };
@@ -995,7 +1032,8 @@ export interface ReportSpec {
     };
     mail?: {
       subject?: string;
-      to: string[];
+      to?: string[];
+      users?: string[];
     };
     webhook?: {
       type?: "Json" | "Slack" | "Teams";
@@ -1021,9 +1059,16 @@ export interface ReportSummary {
   slug: string;
   title: string;
   owner: string;
+  dashboard?: string | null;
+  notebook?: string | null;
+  alert: boolean;
   suspended: boolean;
   nextEpochMillis?: number | null;
   lastRun?: ReportRunResponse | null;
+}
+
+export interface ReportingSettings {
+  mailConfigured: boolean;
 }
 
 export interface ResolveRequest {
@@ -1185,6 +1230,11 @@ export interface SnapshotEntry {
   current: boolean;
 }
 
+export interface StandaloneStatement {
+  sql: string;
+  parameters: string[];
+}
+
 export interface StartedCell {
   query: QueryStatus;
   reads: Record<string, string>;
@@ -1220,6 +1270,38 @@ export interface SubmitQuery {
   async?: boolean | null;
   session?: string | null;
   transaction?: string | null;
+}
+
+export interface SubscriberCheck {
+  report?: string | null;
+  dashboard?: string | null;
+  notebook?: string | null;
+  users?: string[] | null;
+}
+
+export interface SubscriberResponse {
+  name: string;
+  state: SubscriberState;
+}
+
+export type SubscriberState = "SUBSCRIBED" | "UNSUBSCRIBED" | "REMOVED" | "INACTIVE" | "NO_ACCESS" | "NO_ADDRESS";
+
+export interface SubscriptionRequest {
+  subscribed?: boolean | null;
+}
+
+export interface SubscriptionResponse {
+  slug: string;
+  title: string;
+  owner: string;
+  format: ReportFormat;
+  alert: boolean;
+  suspended: boolean;
+  cron?: string | null;
+  timeZone?: string | null;
+  nextEpochMillis?: number | null;
+  state: SubscriberState;
+  link?: string | null;
 }
 
 export interface TableColumn {
@@ -1720,6 +1802,12 @@ export interface Operations {
     body: undefined;
     response: NotebookRunResponse;
   };
+  'GET /notebooks/{slug}/runs': {
+    path: { slug: string };
+    query: undefined;
+    body: undefined;
+    response: NotebookRunSummary[];
+  };
   'GET /notebooks/{slug}/versions': {
     path: { slug: string };
     query: undefined;
@@ -1761,6 +1849,18 @@ export interface Operations {
     query: { limit?: number; offset?: number };
     body: undefined;
     response: ResultPage;
+  };
+  'GET /reporting/next-runs': {
+    path: undefined;
+    query: { cron?: string; timeZone?: string };
+    body: undefined;
+    response: NextRuns;
+  };
+  'GET /reporting/settings': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: ReportingSettings;
   };
   'GET /reports': {
     path: undefined;
@@ -1845,6 +1945,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: StatusResponse;
+  };
+  'GET /subscriptions': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: SubscriptionResponse[];
   };
   'GET /tables/{table}/channels/{channel}': {
     path: { channel: string; table: string };
@@ -1972,6 +2078,12 @@ export interface Operations {
     body: Notebook;
     response: StartedCell;
   };
+  'POST /notebooks/{slug}/cells/{cell}/statement': {
+    path: { cell: string; slug: string };
+    query: undefined;
+    body: Notebook;
+    response: StandaloneStatement;
+  };
   'POST /notebooks/{slug}/check': {
     path: { slug: string };
     query: undefined;
@@ -1983,6 +2095,12 @@ export interface Operations {
     query: undefined;
     body: CommentRequest;
     response: CommentResponse;
+  };
+  'POST /notebooks/{slug}/dependents': {
+    path: { slug: string };
+    query: { parameters?: string };
+    body: Notebook;
+    response: DependentCells;
   };
   'POST /oidc/authorizations': {
     path: undefined;
@@ -2013,6 +2131,18 @@ export interface Operations {
     query: undefined;
     body: WarmQueries;
     response: QueryStatus[];
+  };
+  'POST /reporting/chart-values': {
+    path: undefined;
+    query: undefined;
+    body: ChartValuesRequest;
+    response: ChartValueRange[];
+  };
+  'POST /reporting/subscribers/check': {
+    path: undefined;
+    query: undefined;
+    body: SubscriberCheck;
+    response: SubscriberResponse[];
   };
   'POST /reports/{slug}/check': {
     path: { slug: string };
@@ -2169,5 +2299,11 @@ export interface Operations {
     query: undefined;
     body: SharingRequest;
     response: SharingResponse;
+  };
+  'PUT /subscriptions/{slug}': {
+    path: { slug: string };
+    query: undefined;
+    body: SubscriptionRequest;
+    response: SubscriptionResponse;
   };
 }

@@ -1,19 +1,20 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
 import { useLocation } from 'wouter';
-import { checkNotebook, deleteNotebook } from '../../api/index.ts';
+import { checkNotebook } from '../../api/index.ts';
 import type { Notebook, NotebookResponse, NotebookSpec } from '../../api/types.ts';
-import { DeleteDialog } from '../../ui/DeleteDialog.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Copy, Download, Ellipsis, FileText, History, Trash2, Users } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
+import { useCanShare } from '../sharing/roles.ts';
+import { ShareButton } from '../sharing/ShareButton.tsx';
+import { useMoveToTrash } from '../trash/useMoveToTrash.ts';
 import { NotebookShare } from './NotebookShare.tsx';
 import { resourceOf } from './notebook.ts';
 import { resultOf } from './results.ts';
 import { createNotebook } from './store.ts';
-import { notebookKey } from './useNotebookDraft.ts';
 
 const YamlDialog = lazy(() =>
   import('../resources/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog<Notebook> })),
@@ -31,12 +32,14 @@ interface NotebookMenuProps {
   change: ((spec: NotebookSpec) => void) | null;
 }
 
-/** The actions on a notebook: duplicate, share, export and delete. */
+/** The actions on a notebook: duplicate, share, export and move to the trash. */
 export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
   const { slug, resource } = notebook;
-  const [open, setOpen] = useState<'share' | 'yaml' | 'versions' | 'delete' | null>(null);
+  const [open, setOpen] = useState<'share' | 'yaml' | 'versions' | null>(null);
   const [, navigate] = useLocation();
   const client = useQueryClient();
+  const trash = useMoveToTrash();
+  const owned = useCanShare(notebook.owner);
   const copy = useMutation({
     mutationFn: () => {
       // A copy does not inherit the schedule or triggers.
@@ -64,6 +67,7 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
           Save a copy
         </button>
       )}
+      <ShareButton spec={resource.spec} onClick={() => setOpen('share')} />
       <Menu
         label="Notebook menu"
         button={<Ellipsis size={16} aria-hidden="true" />}
@@ -75,7 +79,15 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
           { label: 'Versions', icon: icon(History), run: () => setOpen('versions') },
           { label: 'Download as Markdown', icon: icon(Download), run: () => void download('md') },
           { label: 'Download for Jupyter', icon: icon(Download), run: () => void download('ipynb') },
-          ...(change ? [{ label: 'Delete', icon: icon(Trash2), run: () => setOpen('delete') }] : []),
+          ...(change && owned
+            ? [
+                {
+                  label: 'Move to trash',
+                  icon: icon(Trash2),
+                  run: () => trash({ kind: 'notebook', slug }, () => navigate('/n')),
+                },
+              ]
+            : []),
         ]}
       />
       {copy.error && (
@@ -105,20 +117,6 @@ export function NotebookMenu({ notebook, spec, change }: NotebookMenuProps) {
         <Suspense fallback={null}>
           <NotebookVersions notebook={notebook} spec={spec} change={change} onClose={() => setOpen(null)} />
         </Suspense>
-      )}
-      {open === 'delete' && (
-        <DeleteDialog
-          kind="notebook"
-          title={spec.title}
-          remove={() => deleteNotebook(slug)}
-          onDeleted={async () => {
-            navigate('/n');
-            client.removeQueries({ queryKey: notebookKey(slug) });
-            await client.invalidateQueries({ queryKey: ['notebooks'] });
-            await client.invalidateQueries({ queryKey: ['home'] });
-          }}
-          onClose={() => setOpen(null)}
-        />
       )}
     </>
   );

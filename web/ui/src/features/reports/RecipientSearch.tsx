@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import { searchUsers } from '../../api/reports.ts';
+import { findRecipients } from '../../api/sharing.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Mail, Users } from '../../ui/icons.ts';
 import type { MailList } from './spec.ts';
@@ -23,7 +23,7 @@ export function RecipientSearch({ users, required, onAdd }: RecipientSearchProps
   const text = typed.trim();
   const found = useQuery({
     queryKey: ['recipient-search', text],
-    queryFn: ({ signal }) => searchUsers(text, signal),
+    queryFn: ({ signal }) => findRecipients(text, signal),
     enabled: text !== '',
     placeholderData: keepPreviousData,
   });

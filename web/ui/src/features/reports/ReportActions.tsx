@@ -2,13 +2,13 @@ import { type UseMutationResult, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useLocation } from 'wouter';
 import { saveReport } from '../../api/index.ts';
-import { deleteReport, loadReportFile } from '../../api/reports.ts';
+import { loadReportFile } from '../../api/reports.ts';
 import type { Report, ReportResponse } from '../../api/types.ts';
-import { DeleteDialog } from '../../ui/DeleteDialog.tsx';
 import { Ellipsis, FileText, Trash2 } from '../../ui/icons.ts';
 import { lazyComponent } from '../../ui/lazyComponent.tsx';
 import { Menu } from '../../ui/Menu.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
+import { useMoveToTrash } from '../trash/useMoveToTrash.ts';
 import { ReportForm } from './ReportForm.tsx';
 import { SendDialog } from './SendDialog.tsx';
 import { FORMATS, reportKey, resourceOf } from './spec.ts';
@@ -29,8 +29,9 @@ export function ReportActions({ report, action }: ReportActionsProps) {
   const { slug, resource, editable } = report;
   const { spec, metadata } = resource;
   const client = useQueryClient();
+  const trash = useMoveToTrash();
   const [, navigate] = useLocation();
-  const [open, setOpen] = useState<'edit' | 'send' | 'delete' | null>(null);
+  const [open, setOpen] = useState<'edit' | 'send' | null>(null);
   // The version that the YAML was written from, so that a later change causes a conflict.
   const [yaml, setYaml] = useState<ReportResponse | null>(null);
   const close = () => setOpen(null);
@@ -73,7 +74,15 @@ export function ReportActions({ report, action }: ReportActionsProps) {
         buttonClass="btn ghost icon"
         items={[
           { label: 'YAML', icon: icon(FileText), run: () => setYaml(report) },
-          ...(editable ? [{ label: 'Delete', icon: icon(Trash2), run: () => setOpen('delete') }] : []),
+          ...(editable
+            ? [
+                {
+                  label: 'Move to trash',
+                  icon: icon(Trash2),
+                  run: () => trash({ kind: 'report', slug }, () => navigate('/reports')),
+                },
+              ]
+            : []),
         ]}
       />
       <button type="button" className="btn primary" onClick={() => setOpen('send')}>
@@ -86,15 +95,6 @@ export function ReportActions({ report, action }: ReportActionsProps) {
           initial={{ namespace: metadata.namespace ?? 'default', spec }}
           stored={report}
           onSaved={close}
-          onClose={close}
-        />
-      )}
-      {open === 'delete' && (
-        <DeleteDialog
-          kind="report"
-          title={spec.title}
-          remove={() => deleteReport(slug)}
-          onDeleted={() => navigate('/reports')}
           onClose={close}
         />
       )}

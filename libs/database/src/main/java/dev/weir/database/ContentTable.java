@@ -41,8 +41,10 @@ record ContentTable(String name, String where, List<Object> values) {
     }
     if (key.kind() == ContentKind.REPORT) {
       tables.addAll(bySlug(key, "report_run"));
+      tables.addAll(byKind(key, "report_subscriber"));
     }
     if (key.kind() == ContentKind.NOTEBOOK) {
+      tables.addAll(byKind(key, "notebook_run_history"));
       tables.addAll(
           bySlug(
               key,

@@ -1,9 +1,9 @@
 package dev.weir.database;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Stores each notebook's latest automatic run, and the outcomes of earlier runs. Thread-safe. */

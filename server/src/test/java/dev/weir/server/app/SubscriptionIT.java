@@ -152,10 +152,13 @@ class SubscriptionIT {
     assertThat(access.tryPut(access.user, path, "{\"subscribed\": false}").statusCode())
         .isEqualTo(404);
 
-    // When the user opts out, and the owner removes and adds them
+    // When the user opts out, and the owner removes and adds them, and restores the report
     ok(access.tryPut(reader, path, "{\"subscribed\": false}"));
     putReport("\"to\": [\"board@example.com\"]");
     putReport("\"users\": [\"tired\"]");
+    JsonNode trashed =
+        ok(access.admin.post("/api/v1/trash", "{\"kind\": \"report\", \"slug\": \"bonuses\"}"));
+    ok(access.admin.post("/api/v1/trash/" + trashed.path("id").asText() + "/restore", "{}"));
 
     // Then
     assertThat(send(report).path("state").asText()).isEqualTo("QUIET");
