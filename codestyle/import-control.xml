@@ -259,6 +259,7 @@
       <allow pkg="org.apache.iceberg"/>
       <allow class="dev.weir.storage.iceberg.LiveRows"/>
       <allow class="dev.weir.storage.iceberg.LocationGuard"/>
+      <allow class="dev.weir.storage.iceberg.StreamOptions"/>
     </subpackage>
     <subpackage name="server">
       <allow pkg="(jakarta|io.(netty|quarkus|smallrye|vertx)|org.(eclipse.microprofile|jboss.jandex))" regex="true"/>

@@ -965,6 +965,24 @@ spec:
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                 type: object
+              pricing:
+                description: Price of CPU time, for the usage page and the `cost`
+                  of dashboards and reports. If omitted, an administrator can set
+                  the price in the web app.
+                properties:
+                  cpuHour:
+                    description: Price of one hour of one CPU core, such as `0.05`.
+                    maximum: 1000000.0
+                    minimum: 0.0
+                    type: number
+                  currency:
+                    description: ISO 4217 code of the currency, such as `EUR`.
+                    pattern: ^[A-Z]{3}$
+                    type: string
+                required:
+                - cpuHour
+                - currency
+                type: object
               profile:
                 default: Development
                 description: Deployment profile. Production requires `storage`, `database`

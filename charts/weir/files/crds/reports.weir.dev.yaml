@@ -48,6 +48,14 @@ spec:
       name: Age
       priority: 0
       type: date
+    - jsonPath: .status.cost.cpuSeconds
+      name: CPU seconds
+      priority: 1
+      type: number
+    - jsonPath: .status.cost.amount
+      name: Cost
+      priority: 1
+      type: number
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -407,6 +415,26 @@ spec:
                   - type
                   type: object
                 type: array
+              cost:
+                description: Usage and cost of the report's queries.
+                properties:
+                  amount:
+                    description: CPU time multiplied by the current price. Absent
+                      without a price.
+                    type: number
+                  cpuSeconds:
+                    description: CPU time of the queries that succeeded.
+                    type: number
+                  currency:
+                    description: ISO 4217 code of the amount's currency.
+                    type: string
+                  days:
+                    description: Length of the period in UTC days, including today.
+                    type: integer
+                  queries:
+                    description: Number of queries, including result cache hits.
+                    type: integer
+                type: object
               lastError:
                 description: Message of the most recent error.
                 type: string

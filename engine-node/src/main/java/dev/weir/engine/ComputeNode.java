@@ -97,6 +97,7 @@ public final class ComputeNode implements AutoCloseable {
               components.newRunner(),
               writes,
               components::readFile,
+              components::cacheUsage,
               dependencies.meta(),
               dependencies.token());
       return new ComputeNode(

@@ -3,6 +3,7 @@ package dev.weir.engine;
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.CacheUsage;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
@@ -209,6 +210,12 @@ final class EngineComponents implements AutoCloseable {
    */
   byte @Nullable [] readFile(FileRange range) {
     return files == null ? null : files.read(range);
+  }
+
+  CacheUsage cacheUsage() {
+    return files == null
+        ? new CacheUsage(0, 0, 0, 0, hot.bytes(), hot.tables())
+        : files.usage(hot.bytes(), hot.tables());
   }
 
   BufferAllocator allocator() {

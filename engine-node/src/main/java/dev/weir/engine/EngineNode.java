@@ -87,6 +87,7 @@ public final class EngineNode implements AutoCloseable {
             config,
             definitions,
             components.newRunner(),
+            components::cacheUsage,
             TrinoRunner.attached(
                 () -> TrinoAccess.ofProcess(components.parser(), components.metadata()),
                 components.allocator())));

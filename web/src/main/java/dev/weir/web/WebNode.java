@@ -202,7 +202,8 @@ public final class WebNode implements AutoCloseable {
     this.trash = new TrashService(database, console, changes, (caller, key) -> {}, audit, clock);
     TableUseRepository tableUses = new TableUseRepository(database);
     this.uses = new TableUseCollector(ports.gateway(), tableUses);
-    this.lineage = new LineageService(catalog, new DerivationRepository(database), uses);
+    this.lineage =
+        new LineageService(catalog, new DerivationRepository(database), repository, uses);
     this.readers =
         new TableReaderService(
             catalog, tableUses, repository, consoles, ports.gateway(), uses, clock);

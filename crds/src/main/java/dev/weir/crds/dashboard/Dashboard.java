@@ -26,6 +26,16 @@ import io.fabric8.kubernetes.model.annotation.Version;
     type = Type.STRING)
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @AdditionalPrinterColumn(name = "URL", jsonPath = ".status.url", type = Type.STRING, priority = 1)
+@AdditionalPrinterColumn(
+    name = "CPU seconds",
+    jsonPath = ".status.cost.cpuSeconds",
+    type = Type.NUMBER,
+    priority = 1)
+@AdditionalPrinterColumn(
+    name = "Cost",
+    jsonPath = ".status.cost.amount",
+    type = Type.NUMBER,
+    priority = 1)
 public final class Dashboard extends WeirResource<DashboardSpec, DashboardStatus> {
   private static final long serialVersionUID = 1L;
 }

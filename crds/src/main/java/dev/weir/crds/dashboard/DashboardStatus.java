@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
+import dev.weir.crds.cost.Cost;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,8 @@ public record DashboardStatus(
         @Nullable Integer queries,
     @JsonPropertyDescription("URL of the dashboard in the web app.") @Nullable String url,
     @JsonPropertyDescription("Message of the most recent error, such as an invalid query.")
-        @Nullable String lastError)
+        @Nullable String lastError,
+    @JsonPropertyDescription("Usage and cost of the dashboard's queries.") @Nullable Cost cost)
     implements WeirStatus {
 
   public DashboardStatus {

@@ -39,6 +39,16 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason",
     type = Type.STRING)
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+@AdditionalPrinterColumn(
+    name = "CPU seconds",
+    jsonPath = ".status.cost.cpuSeconds",
+    type = Type.NUMBER,
+    priority = 1)
+@AdditionalPrinterColumn(
+    name = "Cost",
+    jsonPath = ".status.cost.amount",
+    type = Type.NUMBER,
+    priority = 1)
 public final class Report extends WeirResource<ReportSpec, ReportStatus> {
   private static final long serialVersionUID = 1L;
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.weir.crds.SpecDefaults;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
+import dev.weir.crds.cost.Cost;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,8 @@ public record ReportStatus(
         @Nullable Boolean alerting,
     @JsonPropertyDescription("Number of recipients that received the report in the last run.")
         @Nullable Long sent,
-    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError)
+    @JsonPropertyDescription("Message of the most recent error.") @Nullable String lastError,
+    @JsonPropertyDescription("Usage and cost of the report's queries.") @Nullable Cost cost)
     implements WeirStatus {
 
   public ReportStatus {

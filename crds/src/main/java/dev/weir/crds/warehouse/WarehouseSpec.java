@@ -104,6 +104,10 @@ public record WarehouseSpec(
     @JsonPropertyDescription("Export of OpenTelemetry traces. If omitted, none are recorded.")
         @Nullable Tracing tracing,
     @JsonPropertyDescription(
+            "Price of CPU time, for the usage page and the `cost` of dashboards and reports. If "
+                + "omitted, an administrator can set the price in the web app.")
+        @Nullable Pricing pricing,
+    @JsonPropertyDescription(
             "The ComputeCluster for queries that do not specify one. Defaults to the "
                 + "warehouse's oldest cluster.")
         @Nullable ObjectRef defaultComputeClusterRef,

@@ -1,5 +1,6 @@
 package dev.weir.engine.gateway;
 
+import dev.weir.contracts.query.CacheUsage;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,11 @@ public interface Clusters extends AutoCloseable {
 
   /** Returns every cluster that has been looked up since the gateway started. */
   Collection<Cluster> all();
+
+  /** Returns the usage of this process's caches if it runs the queries itself, or else null. */
+  default @Nullable CacheUsage localCache() {
+    return null;
+  }
 
   /** Returns the admission controller for the commands that need no cluster. */
   AdmissionController commands();

@@ -1,6 +1,7 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.engine.analyzer.command.StreamCommand;
@@ -134,6 +135,17 @@ final class QueryRegistry {
         .sorted(Comparator.comparing(TrackedQuery::id).reversed())
         .map(TrackedQuery::status)
         .filter(status -> !isPoll(status))
+        .limit(limit)
+        .toList();
+  }
+
+  /** Lists the unfinished queries that the caller may see, oldest first. */
+  List<ClusterQuery> listActive(Caller caller, int limit) {
+    return running.values().stream()
+        .filter(query -> isVisibleTo(query, caller))
+        .sorted(Comparator.comparing(TrackedQuery::id))
+        .map(query -> new ClusterQuery(query.limits().name(), query.status()))
+        .filter(query -> !query.status().state().isFinal() && !isPoll(query.status()))
         .limit(limit)
         .toList();
   }

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
+import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
@@ -397,6 +398,11 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   @Override
   public List<QueryStatus> history(Caller caller, int limit) {
     return registry.list(caller, limit);
+  }
+
+  @Override
+  public List<GatewayReport> inspect(Caller caller) {
+    return List.of(GatewayInspector.report(clusters, registry, caller));
   }
 
   @Override

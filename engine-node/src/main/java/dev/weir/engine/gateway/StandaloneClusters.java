@@ -1,12 +1,14 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.query.CacheUsage;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class StandaloneClusters implements Clusters {
 
   private final ClusterDefinitions definitions;
   private final StatementRunner runner;
+  private final Supplier<CacheUsage> caches;
   private final TrinoRunner trino;
   private final EngineConfig.Admission defaults;
 
@@ -44,10 +47,12 @@ public final class StandaloneClusters implements Clusters {
       EngineConfig config,
       ClusterDefinitions definitions,
       StatementRunner runner,
+      Supplier<CacheUsage> caches,
       TrinoRunner trino) {
     this.trino = trino;
     this.definitions = definitions;
     this.runner = runner;
+    this.caches = caches;
     this.defaults = config.admission();
     this.shared =
         new Cluster(
@@ -101,6 +106,11 @@ public final class StandaloneClusters implements Clusters {
   @Override
   public Collection<Cluster> all() {
     return Stream.concat(Stream.of(shared), defined.values().stream()).toList();
+  }
+
+  @Override
+  public CacheUsage localCache() {
+    return caches.get();
   }
 
   @Override

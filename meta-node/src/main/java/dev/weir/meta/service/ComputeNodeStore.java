@@ -3,6 +3,7 @@ package dev.weir.meta.service;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ComputeNode;
+import dev.weir.contracts.meta.v1.NodeCache;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
@@ -148,7 +149,11 @@ public final class ComputeNodeStore {
       throw new WeirException(
           ErrorCode.BAD_REQUEST, "node '" + node.getId() + "' has no valid port");
     }
-    return ComputeNodeRecord.newBuilder()
+    ComputeNodeRecord.Builder record = ComputeNodeRecord.newBuilder();
+    if (node.hasCache()) {
+      record.setCache(node.getCache().toByteString());
+    }
+    return record
         .setId(node.getId())
         .setCluster(node.getCluster())
         .setHost(NameValidator.check("host", node.getHost()))
@@ -221,8 +226,12 @@ public final class ComputeNodeStore {
   }
 
   private static ComputeNode message(ComputeNodeRecord record, long drainingSince) {
-    return ComputeNode.newBuilder()
-        .setId(record.getId())
+    ComputeNode.Builder node = ComputeNode.newBuilder();
+    if (record.hasCache()) {
+      node.setCache(RecordParser.parse(record.getCache().toByteArray(), NodeCache.parser()));
+    }
+    return node.setId(record.getId())
+        .setSinceEpochMillis(record.getSinceMillis())
         .setCluster(record.getCluster())
         .setHost(record.getHost())
         .setPort(record.getPort())

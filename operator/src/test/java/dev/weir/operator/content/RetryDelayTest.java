@@ -16,7 +16,7 @@ class RetryDelayTest {
   private static WeirStatus notReadySince(Instant since) {
     Condition ready =
         new Condition("Ready", Condition.FALSE, "Unavailable", "it is down", since.toString(), 1L);
-    return new DashboardStatus(List.of(ready), 1L, 0, 0, null, null);
+    return new DashboardStatus(List.of(ready), 1L, 0, 0, null, null, null);
   }
 
   @Test

@@ -67,7 +67,8 @@ class OperatorMetricsTest {
     Condition degraded = new Condition("Degraded", "True", "RunFailed", "", "", null);
     Report report = new Report();
     report.getMetadata().setName("daily");
-    report.setStatus(new ReportStatus(List.of(degraded), null, null, null, null, null, null, null));
+    report.setStatus(
+        new ReportStatus(List.of(degraded), null, null, null, null, null, null, null, null));
     metrics.failedRuns().track("Report", () -> Stream.of(report));
     metrics.recordAdmission("Dashboard", "refused");
     Backup backup = GoldenYaml.in("backup", "scheduled", Backup.class);

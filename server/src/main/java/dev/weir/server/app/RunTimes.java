@@ -1,32 +1,58 @@
 package dev.weir.server.app;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.Slug;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
 import dev.weir.server.resources.CurrentRun;
 import dev.weir.server.resources.StoredResource;
 import dev.weir.web.notebook.NotebookService;
 import dev.weir.web.report.ReportService;
+import dev.weir.web.usage.ContentCosts;
 import jakarta.inject.Singleton;
+import java.util.Map;
 
 /**
- * Adds the last and next run times to the status of Notebook and Report resources. The times are
- * looked up on each read, because they change even when the resource does not.
+ * Adds the last and next run times to the status of Notebook and Report resources, and the cost to
+ * that of Dashboards and Reports. They are looked up on each read, because they change even when
+ * the resource does not.
  */
 @Singleton
 public class RunTimes {
+  private static final Map<String, Origin.Kind> COSTED_KINDS =
+      Map.of("Dashboard", Origin.Kind.DASHBOARD, "Report", Origin.Kind.REPORT);
+
   private final NotebookService notebooks;
   private final ReportService reports;
+  private final ContentCosts costs;
 
-  RunTimes(NotebookService notebooks, ReportService reports) {
+  RunTimes(NotebookService notebooks, ReportService reports, ContentCosts costs) {
     this.notebooks = notebooks;
     this.reports = reports;
+    this.costs = costs;
+  }
+
+  /** Returns the resource with the current values of the fields that its kind has. */
+  StoredResource addTo(StoredResource resource, Caller caller) {
+    return addCost(addRuns(resource, caller), caller);
+  }
+
+  private StoredResource addCost(StoredResource resource, Caller caller) {
+    Origin.Kind origin = COSTED_KINDS.get(resource.key().kind());
+    if (origin == null || !resource.document().at("/status/cost").isObject()) {
+      return resource;
+    }
+    ObjectNode document = resource.document().deepCopy();
+    Slug slug = new Slug(resource.key().namespace(), resource.key().name());
+    costs.addTo(caller, origin, slug, document);
+    return new StoredResource(document, resource.source());
   }
 
   /**
    * Returns the resource with its current run times if it is a ready Notebook or Report. Returns
    * any other resource unchanged.
    */
-  StoredResource addTo(StoredResource resource, Caller caller) {
+  private StoredResource addRuns(StoredResource resource, Caller caller) {
     boolean report = resource.key().kind().equals("Report");
     if ((!report && !resource.key().kind().equals("Notebook"))
         || resource.phase() != StoredResource.Phase.Ready) {

@@ -12,6 +12,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.rows.RowStreams;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
+import dev.weir.database.activity.QueryHistory;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.queue.Coordination;
 import dev.weir.server.component.MetadataComponent;
@@ -108,6 +109,12 @@ public class ServerBeans {
   @Singleton
   AuditLog audit(ProcessComponents components) {
     return components.metadata().audit();
+  }
+
+  @Produces
+  @Singleton
+  QueryHistory history(ProcessComponents components) {
+    return components.metadata().history();
   }
 
   @Produces

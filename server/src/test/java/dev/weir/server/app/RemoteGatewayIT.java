@@ -18,6 +18,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
+import dev.weir.web.compute.GatewayLoad;
 import dev.weir.web.remote.GatewayPods;
 import dev.weir.web.remote.RemoteGateway;
 import dev.weir.web.remote.RemoteUploads;
@@ -129,6 +130,26 @@ class RemoteGatewayIT {
       assertThat(rows(there)).as(sql).isEqualTo(rows(here));
       assertThat(arrow(there)).as(sql).isEqualTo(arrow(here));
       assertThat(rows(remote.runForJson(TestingLocal.request(sql)))).as(sql).isEqualTo(rows(here));
+    }
+  }
+
+  @Test
+  void shouldCollectTheReportOfEachGatewayAndNoteOneThatIsGone() throws InterruptedException {
+    QueryHandle running = near.submit(TestingLocal.request(LONG));
+    GatewayRpcServer gone = startServer(local);
+    List<String> ready = addresses(List.of(server.port(), gone.port()));
+    gone.close();
+    try (GatewayPods both =
+        new GatewayPods(
+            () -> ready, List::of, RemoteGatewayIT::channel, ComponentToken.of(SECRET))) {
+      GatewayLoad load =
+          new GatewayLoad(new RemoteGateway(both, TIMEOUT).inspect(TestingLocal.ADMIN));
+
+      assertThat(load.queries()).extracting(query -> query.status().id()).contains(running.id());
+      assertThat(load.warnings()).singleElement().asString().contains("does not respond");
+    } finally {
+      running.cancel();
+      running.await();
     }
   }
 

@@ -8,9 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.meta.v1.ListNodesRequest;
 import dev.weir.contracts.meta.v1.TrinoCluster;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClusterQuery;
+import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
@@ -107,6 +112,46 @@ class ClusterLimitsIT {
 
   private static QueryRequest on(String name, String sql) {
     return request(name, sql, 0, false);
+  }
+
+  @Test
+  void shouldReportTheLoadWithoutWakingACluster() throws Exception {
+    // Given a running query, a query that waits for a node, and a suspended cluster
+    cluster.store(
+        settings(small -> small)
+            .addClusters(TestingCluster.definition("asleep"))
+            .addClusters(TestingCluster.definition("waking"))
+            .build());
+    QueryGateway gateway = Mode.CLUSTER.gateway();
+    List<QueryHandle> queries =
+        List.of(gateway.submit(on("small", ENDLESS)), gateway.submit(on("waking", ENDLESS)));
+    try {
+      TestingCluster.await(
+          () ->
+              Mode.CLUSTER.state("small").running() == 1
+                  && Mode.CLUSTER.state("waking").queued() == 1);
+
+      GatewayReport report = gateway.inspect(TestingCluster.ADMIN).getFirst();
+
+      assertThat(report.clusters())
+          .filteredOn(share -> !share.isDefault())
+          .extracting(s -> List.of(s.name(), s.nodes(), s.running(), s.queued()).toString())
+          .containsExactly("[asleep, 0, 0, 0]", "[small, 1, 1, 0]", "[waking, 0, 0, 1]");
+      assertThat(report.queries())
+          .extracting(ClusterQuery::cluster)
+          .containsExactly("small", "waking");
+      Caller other = new Caller("default", "ada", "Ada", List.of(), false);
+      assertThat(gateway.inspect(other).getFirst().queries()).isEmpty();
+      assertThat(Mode.CLUSTER.state("asleep").queued()).isZero();
+      ListNodesRequest nodes = ListNodesRequest.newBuilder().setCluster("small").build();
+      assertThat(cluster.meta().listNodes(nodes).getNodes(0).getCache().getFileCapacityBytes())
+          .isPositive();
+    } finally {
+      for (QueryHandle query : queries) {
+        query.cancel();
+        query.await();
+      }
+    }
   }
 
   private static void assertFails(ThrowingCallable call, ErrorCode code, String... texts) {

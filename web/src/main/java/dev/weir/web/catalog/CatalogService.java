@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.validation.Suggestion;
+import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.web.api.CatalogColumn;
 import dev.weir.web.api.CatalogNamespace;
 import dev.weir.web.api.CatalogResponse;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,15 @@ public final class CatalogService {
   /** Returns whether the table or view exists and is visible to the caller. */
   public boolean contains(Caller caller, String qualifiedName) {
     return visible(caller).relations().containsKey(qualifiedName);
+  }
+
+  /** Returns a lookup of the cluster that a visible table names for its streamed rows. */
+  public Function<String, Optional<String>> loadStreamClusters(Caller caller) {
+    VisibleCatalog visible = visible(caller);
+    return table ->
+        Optional.ofNullable(visible.relations().get(table))
+            .flatMap(metadata::find)
+            .flatMap(found -> StreamOptions.cluster(found.properties()));
   }
 
   /** Returns whether the caller may read these tables without a row filter or column mask. */

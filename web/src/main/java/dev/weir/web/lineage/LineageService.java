@@ -4,9 +4,12 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
 import dev.weir.database.DerivationRepository;
 import dev.weir.database.StoredDerivation;
 import dev.weir.web.api.LineageColumn;
+import dev.weir.web.api.LineageConsumer;
 import dev.weir.web.api.LineageResponse;
 import dev.weir.web.api.LineageStep;
 import dev.weir.web.catalog.CatalogService;
@@ -24,14 +27,23 @@ public final class LineageService {
   /** Maximum number of lineage edges returned in each direction, upstream and downstream. */
   private static final int STEPS_MAX = 200;
 
+  private static final int CONSUMERS_MAX = 200;
+  private static final List<ContentKind> CONSUMER_KINDS =
+      List.of(ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.REPORT);
+
   private final CatalogService catalog;
   private final DerivationRepository derivations;
+  private final ContentRepository content;
   private final TableUseCollector uses;
 
   public LineageService(
-      CatalogService catalog, DerivationRepository derivations, TableUseCollector uses) {
+      CatalogService catalog,
+      DerivationRepository derivations,
+      ContentRepository content,
+      TableUseCollector uses) {
     this.catalog = catalog;
     this.derivations = derivations;
+    this.content = content;
     this.uses = uses;
   }
 
@@ -57,7 +69,30 @@ public final class LineageService {
     Walk down = new Walk(caller, visible, false);
     up.follow(table, depth);
     down.follow(table, depth);
-    return new LineageResponse(table, up.steps, down.steps, up.complete && down.complete);
+    Set<String> tables = new HashSet<>(Set.of(table));
+    down.steps.forEach(step -> tables.add(step.target()));
+    List<LineageConsumer> consumers = listConsumers(caller, tables);
+    return new LineageResponse(
+        table,
+        up.steps,
+        down.steps,
+        consumers.stream().limit(CONSUMERS_MAX).toList(),
+        up.complete && down.complete && consumers.size() <= CONSUMERS_MAX);
+  }
+
+  private List<LineageConsumer> listConsumers(Caller caller, Set<String> tables) {
+    return CONSUMER_KINDS.stream()
+        .flatMap(kind -> content.list(caller.tenant(), kind).stream())
+        .filter(summary -> summary.mayRead(caller))
+        .map(
+            summary ->
+                new LineageConsumer(
+                    summary.key().kind(),
+                    summary.key().slug(),
+                    summary.title(),
+                    summary.relations().stream().filter(tables::contains).toList()))
+        .filter(consumer -> !consumer.tables().isEmpty())
+        .toList();
   }
 
   /** A breadth-first traversal of the lineage graph, either upstream or downstream. */

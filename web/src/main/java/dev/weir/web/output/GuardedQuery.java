@@ -12,9 +12,10 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /** A query handle that rechecks the viewer's permissions on every read of its output. */
-record GuardedQuery(QueryHandle query, OutputGuard guard, Caller viewer) implements QueryHandle {
+public record GuardedQuery(QueryHandle query, OutputGuard guard, Caller viewer)
+    implements QueryHandle {
   /** Removes the error message and warnings from a status if the viewer may not see them. */
-  static QueryStatus redact(QueryStatus status, OutputGuard.Check check, Caller viewer) {
+  public static QueryStatus redact(QueryStatus status, OutputGuard.Check check, Caller viewer) {
     boolean hasText = status.error() != null || !status.warnings().isEmpty();
     return !hasText || check.allows(status, viewer.id()) ? status : hidden(status);
   }

@@ -7,6 +7,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.FilePreview;
+import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableUseLog;
@@ -34,6 +35,10 @@ final class GatewayResponses {
   }
 
   static List<QueryStatus> history(ByteString json) {
+    return read(json, new TypeReference<>() {});
+  }
+
+  static List<GatewayReport> reports(ByteString json) {
     return read(json, new TypeReference<>() {});
   }
 

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
@@ -32,6 +33,9 @@ import java.util.concurrent.TimeUnit;
 public final class RemoteGateway implements QueryGateway {
   /** Deadline for calls to a gateway that may be unreachable. */
   private static final long FIND_SECONDS = 2;
+
+  /** Leaves a gateway time to count the nodes of its clusters. */
+  private static final long INSPECT_SECONDS = 5;
 
   private final GatewayPods pods;
   private final GatewayFailover failover;
@@ -156,6 +160,37 @@ public final class RemoteGateway implements QueryGateway {
         .sorted(Comparator.comparing(QueryStatus::id).reversed())
         .limit(limit)
         .toList();
+  }
+
+  /**
+   * Collects the reports of all gateways. A terminating gateway is included while it responds,
+   * because it may still run queries.
+   */
+  @Override
+  public List<GatewayReport> inspect(Caller caller) {
+    List<GatewayReport> reports = new ArrayList<>();
+    pods.inOrder(caller).forEach(gateway -> reports.addAll(inspect(gateway, caller)));
+    pods.others().stream()
+        .flatMap(gateway -> inspect(gateway, caller).stream())
+        .filter(report -> report.problem() == null)
+        .forEach(reports::add);
+    return reports;
+  }
+
+  private static List<GatewayReport> inspect(QueryDoorBlockingV2Stub gateway, Caller caller) {
+    try {
+      return GatewayResponses.reports(
+          gateway
+              .withDeadlineAfter(INSPECT_SECONDS, TimeUnit.SECONDS)
+              .inspect(QueryRequestEncoder.caller(caller))
+              .getJson());
+    } catch (StatusException e) {
+      return List.of(
+          GatewayReport.failed(
+              e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                  ? "runs an earlier release"
+                  : "does not respond (" + e.getStatus().getCode() + ")"));
+    }
   }
 
   /**

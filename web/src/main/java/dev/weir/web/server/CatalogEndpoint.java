@@ -1,6 +1,7 @@
 package dev.weir.web.server;
 
 import dev.weir.web.api.CatalogResponse;
+import dev.weir.web.api.ColumnProfileResponse;
 import dev.weir.web.api.DescriptionRequest;
 import dev.weir.web.api.FileEntry;
 import dev.weir.web.api.LineageResponse;
@@ -9,6 +10,7 @@ import dev.weir.web.api.SnapshotEntry;
 import dev.weir.web.api.TableReadersResponse;
 import dev.weir.web.api.TableResponse;
 import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.catalog.ColumnProfiler;
 import dev.weir.web.catalog.TableService;
 import dev.weir.web.lineage.LineageService;
 import dev.weir.web.lineage.RemovalService;
@@ -53,18 +55,21 @@ public class CatalogEndpoint {
   private final LineageService lineage;
   private final TableReaderService readers;
   private final RemovalService removals;
+  private final ColumnProfiler profiler;
 
   public CatalogEndpoint(
       CatalogService catalog,
       TableService tables,
       LineageService lineage,
       TableReaderService readers,
-      RemovalService removals) {
+      RemovalService removals,
+      ColumnProfiler profiler) {
     this.catalog = catalog;
     this.tables = tables;
     this.lineage = lineage;
     this.readers = readers;
     this.removals = removals;
+    this.profiler = profiler;
   }
 
   /** Lists namespaces, tables, views and columns. */
@@ -134,6 +139,20 @@ public class CatalogEndpoint {
       @PathParam("column") String column,
       @QueryParam("force") @DefaultValue("false") boolean force) {
     removals.drop(Callers.of(request), namespace, table, column, force);
+  }
+
+  /** Returns the distribution of a column's values. */
+  @GET
+  @Path("/{namespace}/{table}/columns/{column}/profile")
+  @Operation(
+      operationId = "profileColumn",
+      summary = "Computes the distribution of a column's values with the caller's permissions")
+  public ColumnProfileResponse profileColumn(
+      @Context ContainerRequestContext request,
+      @PathParam("namespace") String namespace,
+      @PathParam("table") String table,
+      @PathParam("column") String column) {
+    return profiler.profile(Callers.of(request), namespace, table, column);
   }
 
   /** Lists the snapshots of a table, newest first. */

@@ -2,6 +2,7 @@ package dev.weir.web.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.content.dashboard.ChartDataRequest;
+import dev.weir.contracts.query.Caller;
 import dev.weir.web.api.DashboardResponse;
 import dev.weir.web.api.DashboardSummary;
 import dev.weir.web.api.FilterOptions;
@@ -15,6 +16,7 @@ import dev.weir.web.dashboard.DashboardService;
 import dev.weir.web.dashboard.FilterOptionService;
 import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.embed.GuestService;
+import dev.weir.web.usage.ContentCosts;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -55,13 +57,16 @@ public class DashboardEndpoint {
   private final FilterOptionService options;
   private final GuestService guests;
   private final ThumbnailService thumbnails;
+  private final ContentCosts costs;
 
   public DashboardEndpoint(
       DashboardService dashboards,
       ChartDataService charts,
       FilterOptionService options,
       GuestService guests,
-      ThumbnailService thumbnails) {
+      ThumbnailService thumbnails,
+      ContentCosts costs) {
+    this.costs = costs;
     this.dashboards = dashboards;
     this.charts = charts;
     this.options = options;
@@ -82,9 +87,12 @@ public class DashboardEndpoint {
   @Operation(operationId = "readDashboard", summary = "Returns a dashboard and records the visit")
   public DashboardResponse read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
-    return Callers.isReconciler(request)
-        ? dashboards.readWithoutVisit(Callers.of(request), slug)
-        : dashboards.read(Callers.of(request), slug);
+    Caller caller = Callers.of(request);
+    return costs.addTo(
+        caller,
+        Callers.isReconciler(request)
+            ? dashboards.readWithoutVisit(caller, slug)
+            : dashboards.read(caller, slug));
   }
 
   /**
@@ -107,7 +115,8 @@ public class DashboardEndpoint {
               description = "The Dashboard resource",
               content = @Content(schema = @Schema(ref = "#/components/schemas/Dashboard")))
           String resource) {
-    return dashboards.put(Callers.of(request), slug, resource, IfMatch.parse(version));
+    Caller caller = Callers.of(request);
+    return costs.addTo(caller, dashboards.put(caller, slug, resource, IfMatch.parse(version)));
   }
 
   /**

@@ -1,9 +1,11 @@
 package dev.weir.web.server;
 
+import dev.weir.contracts.query.Caller;
 import dev.weir.web.api.JobResponse;
 import dev.weir.web.api.ReportResponse;
 import dev.weir.web.api.ReportSummary;
 import dev.weir.web.report.ReportService;
+import dev.weir.web.usage.ContentCosts;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;
@@ -39,8 +41,10 @@ public class ReportEndpoint {
   private static final String ANY = "*/*";
 
   private final ReportService reports;
+  private final ContentCosts costs;
 
-  public ReportEndpoint(ReportService reports) {
+  public ReportEndpoint(ReportService reports, ContentCosts costs) {
+    this.costs = costs;
     this.reports = reports;
   }
 
@@ -59,7 +63,7 @@ public class ReportEndpoint {
   @Operation(operationId = "readReport", summary = "Returns a report with its recent runs")
   public ReportResponse read(
       @Context ContainerRequestContext request, @PathParam("slug") String slug) {
-    return reports.read(Callers.of(request), slug);
+    return costs.addTo(Callers.of(request), reports.read(Callers.of(request), slug));
   }
 
   /** Validates and stores a report. If it is invalid, reports all problems and stores nothing. */
@@ -80,7 +84,8 @@ public class ReportEndpoint {
               description = "The Report resource",
               content = @Content(schema = @Schema(ref = "#/components/schemas/Report")))
           String resource) {
-    return reports.put(Callers.of(request), slug, resource, IfMatch.parse(version));
+    Caller caller = Callers.of(request);
+    return costs.addTo(caller, reports.put(caller, slug, resource, IfMatch.parse(version)));
   }
 
   /** Performs a dry run of {@link #put}. */

@@ -8,6 +8,7 @@ import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
+import dev.weir.database.activity.QueryHistory;
 import dev.weir.queue.Coordination;
 import dev.weir.web.WebNode;
 import dev.weir.web.background.ExportService;
@@ -60,6 +61,12 @@ public class TestingBeans {
   @Singleton
   AuditLog audit(WebNode.Ports ports) {
     return ports.audit();
+  }
+
+  @Produces
+  @Singleton
+  QueryHistory history(WebNode.Ports ports) {
+    return new QueryHistory(ports::database, ports.audit());
   }
 
   @Produces

@@ -502,6 +502,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(215)
+  void shouldShowComputeUsageAndTheCostOfContent() throws Exception {
+    ComputeAndCost.verify(this);
+  }
+
+  @Test
   @Order(220)
   void shouldApplyTheLimitsOfTheChosenComputeClusterToAWrite() throws Exception {
     ClusterWrites.applyTheMemoryLimit(this);

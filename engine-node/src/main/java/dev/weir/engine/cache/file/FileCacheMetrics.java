@@ -78,6 +78,14 @@ public final class FileCacheMetrics {
     misses.inc(missing);
   }
 
+  long hits() {
+    return (long) hits.get();
+  }
+
+  long misses() {
+    return (long) misses.get();
+  }
+
   void fetched(long bytes) {
     bytesFetched.inc(bytes);
   }

@@ -4,6 +4,7 @@ import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.engine.v1.Neighbour;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.CacheUsage;
 import dev.weir.engine.execution.duckdb.DataFileLocator;
 import dev.weir.engine.execution.duckdb.FileStreamer;
 import dev.weir.engine.execution.duckdb.ScratchDirectory;
@@ -36,14 +37,19 @@ public final class FileCacheWithFallback implements DataFileLocator, FileStreame
   private static final int MEMORY_DIVISOR = 8;
 
   private final FileCache disk;
+  private final FileCacheMetrics metrics;
   private final Path fallbackDirectory;
   private final Supplier<FileCache> opener;
   private volatile @Nullable FileCache fallback;
   private volatile Instant diskRetryAt = Instant.MIN;
 
   private FileCacheWithFallback(
-      FileCache disk, Path fallbackDirectory, Supplier<FileCache> opener) {
+      FileCache disk,
+      FileCacheMetrics metrics,
+      Path fallbackDirectory,
+      Supplier<FileCache> opener) {
     this.disk = disk;
+    this.metrics = metrics;
     this.fallbackDirectory = fallbackDirectory;
     this.opener = opener;
   }
@@ -62,7 +68,13 @@ public final class FileCacheWithFallback implements DataFileLocator, FileStreame
         config.caches().withFileBytesMax(config.sqlEngine().memoryBytesMax() / MEMORY_DIVISOR);
     Path folder = config.fallbackFolder();
     return new FileCacheWithFallback(
-        disk, folder, () -> FileCache.open(store, folder, small, peers, metrics));
+        disk, metrics, folder, () -> FileCache.open(store, folder, small, peers, metrics));
+  }
+
+  /** Returns the usage of the node's caches, given that of its hot tier. */
+  public CacheUsage usage(long hotBytes, int hotTables) {
+    return new CacheUsage(
+        disk.bytes(), capacityBytes(), metrics.hits(), metrics.misses(), hotBytes, hotTables);
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.weir.contracts.engine.v1.FileRange;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.CacheUsage;
 import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.execution.duckdb.DuckSessions;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +65,7 @@ public final class ComputeServer implements AutoCloseable {
    * @param writes executes writes
    * @param files reads a byte range of a data file for a peer node; returns null unless the whole
    *     range is cached locally
+   * @param caches supplies the usage of the caches, which the lease reports
    * @param meta meta service, where the lease is renewed
    * @param token the warehouse's internal token
    * @throws WeirException PORT_IN_USE
@@ -75,6 +78,7 @@ public final class ComputeServer implements AutoCloseable {
       StatementRunner runner,
       NodeWrites writes,
       Function<FileRange, byte @Nullable []> files,
+      Supplier<CacheUsage> caches,
       MetaServiceBlockingStub meta,
       ComponentToken token) {
     NodeTasks tasks = new NodeTasks(engine);
@@ -99,7 +103,7 @@ public final class ComputeServer implements AutoCloseable {
               .build()
               .start();
       NodeLease lease =
-          NodeLease.start(meta, config, engine.cluster(), server.getPort(), tasks::running);
+          NodeLease.start(meta, config, engine.cluster(), server.getPort(), tasks::running, caches);
       return new ComputeServer(config, tasks, endpoint, server, lease);
     } catch (IOException e) {
       tasks.close();

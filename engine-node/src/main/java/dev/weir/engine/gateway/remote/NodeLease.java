@@ -5,12 +5,14 @@ import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
+import dev.weir.contracts.query.CacheUsage;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +37,7 @@ final class NodeLease implements AutoCloseable {
   private final String cluster;
   private final int port;
   private final IntSupplier running;
+  private final Supplier<CacheUsage> caches;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("node-lease").factory());
@@ -56,12 +59,14 @@ final class NodeLease implements AutoCloseable {
       ComputeConfig config,
       String cluster,
       int port,
-      IntSupplier running) {
+      IntSupplier running,
+      Supplier<CacheUsage> caches) {
     this.meta = meta;
     this.config = config;
     this.cluster = cluster;
     this.port = port;
     this.running = running;
+    this.caches = caches;
   }
 
   /** Starts renewing immediately, and continues even while the meta service is unreachable. */
@@ -70,8 +75,9 @@ final class NodeLease implements AutoCloseable {
       ComputeConfig config,
       String cluster,
       int port,
-      IntSupplier running) {
-    NodeLease lease = new NodeLease(meta, config, cluster, port, running);
+      IntSupplier running,
+      Supplier<CacheUsage> caches) {
+    NodeLease lease = new NodeLease(meta, config, cluster, port, running, caches);
     lease.timer.execute(lease::renewAndReschedule);
     return lease;
   }
@@ -111,6 +117,7 @@ final class NodeLease implements AutoCloseable {
             .setHost(config.address())
             .setPort(port)
             .setRunning(running.getAsInt())
+            .setCache(caches.get().toMessage())
             .setAccepting(accepting)
             .setPreloads(config.cache() != FileCacheStrategy.LOAD_ON_DEMAND)
             .build();

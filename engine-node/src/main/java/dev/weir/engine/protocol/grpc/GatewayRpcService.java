@@ -26,6 +26,7 @@ import dev.weir.contracts.query.v1.PreviewDocument;
 import dev.weir.contracts.query.v1.QueryDocument;
 import dev.weir.contracts.query.v1.QueryDoorGrpc;
 import dev.weir.contracts.query.v1.QueryName;
+import dev.weir.contracts.query.v1.ReportDocument;
 import dev.weir.contracts.query.v1.RowsRequest;
 import dev.weir.contracts.query.v1.StatementRequest;
 import dev.weir.contracts.query.v1.UsesDocument;
@@ -132,6 +133,16 @@ final class GatewayRpcService extends QueryDoorGrpc.QueryDoorImplBase {
                     json(
                         gateway.history(
                             QueryRequestDecoder.caller(request.getCaller()), request.getLimit())))
+                .build());
+  }
+
+  @Override
+  public void inspect(CallerName caller, StreamObserver<ReportDocument> client) {
+    respond(
+        client,
+        () ->
+            ReportDocument.newBuilder()
+                .setJson(json(gateway.inspect(QueryRequestDecoder.caller(caller))))
                 .build());
   }
 

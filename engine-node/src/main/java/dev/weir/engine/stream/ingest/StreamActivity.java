@@ -14,6 +14,7 @@ import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.QueryStatus;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class StreamActivity implements AutoCloseable {
   private static final Duration WINDOW = Duration.ofMinutes(10);
   private static final int WINDOWS_MAX = 10_000;
+
+  /** The history is ordered by ID, so an entry's ID starts with its time, as that of a query. */
+  private static final int ID_TIME_DIGITS = 12;
 
   private record Key(String user, String table, Origin.Kind protocol, boolean denied) {}
 
@@ -115,7 +119,9 @@ final class StreamActivity implements AutoCloseable {
             .formatted(key.table(), totals.batches(), totals.accepted(), totals.rejected());
     QueryStatus status =
         new QueryStatus(
-            UUID.randomUUID().toString(),
+            HexFormat.of().toHexDigits(totals.startMillis(), ID_TIME_DIGITS)
+                + "-"
+                + UUID.randomUUID(),
             summary,
             totals.caller().principal(),
             Origin.of(key.protocol()),

@@ -31,7 +31,8 @@ final class StreamListing {
     "offsets", "VARCHAR",
     "id", "VARCHAR",
     "owner", "VARCHAR",
-    "settings", "VARCHAR"
+    "settings", "VARCHAR",
+    "tables", "VARCHAR"
   };
 
   private StreamListing() {}
@@ -72,6 +73,7 @@ final class StreamListing {
         progress == null ? null : StreamRecords.write(new TreeMap<>(progress.offsets())),
         state.id(),
         Ids.name(stream.owner()),
-        StreamRecords.write(settings));
+        StreamRecords.write(settings),
+        StreamRecords.write(settings.targets().stream().map(Object::toString).toList()));
   }
 }

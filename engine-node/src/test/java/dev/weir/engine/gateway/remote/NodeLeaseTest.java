@@ -7,6 +7,7 @@ import dev.weir.contracts.config.FileCacheStrategy;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.RenewNodeRequest;
 import dev.weir.contracts.meta.v1.RenewNodeResponse;
+import dev.weir.contracts.query.CacheUsage;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -98,6 +99,11 @@ class NodeLeaseTest {
 
   private NodeLease start() {
     return NodeLease.start(
-        MetaServiceGrpc.newBlockingStub(channel), CONFIG, "default", 7440, () -> 0);
+        MetaServiceGrpc.newBlockingStub(channel),
+        CONFIG,
+        "default",
+        7440,
+        () -> 0,
+        () -> new CacheUsage(0, 0, 0, 0, 0, 0));
   }
 }

@@ -37,7 +37,8 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
             spec.charts().size(),
             spec.queries().size() + inlineQueries,
             status.path("url").asText(null),
-            null);
+            null,
+            WebContent.cost(status));
     return ApplyOutcome.asSpecified(facts, spec.charts().size() + " charts");
   }
 
@@ -55,9 +56,15 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
       @Nullable Long generation,
       @Nullable String lastError) {
     return facts == null
-        ? new DashboardStatus(conditions, generation, 0, 0, null, lastError)
+        ? new DashboardStatus(conditions, generation, 0, 0, null, lastError, null)
         : new DashboardStatus(
-            conditions, generation, facts.charts(), facts.queries(), facts.url(), lastError);
+            conditions,
+            generation,
+            facts.charts(),
+            facts.queries(),
+            facts.url(),
+            lastError,
+            facts.cost());
   }
 
   @Override

@@ -32,7 +32,8 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
                 text(status, "nextRunTime"),
                 status.hasNonNull("alerting") ? status.path("alerting").asBoolean() : null,
                 status.hasNonNull("sent") ? status.path("sent").asLong() : null,
-                null),
+                null,
+                WebContent.cost(status)),
             resource.getSpec().suspend()
                 ? "the report is suspended and is not sent"
                 : recipients(resource.getSpec().recipients().size()))
@@ -68,7 +69,8 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
         facts == null ? null : facts.nextRunTime(),
         facts == null ? null : facts.alerting(),
         facts == null ? null : facts.sent(),
-        lastError);
+        lastError,
+        facts == null ? null : facts.cost());
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.weir.crds.cluster.TrinoCoordinator;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.reference.SecretKeyRef;
 import dev.weir.crds.warehouse.Oidc;
+import dev.weir.crds.warehouse.Pricing;
 import dev.weir.crds.warehouse.Warehouse;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -95,6 +96,10 @@ public final class WarehouseSettingsFactory {
       Oidc oidc = warehouse.getSpec().auth().oidc();
       if (oidc != null) {
         settings.setOidc(oidc(oidc));
+      }
+      Pricing pricing = warehouse.getSpec().pricing();
+      if (pricing != null) {
+        settings.getPricingBuilder().setCpuHour(pricing.cpuHour()).setCurrency(pricing.currency());
       }
       Boolean flightTransactions = warehouse.getSpec().gateway().flightTransactions();
       if (flightTransactions != null) {

@@ -3,9 +3,12 @@ package dev.weir.client.apply;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.RestClient;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.cost.Cost;
 import dev.weir.crds.yaml.ResourceWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores dashboards, notebooks and reports in the web service, skipping the write if the stored
@@ -33,6 +36,13 @@ final class WebContent {
       return stored.path("status");
     }
     return api.put(path, body(resource)).path("resource").path("status");
+  }
+
+  /** Returns the cost in a status; null if the web service runs an earlier release. */
+  static @Nullable Cost cost(JsonNode status) {
+    return status.hasNonNull("cost")
+        ? JsonMappers.LENIENT.convertValue(status.get("cost"), Cost.class)
+        : null;
   }
 
   /** Validates the resource like {@link #apply}, without storing it. */

@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.connection.ConnectionStatus;
+import dev.weir.crds.cost.Cost;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.dashboard.DashboardStatus;
 import dev.weir.crds.kind.Kind;
@@ -120,6 +122,22 @@ class ContentAppliersTest {
     assertThat(second).isEqualTo(first);
     assertThat(first.retry()).isFalse();
     assertThat(first.status().observedGeneration()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldReportTheCostAndTheSameStatusWhileItIsUnchanged() throws IOException {
+    WeirResource<?, ?> dashboard = add("flights/dashboard.yaml").getFirst().resource();
+    Cost cost = new Cost(30, 12L, 1.5, 0.000020833, "EUR");
+    ObjectNode stored = ResourceWriter.toTree(dashboard);
+    stored.withObject("/metadata/annotations").put(ApiGroup.MANAGED_BY, "resource");
+    stored.putObject("status").set("cost", JsonMappers.STRICT.valueToTree(cost));
+    server.set("/api/v1/dashboards/on-time", "{\"resource\":" + stored + "}");
+
+    ApplyResult first = appliers.apply(dashboard, NOW);
+    setStatus(dashboard, first);
+
+    assertThat(((DashboardStatus) first.status()).cost()).isEqualTo(cost);
+    assertThat(appliers.apply(dashboard, LATER)).isEqualTo(first);
   }
 
   @ParameterizedTest

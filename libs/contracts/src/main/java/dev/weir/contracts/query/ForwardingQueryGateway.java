@@ -48,6 +48,11 @@ public abstract class ForwardingQueryGateway implements QueryGateway {
   }
 
   @Override
+  public List<GatewayReport> inspect(Caller caller) {
+    return delegate.inspect(caller);
+  }
+
+  @Override
   public List<TableUseLog> listTableUses(Map<String, Long> known) {
     return delegate.listTableUses(known);
   }

@@ -69,6 +69,11 @@ public interface QueryGateway {
    */
   List<QueryStatus> history(Caller caller, int limit);
 
+  /** Returns the current load on each gateway. Runs no query, so it wakes no cluster. */
+  default List<GatewayReport> inspect(Caller caller) {
+    return List.of();
+  }
+
   /**
    * Returns the table usage entries, for the statements of all users, that are newer than those in
    * {@code known}. Each gateway retains only its recent entries.

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The {@code query_cache_hits} table. Inserting and deleting a row costs more than serving a cached
@@ -39,8 +38,7 @@ final class CacheHitTable implements HistoryTable {
     }
 
     List<QueryStatus> unpack() {
-      PackedStatuses packed = HistoryJson.read(statuses, PackedStatuses.class);
-      return IntStream.range(0, ids.size()).mapToObj(i -> packed.unpack(i, ids.get(i))).toList();
+      return HistoryJson.read(statuses, PackedStatuses.class).unpack(ids);
     }
   }
 
@@ -56,7 +54,7 @@ final class CacheHitTable implements HistoryTable {
     try (PreparedStatement insert =
         connection.prepareStatement(
             "INSERT INTO query_cache_hits (tenant, last_id, first_id, principal, hits, ids,"
-                + " statuses) VALUES (?, ?, ?, ?, ?, ?, ?)")) {
+                + " statuses, summaries) VALUES (?, ?, ?, ?, ?, ?, ?, ?)")) {
       for (List<FinishedQuery> hits : byUser) {
         List<String> ids = idsOf(hits);
         Range range = rangeOf(ids);
@@ -68,6 +66,7 @@ final class CacheHitTable implements HistoryTable {
         insert.setInt(5, range.hits());
         insert.setString(6, String.join(ID_SEPARATOR, ids));
         insert.setString(7, HistoryJson.write(PackedStatuses.of(statuses)));
+        insert.setString(8, QuerySummary.toJson(hits));
         insert.addBatch();
       }
       insert.executeBatch();

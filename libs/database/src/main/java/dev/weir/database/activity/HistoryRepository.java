@@ -1,6 +1,7 @@
 package dev.weir.database.activity;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.QueryUsage;
@@ -98,6 +99,21 @@ final class HistoryRepository {
               all.sort(Comparator.comparing(QueryStatus::id).reversed());
               return List.copyOf(all.subList(0, Math.min(limit, all.size())));
             });
+  }
+
+  HistoryPage search(
+      Caller caller,
+      HistoryFilter filter,
+      List<ClusterQuery> active,
+      HistoryPage.Order order,
+      int offset,
+      int limit) {
+    return database
+        .get()
+        .transact(
+            connection ->
+                new HistorySearch(connection, caller, filter)
+                    .run(active, order, offset, limit, entriesMax));
   }
 
   Optional<QueryStatus> find(String id, Caller caller) {

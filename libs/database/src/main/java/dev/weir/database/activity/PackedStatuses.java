@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * A lossless encoding of query statuses that mostly differ only in their IDs and times. The IDs are
@@ -36,8 +37,12 @@ record PackedStatuses(List<QueryStatus> templates, List<long[]> executions) {
     return new PackedStatuses(List.copyOf(templates.keySet()), executions);
   }
 
-  /** Restores the status at an index of the list that was packed. */
-  QueryStatus unpack(int index, String id) {
+  /** Restores the list that was packed. */
+  List<QueryStatus> unpack(List<String> ids) {
+    return IntStream.range(0, ids.size()).mapToObj(i -> unpack(i, ids.get(i))).toList();
+  }
+
+  private QueryStatus unpack(int index, String id) {
     long[] execution = executions.get(index);
     return copy(templates.get((int) execution[0]), id, execution);
   }

@@ -3,6 +3,7 @@ package dev.weir.database.activity;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.QueryUsage;
@@ -77,6 +78,23 @@ public final class QueryHistory implements AutoCloseable {
   public List<QueryStatus> list(Caller caller, int limit) {
     writer.flush();
     return repository.list(caller, limit);
+  }
+
+  /**
+   * Returns a page of the caller's statements that match a filter. An administrator sees those of
+   * all users.
+   *
+   * @param active unfinished statements that the caller may see, which are searched too
+   */
+  public HistoryPage search(
+      Caller caller,
+      HistoryFilter filter,
+      List<ClusterQuery> active,
+      HistoryPage.Order order,
+      int offset,
+      int limit) {
+    writer.flush();
+    return repository.search(caller, filter, active, order, offset, limit);
   }
 
   /** Returns the statement with this ID if the caller ran it or is an administrator. */

@@ -20,15 +20,16 @@ final class StatementTable implements HistoryTable {
     try (PreparedStatement insert =
         connection.prepareStatement(
             """
-        INSERT INTO query_history (tenant, id, principal, status) SELECT ?, ?, ?, ?
+        INSERT INTO query_history (tenant, id, principal, status, summaries) SELECT ?, ?, ?, ?, ?
         WHERE NOT EXISTS (SELECT 1 FROM query_history WHERE tenant = ? AND id = ?)""")) {
       for (FinishedQuery query : queries) {
         insert.setString(1, tenant);
         insert.setString(2, query.status().id());
         insert.setString(3, query.caller().id());
         insert.setString(4, HistoryJson.write(query.status()));
-        insert.setString(5, tenant);
-        insert.setString(6, query.status().id());
+        insert.setString(5, QuerySummary.toJson(List.of(query)));
+        insert.setString(6, tenant);
+        insert.setString(7, query.status().id());
         insert.addBatch();
       }
       counts = insert.executeBatch();

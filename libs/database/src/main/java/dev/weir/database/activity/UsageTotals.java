@@ -11,49 +11,58 @@ import dev.weir.database.JdbcStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Accesses the {@code query_usage} table, which holds totals by day, user, origin and cluster. */
+/**
+ * Maintains the totals by day, user, origin and cluster in {@code query_usage}, and their breakdown
+ * by dashboard, notebook and report in {@code content_usage}.
+ */
 final class UsageTotals {
-  /** How long usage totals are retained: as long as audit log entries. */
-  private static final long RETENTION_DAYS = 400;
-
   /** The kinds of statement for which the engine reports CPU time and scanned bytes. */
   private static final Set<String> MEASURED_KINDS = Set.of("SELECT", "EXPLAIN");
 
-  private static final String COUNTERS =
-      "queries, failed_queries, cache_hits, unmeasured_queries, rows_returned, bytes_scanned,"
-          + " cpu_micros";
-  private static final String KEY = "tenant, used_day, principal, origin, cluster_name";
-  private static final String INSERT =
-      "INSERT INTO query_usage ("
-          + COUNTERS
-          + ", "
-          + KEY
-          + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-  private static final String UPDATE =
-      """
-      UPDATE query_usage SET queries = queries + ?, failed_queries = failed_queries + ?,
-        cache_hits = cache_hits + ?, unmeasured_queries = unmeasured_queries + ?,
-        rows_returned = rows_returned + ?, bytes_scanned = bytes_scanned + ?,
-        cpu_micros = cpu_micros + ?
-      WHERE tenant = ? AND used_day = ? AND principal = ? AND origin = ? AND cluster_name = ?""";
+  /** The counter columns of both tables, in the order of the components of {@link UsageSums}. */
+  static final List<String> COUNTERS =
+      List.of(
+          "queries",
+          "failed_queries",
+          "cache_hits",
+          "unmeasured_queries",
+          "rows_returned",
+          "bytes_scanned",
+          "cpu_micros");
 
-  private record Key(String tenant, long day, String principal, String origin, String cluster) {
-    static Key of(FinishedQuery query) {
-      QueryStatus status = query.status();
-      return new Key(
-          query.caller().tenant(),
-          TimeUnit.MILLISECONDS.toDays(status.submittedEpochMillis()),
-          query.caller().id(),
-          status.origin().kind().name(),
-          query.cluster());
+  private static final List<String> KEY =
+      List.of("tenant", "used_day", "principal", "origin", "cluster_name");
+  private static final Upsert ALL = Upsert.of("query_usage", KEY);
+  private static final Upsert CONTENT =
+      Upsert.of("content_usage", Stream.concat(KEY.stream(), Stream.of("origin_name")).toList());
+
+  /** The statements that add to a row. Both take the counters and then the key. */
+  private record Upsert(String update, String insert) {
+    static Upsert of(String table, List<String> key) {
+      return new Upsert(
+          "UPDATE %s SET %s WHERE %s"
+              .formatted(
+                  table,
+                  String.join(
+                      ", ", COUNTERS.stream().map(name -> name + " = " + name + " + ?").toList()),
+                  String.join(" AND ", key.stream().map(name -> name + " = ?").toList())),
+          "INSERT INTO %s (%s, %s) VALUES (%s)"
+              .formatted(
+                  table,
+                  String.join(", ", COUNTERS),
+                  String.join(", ", key),
+                  String.join(", ", Collections.nCopies(COUNTERS.size() + key.size(), "?"))));
     }
   }
 
@@ -64,34 +73,57 @@ final class UsageTotals {
    * deadlock.
    */
   static void add(Connection connection, List<FinishedQuery> queries) throws SQLException {
-    Map<Key, List<QueryStatus>> groups = new TreeMap<>(Comparator.comparing(Key::toString));
+    add(connection, ALL, queries.stream(), query -> key(query).toList());
+    add(
+        connection,
+        CONTENT,
+        queries.stream().filter(query -> isOfContent(query.status().origin())),
+        query -> Stream.concat(key(query), Stream.of(query.status().origin().name())).toList());
+  }
+
+  private static Stream<Object> key(FinishedQuery query) {
+    return Stream.of(
+        query.caller().tenant(),
+        TimeUnit.MILLISECONDS.toDays(query.status().submittedEpochMillis()),
+        query.caller().id(),
+        query.status().origin().kind().name(),
+        query.cluster());
+  }
+
+  private static boolean isOfContent(Origin origin) {
+    return origin.name() != null && UsageFilter.CONTENT_ORIGINS.contains(origin.kind());
+  }
+
+  private static void add(
+      Connection connection,
+      Upsert upsert,
+      Stream<FinishedQuery> queries,
+      Function<FinishedQuery, List<Object>> key)
+      throws SQLException {
+    Map<List<Object>, List<QueryStatus>> groups =
+        new TreeMap<>(Comparator.comparing(Object::toString));
     // Group by hash first, because the comparator is too expensive to call for each statement.
     groups.putAll(
-        queries.stream()
-            .collect(
-                Collectors.groupingBy(
-                    Key::of, Collectors.mapping(FinishedQuery::status, Collectors.toList()))));
-    for (Map.Entry<Key, List<QueryStatus>> group : groups.entrySet()) {
-      Key key = group.getKey();
-      List<QueryStatus> all = group.getValue();
-      Object[] values = {
+        queries.collect(
+            Collectors.groupingBy(
+                key, Collectors.mapping(FinishedQuery::status, Collectors.toList()))));
+    for (Map.Entry<List<Object>, List<QueryStatus>> group : groups.entrySet()) {
+      Object[] values = Stream.concat(count(group.getValue()), group.getKey().stream()).toArray();
+      if (JdbcStatements.update(connection, upsert.update(), values) == 0) {
+        JdbcStatements.update(connection, upsert.insert(), values);
+      }
+    }
+  }
+
+  private static Stream<Long> count(List<QueryStatus> all) {
+    return Stream.of(
         (long) all.size(),
         all.stream().filter(status -> status.state() == QueryState.FAILED).count(),
         all.stream().filter(status -> status.stats().cacheHit()).count(),
         all.stream().filter(status -> !isMeasured(status)).count(),
         all.stream().mapToLong(status -> status.stats().rowsReturned()).sum(),
         all.stream().mapToLong(status -> status.stats().bytesRead()).sum(),
-        all.stream().mapToLong(status -> status.stats().cpuMicros()).sum(),
-        key.tenant(),
-        key.day(),
-        key.principal(),
-        key.origin(),
-        key.cluster()
-      };
-      if (JdbcStatements.update(connection, UPDATE, values) == 0) {
-        JdbcStatements.update(connection, INSERT, values);
-      }
-    }
+        all.stream().mapToLong(status -> status.stats().cpuMicros()).sum());
   }
 
   private static boolean isMeasured(QueryStatus status) {
@@ -104,7 +136,7 @@ final class UsageTotals {
     return JdbcStatements.list(
         connection,
         "SELECT principal, origin, cluster_name, used_day, "
-            + COUNTERS
+            + String.join(", ", COUNTERS)
             + " FROM query_usage WHERE tenant = ? AND (? OR principal = ?)"
             + " ORDER BY used_day DESC, principal, origin, cluster_name",
         row ->
@@ -128,10 +160,12 @@ final class UsageTotals {
   /** Deletes the totals that are older than the retention period. */
   static void prune(Connection connection, String tenant) throws SQLException {
     long today = TimeUnit.MILLISECONDS.toDays(JdbcStatements.now(connection));
-    JdbcStatements.update(
-        connection,
-        "DELETE FROM query_usage WHERE tenant = ? AND used_day < ?",
-        tenant,
-        today - RETENTION_DAYS);
+    for (String table : List.of("query_usage", "content_usage")) {
+      JdbcStatements.update(
+          connection,
+          "DELETE FROM " + table + " WHERE tenant = ? AND used_day < ?",
+          tenant,
+          today - UsageRepository.RETENTION_DAYS);
+    }
   }
 }

@@ -8,7 +8,9 @@ import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.FinishedQuery;
+import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.PinnedTable;
@@ -18,8 +20,10 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.QueryUsage;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.database.AuditRepository;
+import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +36,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -105,6 +110,124 @@ abstract class QueryHistoryContractTest {
             new QueryUsage("bob", Origin.Kind.CLI, "default", TODAY, 1, 0, 0, 0, 6, 9, 5),
             new QueryUsage(
                 "ada", Origin.Kind.CLI, "default", TODAY.minusDays(1), 1, 0, 0, 0, 6, 9, 5));
+  }
+
+  @Test
+  void shouldSearchStatementsCacheHitsAndRunningQueries() {
+    history.record(query("q1", ada, Origin.Kind.CONSOLE, "large", MIDNIGHT - 1, "SYNTAX_ERROR"));
+    history.record(query("q2", bob));
+    Stream.of(hit(3, ada), hit(4, ada), hit(5, bob)).forEach(history::record);
+
+    HistoryPage page = search(admin, filter(null, 0, 0, null, null), 1, 2);
+    assertThat(page.queries())
+        .containsExactly(
+            new ClusterQuery("default", hit(4, ada).status()),
+            new ClusterQuery("default", hit(3, ada).status()));
+    assertThat(page.totals()).isEqualTo(new HistoryTotals(5, 1, 3, 56, 25, 45));
+    assertThat(page.completeSinceEpochMillis()).isNull();
+    assertThat(ids(ada, filter(null, 0, 0, null, null))).containsExactly("q4", "q3", "q1");
+    assertThat(ids(ada, filter("bob", 0, 0, null, null))).isEmpty();
+    assertThat(ids(admin, filter("bob", 0, 0, null, null))).containsExactly("q5", "q2");
+    assertThat(ids(admin, filter(null, MIDNIGHT + 4, 0, null, null))).containsExactly("q5", "q4");
+    assertThat(ids(admin, filter(null, 0, 20, null, null))).containsExactly("q5");
+    assertThat(ids(admin, filter(null, 0, 0, "large", null))).containsExactly("q1");
+    assertThat(ids(admin, filter(null, 0, 0, null, null, QueryState.FAILED))).containsExactly("q1");
+    assertThat(ids(admin, filter(null, 0, 0, null, "\"X\"1"))).containsExactly("q4");
+    // The text is compared with the statement, not with the stored JSON.
+    assertThat(ids(admin, filter(null, 0, 0, null, "cpuMicros"))).isEmpty();
+
+    // A query that finished during the search is counted once.
+    List<ClusterQuery> active =
+        Stream.of("q2", "q9").map(id -> new ClusterQuery("x", query(id, bob).status())).toList();
+    HistoryFilter ofBob = filter("bob", 0, 0, null, null);
+    assertThat(history.search(admin, ofBob, active, HistoryPage.Order.DURATION, 0, 9).queries())
+        .extracting(query -> query.status().id() + " " + query.cluster())
+        .containsExactly("q5 default", "q9 x", "q2 default");
+
+    // Rows of an earlier release have no summaries, and therefore no cluster.
+    update("UPDATE query_history SET summaries = NULL WHERE tenant = ?");
+    update("UPDATE query_cache_hits SET summaries = NULL WHERE tenant = ?");
+    HistoryPage old = search(admin, filter(null, 0, 0, null, null), 0, 9);
+    assertThat(old.totals()).isEqualTo(page.totals());
+    assertThat(old.queries()).extracting(ClusterQuery::cluster).hasSize(5).containsOnlyNulls();
+  }
+
+  @Test
+  void shouldReportWhenTheRetentionLimitCutsASearch() {
+    HistoryRepository repository = new HistoryRepository(this::reach, 2);
+    repository.insert(List.of(hit(1, ada)));
+    repository.insert(List.of(hit(2, ada)));
+    repository.insert(List.of(hit(3, ada)));
+
+    assertThat(Stream.of(0L, MIDNIGHT + 2))
+        .map(from -> filter(null, from, 0, null, null))
+        .map(filter -> repository.search(ada, filter, List.of(), HistoryPage.Order.CPU, 0, 9))
+        .map(HistoryPage::completeSinceEpochMillis)
+        .containsExactly(MIDNIGHT + 2, null);
+  }
+
+  @Test
+  void shouldBreakDownUsageIntoGroupsThatAddUpToTheTotal() {
+    Caller laterAda =
+        new Caller(
+            tenant, "ada", "Ada", List.of(), false, Ids.of("ada", 2), Map.of(), List.of(), "");
+    Origin sales = new Origin(Origin.Kind.DASHBOARD, "default/sales", "chart");
+    history.record(query("q1", ada, sales, "default", MIDNIGHT - 1, null));
+    history.record(query("q2", laterAda, sales, "default", MIDNIGHT, null));
+    history.record(query("q3", new Caller(tenant, "adam", "Adam", List.of(), false)));
+    // An earlier release records no name.
+    history.record(query("q4", bob, Origin.Kind.DASHBOARD, "default", MIDNIGHT, null));
+    history.flush();
+    UsageRepository usage = new UsageRepository(database());
+    UsageSums one = new UsageSums(1, 0, 0, 0, 6, 9, 5);
+
+    UsageRepository.Breakdown byName =
+        usage.breakDown(
+            usage(null, null, Origin.Kind.DASHBOARD, null), UsageRepository.Dimension.ORIGIN_NAME);
+    assertThat(byName.groups()).isEqualTo(Map.of("default/sales", one.plus(one), "", one));
+    assertThat(byName.days())
+        .isEqualTo(Map.of(TODAY.minusDays(1).toString(), one, TODAY.toString(), one.plus(one)));
+    assertThat(
+            usage
+                .breakDown(usage(null, "ada", null, null), UsageRepository.Dimension.USER)
+                .groups())
+        .isEqualTo(Map.of("ada", one.plus(one)));
+    assertThat(usage.sum(usage(laterAda.id(), null, sales.kind(), sales.name()))).isEqualTo(one);
+  }
+
+  @Test
+  void shouldReplaceAndDeleteThePrice() {
+    PriceRepository prices = new PriceRepository(database());
+    PriceRepository.StoredPrice price =
+        new PriceRepository.StoredPrice(new BigDecimal("0.0416"), "USD");
+    prices.put(tenant, new PriceRepository.StoredPrice(BigDecimal.ONE, "EUR"));
+    prices.put(tenant, price);
+
+    assertThat(prices.find(tenant)).contains(price);
+    prices.delete(tenant);
+    assertThat(prices.find(tenant)).isEmpty();
+  }
+
+  private UsageFilter usage(String userId, String user, Origin.Kind origin, String name) {
+    return new UsageFilter(tenant, TODAY.minusDays(1), TODAY, userId, user, null, origin, name);
+  }
+
+  private static HistoryFilter filter(
+      String user, long from, long microsMin, String cluster, String text, QueryState... states) {
+    return new HistoryFilter(
+        user, from, Long.MAX_VALUE, microsMin, Set.of(states), null, null, cluster, text);
+  }
+
+  private HistoryPage search(Caller caller, HistoryFilter filter, int offset, int limit) {
+    return history.search(caller, filter, List.of(), HistoryPage.Order.SUBMITTED, offset, limit);
+  }
+
+  private List<String> ids(Caller caller, HistoryFilter filter) {
+    return search(caller, filter, 0, 9).queries().stream().map(q -> q.status().id()).toList();
+  }
+
+  private void update(String sql) {
+    database().transact(connection -> JdbcStatements.update(connection, sql, tenant));
   }
 
   /** Simulates a retry after a commit whose acknowledgement was lost. */
@@ -309,6 +432,11 @@ abstract class QueryHistoryContractTest {
 
   private static FinishedQuery query(
       String id, Caller caller, Origin.Kind origin, String cluster, long millis, String error) {
+    return query(id, caller, Origin.of(origin), cluster, millis, error);
+  }
+
+  private static FinishedQuery query(
+      String id, Caller caller, Origin origin, String cluster, long millis, String error) {
     return new FinishedQuery(
         caller,
         cluster,
@@ -316,7 +444,7 @@ abstract class QueryHistoryContractTest {
             id,
             "SELECT 'ü\0'\n-- \"x\"",
             caller.principal(),
-            Origin.of(origin),
+            origin,
             error == null ? QueryState.SUCCEEDED : QueryState.FAILED,
             "SELECT",
             List.of(new ResultColumn("a", "DECIMAL(12,2)", true)),

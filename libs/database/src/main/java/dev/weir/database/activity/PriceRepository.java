@@ -1,0 +1,55 @@
+package dev.weir.database.activity;
+
+import dev.weir.database.JdbcStatements;
+import dev.weir.database.MetadataDatabase;
+import java.math.BigDecimal;
+import java.util.Optional;
+
+/** Stores the price of CPU time that an administrator set in the web app. Thread-safe. */
+public final class PriceRepository {
+  private final MetadataDatabase database;
+
+  /**
+   * A price.
+   *
+   * @param cpuHour the amount for one hour of one CPU core
+   * @param currency an ISO 4217 code
+   */
+  public record StoredPrice(BigDecimal cpuHour, String currency) {}
+
+  public PriceRepository(MetadataDatabase database) {
+    this.database = database;
+  }
+
+  public Optional<StoredPrice> find(String tenant) {
+    return database.transact(
+        connection ->
+            JdbcStatements.find(
+                connection,
+                "SELECT cpu_hour, currency FROM usage_price WHERE tenant = ?",
+                row -> new StoredPrice(new BigDecimal(row.getString(1)), row.getString(2)),
+                tenant));
+  }
+
+  public void put(String tenant, StoredPrice price) {
+    Object[] values = {price.cpuHour().toString(), price.currency(), tenant};
+    database.transact(
+        connection ->
+            JdbcStatements.update(
+                        connection,
+                        "UPDATE usage_price SET cpu_hour = ?, currency = ? WHERE tenant = ?",
+                        values)
+                    > 0
+                || JdbcStatements.update(
+                        connection,
+                        "INSERT INTO usage_price (cpu_hour, currency, tenant) VALUES (?, ?, ?)",
+                        values)
+                    > 0);
+  }
+
+  public void delete(String tenant) {
+    database.transact(
+        connection ->
+            JdbcStatements.update(connection, "DELETE FROM usage_price WHERE tenant = ?", tenant));
+  }
+}

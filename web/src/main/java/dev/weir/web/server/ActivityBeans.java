@@ -1,0 +1,86 @@
+package dev.weir.web.server;
+
+import dev.weir.contracts.meta.MetaStreamCalls;
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.activity.AuditLog;
+import dev.weir.database.activity.PriceRepository;
+import dev.weir.database.activity.QueryHistory;
+import dev.weir.database.activity.UsageRepository;
+import dev.weir.queue.Coordination;
+import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.catalog.ColumnProfiler;
+import dev.weir.web.catalog.MetaServiceInvoker;
+import dev.weir.web.compute.ComputeService;
+import dev.weir.web.compute.StreamOverviewService;
+import dev.weir.web.history.ActivityService;
+import dev.weir.web.usage.ContentCosts;
+import dev.weir.web.usage.PriceService;
+import dev.weir.web.usage.UsageService;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.time.InstantSource;
+
+/**
+ * Assembles the services that report on queries, their cost and the clusters. They read the query
+ * history, which the hosting process shares with its gateway.
+ */
+@Singleton
+public class ActivityBeans {
+  @Produces
+  @Singleton
+  PriceService prices(MetaServiceBlockingStub meta, MetadataDatabase database, AuditLog audit) {
+    return new PriceService(new WarehouseSettingsCache(meta), new PriceRepository(database), audit);
+  }
+
+  @Produces
+  @Singleton
+  UsageService usage(QueryHistory history, MetadataDatabase database, PriceService prices) {
+    return new UsageService(
+        history,
+        new UsageRepository(database),
+        prices,
+        new ContentRepository(database),
+        InstantSource.system());
+  }
+
+  @Produces
+  @Singleton
+  ContentCosts costs(UsageService usage) {
+    return new ContentCosts(usage);
+  }
+
+  @Produces
+  @Singleton
+  ActivityService activity(
+      QueryGateway gateway, QueryHistory history, MetaServiceBlockingStub meta) {
+    return new ActivityService(gateway, history, new OutputGuard(meta), InstantSource.system());
+  }
+
+  @Produces
+  @Singleton
+  ComputeService compute(
+      QueryGateway gateway,
+      MetaServiceBlockingStub meta,
+      UsageService usage,
+      Coordination coordination) {
+    return new ComputeService(gateway, new MetaServiceInvoker(meta), usage, coordination.jobs());
+  }
+
+  @Produces
+  @Singleton
+  StreamOverviewService streams(
+      QueryGateway gateway, MetaServiceBlockingStub meta, CatalogService catalog) {
+    return new StreamOverviewService(gateway, new MetaStreamCalls(meta), catalog);
+  }
+
+  @Produces
+  @Singleton
+  ColumnProfiler profiler(CatalogService catalog, QueryGateway gateway) {
+    return new ColumnProfiler(catalog, gateway, ColumnProfiler.EXACT_ROWS_MAX);
+  }
+}
