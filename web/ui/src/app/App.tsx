@@ -36,6 +36,8 @@ const ConnectionsPage = page(() =>
   import('../features/catalog/ConnectionsPage.tsx').then((m) => m.ConnectionsPage),
 );
 const ActivityPage = page(() => import('../features/activity/ActivityPage.tsx').then((m) => m.ActivityPage));
+const ComputePage = page(() => import('../features/compute/ComputePage.tsx').then((m) => m.ComputePage));
+const UsagePage = page(() => import('../features/usage/UsagePage.tsx').then((m) => m.UsagePage));
 const JobsPage = page(() => import('../features/activity/JobsPage.tsx').then((m) => m.JobsPage));
 
 const EmbedPage = page(() => import('../features/embed/EmbedPage.tsx').then((m) => m.EmbedPage));
@@ -68,6 +70,8 @@ function Pages() {
         <Route path="/sql/:tab?">{({ tab }) => <ConsolePage tab={tab} />}</Route>
         <Route path="/catalog/:namespace?/:table?/:tab?">{(params) => <CatalogPage {...params} />}</Route>
         <Route path="/connections" component={ConnectionsPage} />
+        <Route path="/compute/:cluster?">{({ cluster }) => <ComputePage cluster={cluster} />}</Route>
+        <Route path="/usage" component={UsagePage} />
         <Route path="/activity">
           <Redirect to="/activity/queries" replace />
         </Route>

@@ -19,6 +19,7 @@ export {
   CircleCheck,
   Clock,
   Copy,
+  Cpu,
   Database,
   Download,
   Ellipsis,

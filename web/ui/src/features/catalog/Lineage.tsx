@@ -5,6 +5,7 @@ import { loadLineage } from '../../api/index.ts';
 import type { Lineage as LineageInfo, TableInfo } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { dateTime } from '../../ui/format.ts';
+import { LayoutDashboard, Mail, NotebookPen, Table, Waypoints } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { objectPath } from '../shell/sections.ts';
 import {
@@ -17,7 +18,14 @@ import {
 
 const lineagePath = (table: string) => `${objectPath('table', table)}/lineage`;
 
-/** Shows the upstream and downstream lineage of a table, at table and column level. */
+const ICONS: Record<string, typeof Table> = {
+  dashboard: LayoutDashboard,
+  notebook: NotebookPen,
+  report: Mail,
+  model: Waypoints,
+};
+
+/** Shows the lineage of a table at table and column level, and the content that reads it. */
 export function Lineage({ namespace, info }: { namespace: string; info: TableInfo }) {
   const lineage = useQuery({
     queryKey: ['lineage', namespace, info.name],
@@ -25,8 +33,8 @@ export function Lineage({ namespace, info }: { namespace: string; info: TableInf
   });
   if (lineage.error) return <ErrorNote error={lineage.error} />;
   if (!lineage.data) return <Loading label="Loading the lineage" />;
-  const { from, to, complete } = lineage.data;
-  if (from.length + to.length === 0) {
+  const { from, to, consumers, complete } = lineage.data;
+  if (from.length + to.length + consumers.length === 0) {
     return (
       <p className="note mut">
         No lineage has been recorded for this {info.kind === 'VIEW' ? 'view' : 'table'}.
@@ -49,7 +57,7 @@ function Graph({ lineage }: { lineage: LineageInfo }) {
     if (lineage) own.current?.scrollIntoView({ block: 'nearest', inline: 'center' });
   }, [lineage]);
   return (
-    <section className="card scroll lineage-picture" aria-label="Tables">
+    <section className="card scroll lineage-picture" aria-label="Lineage graph">
       <div style={{ width, height }}>
         <svg width={width} height={height} aria-hidden="true">
           {edges.map(({ step, path }) => (
@@ -57,24 +65,27 @@ function Graph({ lineage }: { lineage: LineageInfo }) {
               <title>
                 {step.user
                   ? `${step.target} was derived from ${step.source} by ${step.user}, ${dateTime(step.epochMillis ?? 0)}`
-                  : `${step.target} is derived from ${step.source}`}
+                  : `Reads ${step.source}`}
               </title>
             </path>
           ))}
         </svg>
-        {nodes.map(({ name, x, y }) => {
+        {nodes.map(({ name, consumer, x, y }) => {
+          const Icon = ICONS[consumer?.kind ?? ''] ?? Table;
           const self = name === lineage.table;
           return (
             <Link
               key={name}
               ref={self ? own : undefined}
-              href={lineagePath(name)}
+              href={consumer ? objectPath(consumer.kind, consumer.slug) : lineagePath(name)}
               className={self ? 'lineage-node on' : 'lineage-node'}
               aria-current={self ? 'page' : undefined}
-              title={name}
+              title={consumer ? `${consumer.title} (${consumer.kind})` : name}
               style={{ left: x, top: y, width: NODE_WIDTH, height: NODE_HEIGHT }}
             >
-              <span className="ell mono">{name}</span>
+              <Icon size={14} className="mut" aria-hidden="true" />
+              <span className={consumer ? 'ell' : 'ell mono'}>{consumer?.title ?? name}</span>
+              {consumer && <span className="sr">({consumer.kind})</span>}
             </Link>
           );
         })}
@@ -86,6 +97,7 @@ function Graph({ lineage }: { lineage: LineageInfo }) {
 function Columns({ lineage, order }: { lineage: LineageInfo; order: string[] }) {
   const columns = columnLineage(lineage, order);
   const others = tablesWithoutColumnLineage(lineage);
+  if (columns.length + others.length === 0) return null;
   return (
     <section className="card scroll" aria-label="Columns">
       {columns.length > 0 && (

@@ -6,6 +6,7 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
 import { Sql } from '../../ui/Sql.tsx';
 import { Tabs } from '../../ui/Tabs.tsx';
+import { ColumnProfiles } from './ColumnProfiles.tsx';
 import { Columns } from './Columns.tsx';
 import { Files } from './Files.tsx';
 import { Lineage } from './Lineage.tsx';
@@ -14,7 +15,16 @@ import { SampleRows } from './SampleRows.tsx';
 import { Snapshots } from './Snapshots.tsx';
 import { Usage } from './Usage.tsx';
 
-type TabName = 'overview' | 'columns' | 'snapshots' | 'files' | 'sample' | 'definition' | 'lineage' | 'usage';
+type TabName =
+  | 'overview'
+  | 'columns'
+  | 'profile'
+  | 'snapshots'
+  | 'files'
+  | 'sample'
+  | 'definition'
+  | 'lineage'
+  | 'usage';
 
 const DYNAMIC_POLL_MILLIS = 5_000;
 
@@ -44,6 +54,7 @@ export function TablePage({ namespace, table, tab }: TablePageProps) {
   const tabs = [
     { name: 'overview' as const, title: 'Overview' },
     { name: 'columns' as const, title: 'Columns', count: info.data.columns.length },
+    { name: 'profile' as const, title: 'Profile' },
     ...(view || info.data.dynamic ? [{ name: 'definition' as const, title: 'Definition' }] : []),
     ...(view
       ? []
@@ -79,6 +90,8 @@ function Panel({ name, namespace, info }: { name: TabName; namespace: string; in
   switch (name) {
     case 'columns':
       return <Columns info={info} />;
+    case 'profile':
+      return <ColumnProfiles namespace={namespace} info={info} />;
     case 'snapshots':
       return <Snapshots namespace={namespace} table={info.name} />;
     case 'files':

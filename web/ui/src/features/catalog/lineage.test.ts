@@ -13,6 +13,7 @@ const lineage: Lineage = {
   table: 's.b',
   from: [step('s.a', 's.b', 1, [['x', ['p', 'q']]]), step('s.z', 's.b', 1), step('s.y', 's.a', 2)],
   to: [step('s.b', 's.c', 1, [['m', ['x']]])],
+  consumers: [{ kind: 'dashboard', slug: 's.c', title: 'Sales', tables: ['s.b', 's.c'] }],
   complete: true,
 };
 
@@ -23,7 +24,8 @@ test('places upstream tables on the left and downstream tables on the right', ()
   expect(x('s.a')).toBe(x('s.z'));
   expect(x('s.a')).toBeLessThan(x('s.b'));
   expect(x('s.b')).toBeLessThan(x('s.c'));
-  expect(edges).toHaveLength(4);
+  expect(x('s.c')).toBeLessThan(nodes.find((node) => node.consumer)?.x ?? Number.NaN);
+  expect(edges).toHaveLength(6);
 });
 
 test('returns column lineage where it is known', () => {

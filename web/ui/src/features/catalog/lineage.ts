@@ -1,3 +1,4 @@
+import type { LineageConsumer } from '../../api/activity.ts';
 import type { Lineage, LineageStep } from '../../api/types.ts';
 
 export const NODE_WIDTH = 208;
@@ -6,16 +7,17 @@ const GAP_X = 72;
 const GAP_Y = 10;
 const ROUNDS_MAX = 12;
 
-/** A table in the lineage graph; `x` and `y` are its top left corner, in pixels. */
+/** A table or a consumer in the lineage graph; `x` and `y` are its top left corner, in pixels. */
 export interface LineageNode {
   name: string;
+  consumer: LineageConsumer | undefined;
   x: number;
   y: number;
 }
 
-/** An edge from a source table to a target table. */
+/** An edge from a source table to a target table or a consumer. */
 export interface LineageEdge {
-  step: LineageStep;
+  step: Pick<LineageStep, 'source' | 'target' | 'user' | 'epochMillis'>;
   path: string;
 }
 
@@ -26,9 +28,19 @@ export interface LineageGraph {
   height: number;
 }
 
-/** Lays out tables in columns by distance: upstream tables to the left, downstream tables to the right. */
+/** Unlike a table's name, it does not start with a namespace. */
+const nameOf = ({ kind, slug }: LineageConsumer) => `.${kind}/${slug}`;
+
+/** Lays out nodes in columns by distance: upstream tables to the left; downstream tables and consumers to the right. */
 export function lineageGraph(lineage: Lineage): LineageGraph {
   const levels = levelsOf(lineage);
+  const consumers = new Map(lineage.consumers.map((consumer) => [nameOf(consumer), consumer]));
+  const reads = [...consumers].flatMap(([target, { tables }]) =>
+    tables.map((source) => ({ source, target })),
+  );
+  for (const { source, target } of reads) {
+    levels.set(target, Math.max(levels.get(target) ?? 0, (levels.get(source) ?? 0) + 1));
+  }
   const columns = new Map<number, string[]>();
   for (const [name, level] of levels) columns.set(level, [...(columns.get(level) ?? []), name]);
   const first = Math.min(...columns.keys());
@@ -40,10 +52,10 @@ export function lineageGraph(lineage: Lineage): LineageGraph {
     const top = (height - heightOf(names.length)) / 2;
     for (const [i, name] of names.sort().entries()) {
       const x = (level - first) * (NODE_WIDTH + GAP_X);
-      nodes.set(name, { name, x, y: top + i * (NODE_HEIGHT + GAP_Y) });
+      nodes.set(name, { name, consumer: consumers.get(name), x, y: top + i * (NODE_HEIGHT + GAP_Y) });
     }
   }
-  const edges = [...lineage.from, ...lineage.to].flatMap((step) => {
+  const edges = [...lineage.from, ...lineage.to, ...reads].flatMap((step) => {
     const from = nodes.get(step.source);
     const to = nodes.get(step.target);
     return from && to ? [{ step, path: curve(from, to) }] : [];

@@ -1,26 +1,35 @@
 import { Link } from 'wouter';
 import { WeirError } from '../../api/client.ts';
+import { isFinal } from '../../api/index.ts';
 import type { QueryStatus } from '../../api/types.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { bytes, dateTime, duration, exact } from '../../ui/format.ts';
 import { X } from '../../ui/icons.ts';
 import { Sql } from '../../ui/Sql.tsx';
+import { Warnings } from '../../ui/Warnings.tsx';
+import { CancelButton } from './CancelButton.tsx';
+import { originText } from './origin.ts';
 import { Stages } from './Stages.tsx';
 import { StateTag } from './StateTag.tsx';
 import './queries.css';
 
 interface QueryProfileProps {
   query: QueryStatus;
+  cluster?: string | null | undefined;
   onClose?: (() => void) | undefined;
-  /** Omits the SQL, for pages that already show it. */
+  /** Omits the SQL, its source and the controls, for pages that already show them. */
   brief?: boolean;
 }
 
 const millis = (micros: number) => duration(micros / 1000);
 
+/** Whether the engine reported the CPU time and the bytes read, which it does only for successful queries. */
+export const isMeasured = ({ state, statementKind }: QueryStatus) =>
+  state === 'SUCCEEDED' && (statementKind === 'SELECT' || statementKind === 'EXPLAIN');
+
 /** Shows the timings, I/O statistics and tables of a query. */
-export function QueryProfile({ query, onClose, brief = false }: QueryProfileProps) {
+export function QueryProfile({ query, cluster, onClose, brief = false }: QueryProfileProps) {
   const { stats } = query;
   const times = [
     { name: 'Queue', micros: stats.queuedMicros },
@@ -33,6 +42,7 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
     <aside className="profile scroll" aria-label="Query profile" tabIndex={0}>
       <div className="row">
         <h2 className="grow">Profile</h2>
+        {!brief && !isFinal(query.state) && <CancelButton key={query.id} id={query.id} />}
         <StateTag query={query} />
         {onClose && (
           <button type="button" className="btn ghost small icon" aria-label="Close profile" onClick={onClose}>
@@ -41,12 +51,15 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
         )}
       </div>
       {query.error && <ErrorNote error={new WeirError(400, { ...query.error, queryId: query.id })} />}
+      {!brief && <Warnings warnings={query.warnings} />}
       <div className="key-facts">
         <div>
-          <b>{millis(stats.totalMicros)}</b>total, {millis(stats.cpuMicros)} CPU
+          <b>{millis(stats.totalMicros)}</b>
+          {isFinal(query.state) ? 'total' : 'so far'}
+          {isMeasured(query) && `, ${millis(stats.cpuMicros)} CPU`}
         </div>
         <div>
-          <b>{bytes(stats.bytesRead)}</b>read
+          <b>{isMeasured(query) || stats.bytesRead > 0 ? bytes(stats.bytesRead) : 'Not measured'}</b>read
           {stats.bytesFetched > 0 && `, ${bytes(stats.bytesFetched)} fetched`}
         </div>
         <div>
@@ -80,7 +93,7 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
       <Stages stages={stats.stages ?? []} />
       <dl className="facts">
         {stats.tables.map((table) => (
-          <div key={table.name} style={{ display: 'contents' }}>
+          <div key={table.name} className="profile-table">
             <dt className="mono">{table.name}</dt>
             <dd>
               {table.committedEpochMillis == null ? 'no snapshot' : dateTime(table.committedEpochMillis)}
@@ -89,6 +102,22 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
             </dd>
           </div>
         ))}
+        {!brief && (
+          <>
+            <dt>User</dt>
+            <dd>{query.principal}</dd>
+            <dt>Origin</dt>
+            <dd>{originText(query)}</dd>
+          </>
+        )}
+        {cluster && (
+          <>
+            <dt>Cluster</dt>
+            <dd>
+              <Link href={`/compute/${encodeURIComponent(cluster)}`}>{cluster}</Link>
+            </dd>
+          </>
+        )}
         <dt>Submitted</dt>
         <dd>{dateTime(query.submittedEpochMillis)}</dd>
         <dt>ID</dt>
@@ -115,21 +144,27 @@ export function QueryProfile({ query, onClose, brief = false }: QueryProfileProp
 const BOXES_MAX = 40;
 
 function Pruning({ query: { stats } }: { query: QueryStatus }) {
-  if (stats.filesTotal === 0) return null;
+  if (stats.filesTotal === 0 || stats.cacheHit) return null;
   const boxes = Math.min(stats.filesTotal, BOXES_MAX);
-  const read = Math.round((stats.filesRead / stats.filesTotal) * boxes);
+  const read = Math.ceil((stats.filesRead / stats.filesTotal) * boxes);
   return (
     <div>
       <p className="sm t2">
-        {exact(stats.filesRead)} of {exact(stats.filesTotal)} {stats.filesTotal === 1 ? 'file' : 'files'},{' '}
-        {exact(stats.rowsRead)} of {exact(stats.rowsTotal)} rows read
-        {stats.filesStreamed ? `; ${exact(stats.filesStreamed)} streamed, too large for the cache` : null}
+        {exact(stats.filesRead)} of {exact(stats.filesTotal)} {stats.filesTotal === 1 ? 'file' : 'files'}
+        {/* A row filter hides the row counts. */}
+        {stats.rowsTotal > 0 && `, ${exact(stats.rowsRead)} of ${exact(stats.rowsTotal)} rows`} read
       </p>
       <div className="boxes" aria-hidden="true">
         {Array.from({ length: boxes }, (_, i) => (
           <i key={`file-${i + 1}`} className={i < read ? 'on' : ''} />
         ))}
       </div>
+      {stats.filesStreamed ? (
+        <p className="sm t2 streamed">
+          {stats.filesStreamed === 1 ? '1 file was' : `${exact(stats.filesStreamed)} files were`} streamed
+          from the object store, because the table does not fit in the node's cache.
+        </p>
+      ) : null}
     </div>
   );
 }

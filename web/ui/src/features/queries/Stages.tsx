@@ -1,5 +1,5 @@
 import type { QueryStats } from '../../api/types.ts';
-import { duration, exact } from '../../ui/format.ts';
+import { bytes, duration, exact } from '../../ui/format.ts';
 
 /** Lists the stages of a query on a Trino cluster, with the number of nodes that ran each stage. */
 export function Stages({ stages }: { stages: NonNullable<QueryStats['stages']> }) {
@@ -7,22 +7,26 @@ export function Stages({ stages }: { stages: NonNullable<QueryStats['stages']> }
   // All counts are zero for a user with a row filter.
   const counted = stages.some((stage) => stage.rowsRead > 0);
   return (
-    <table className="t" aria-label="Stages">
+    <table className="t stages" aria-label="Stages">
       <thead>
         <tr>
-          <th>Stage</th>
-          <th>Nodes</th>
-          {counted && <th>Rows</th>}
-          <th>CPU</th>
+          <th title="Stage 0 returns the result">Stage</th>
+          <th className="r">Nodes</th>
+          {counted && <th className="r">Rows</th>}
+          {counted && <th className="r">Input</th>}
+          <th className="r">CPU</th>
         </tr>
       </thead>
       <tbody>
         {stages.map((stage) => (
           <tr key={stage.id}>
             <td className="tn">{stage.id}</td>
-            <td className="tn">{stage.nodes}</td>
-            {counted && <td className="tn">{exact(stage.rowsRead)}</td>}
-            <td className="tn">{duration(stage.cpuMicros / 1000)}</td>
+            <td className="r" title={`${exact(stage.splits)} splits`}>
+              {stage.nodes}
+            </td>
+            {counted && <td className="r">{exact(stage.rowsRead)}</td>}
+            {counted && <td className="r">{bytes(stage.bytesRead)}</td>}
+            <td className="r">{duration(stage.cpuMicros / 1000)}</td>
           </tr>
         ))}
       </tbody>

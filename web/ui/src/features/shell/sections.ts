@@ -1,5 +1,6 @@
 import {
   Activity,
+  Cpu,
   Database,
   House,
   LayoutDashboard,
@@ -25,6 +26,7 @@ export const SECTIONS: Section[] = [
   { path: '/reports', title: 'Reports', letter: 'r', icon: Mail, workbench: false },
   { path: '/sql', title: 'SQL console', letter: 's', icon: Terminal, workbench: true },
   { path: '/catalog', title: 'Catalog', letter: 'c', icon: Database, workbench: false },
+  { path: '/compute', title: 'Compute', letter: 'm', icon: Cpu, workbench: false },
   { path: '/activity/queries', title: 'Activity', letter: 'a', icon: Activity, workbench: false },
   { path: '/trash', title: 'Trash', letter: 't', icon: Trash2, workbench: false },
 ];
@@ -35,6 +37,7 @@ const SECTION_ALIASES: Record<string, string> = {
   explore: 'd',
   connections: 'catalog',
   upload: 'catalog',
+  usage: 'compute',
 };
 
 /** Returns the section that a path belongs to. */

@@ -1,0 +1,208 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { describe, test } from 'node:test';
+import { browserForTests, screenshot, url } from './browser.mjs';
+import { findQueriesOf, runSql } from './team/usage.mjs';
+
+const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
+const ENDLESS = 'SELECT count(*) FROM range(1000000000000000) WHERE hash(range) = 1';
+const DESK = { width: 1440, height: 900 };
+
+/** Checks a page with axe in both themes, and its width on a phone. */
+async function inspect(page, name) {
+  await page.evaluate(AXE);
+  for (const [colorScheme, options] of [
+    ['dark', { runOnly: ['color-contrast'] }],
+    ['light', {}],
+  ]) {
+    await page.emulateMedia({ colorScheme });
+    await page.locator(colorScheme === 'dark' ? 'html.dark' : 'html:not(.dark)').waitFor();
+    const { violations } = await page.evaluate(
+      (more) => window.axe.run({ resultTypes: ['violations'], ...more }),
+      options,
+    );
+    await screenshot(page, `${name}-${colorScheme}`);
+    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+    assert.deepEqual(
+      serious.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${name}: ${id} ${target}`)),
+      [],
+    );
+  }
+  await page.setViewportSize({ width: 320, height: 640 });
+  await screenshot(page, `${name}-320`);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), name);
+  await page.setViewportSize(DESK);
+}
+
+/** Sends a request as the user of the page. */
+async function send(page, method, path, data) {
+  const response = await page.request.fetch(`${url}/api/v1${path}`, {
+    method,
+    data,
+    headers: { 'X-Weir-Request': '1' },
+  });
+  assert.ok(response.ok(), await response.text());
+  return response.status() === 204 ? undefined : response.json().catch(() => undefined);
+}
+
+describe('compute and cost', () => {
+  const open = browserForTests();
+
+  test("finds a user's queries, prices them, and shows that user only their own", async () => {
+    const user = `spender_${Date.now()}`;
+    const slug = user.replace('_', '-');
+    const page = await open('/');
+    await runSql(page, `CREATE USER ${user}`);
+    const { token } = await send(page, 'POST', '/tokens', { user });
+    const theirs = await open(null, { signedIn: false });
+    await send(theirs, 'POST', '/session', { token });
+    try {
+      await send(page, 'PUT', `/dashboards/${slug}`, {
+        apiVersion: 'weir.dev/v1alpha1',
+        kind: 'Dashboard',
+        metadata: { name: slug },
+        spec: {
+          title: `Spending ${slug}`,
+          warehouseRef: { name: 'local' },
+          charts: [
+            { name: 'sum', type: 'Table', sql: `SELECT sum(hash(range)) AS ${user} FROM range(3000000)` },
+          ],
+        },
+      });
+      // One more than a page, all but the first from the result cache.
+      for (let i = 0; i < 101; i++) await send(theirs, 'POST', `/dashboards/${slug}/charts/sum/data`, {});
+      await assert.rejects(runSql(theirs, 'SELECT no_such_column'));
+
+      const found = await findQueriesOf(page, user);
+      assert.deepEqual([found.queries, found.failed, found.cacheHits], [102, 1, 100]);
+      const rows = page.getByRole('region', { name: 'Queries' }).locator('tbody tr');
+      await page.getByRole('button', { name: 'Next' }).click();
+      await page.getByText('101–102').waitFor();
+      assert.equal(await rows.count(), 2);
+      await page.getByLabel('State').selectOption('Failed');
+      await page.getByText('SELECT no_such_column').waitFor();
+      await page.reload();
+      await page.getByText('SELECT no_such_column').click();
+      assert.equal(await rows.count(), 1);
+      await page.getByRole('complementary', { name: 'Query profile' }).getByRole('alert').waitFor();
+      await inspect(page, 'activity-filtered');
+
+      await page.goto(`${url}/usage?user=${user}`);
+      await page.getByRole('button', { name: 'Set a price' }).click();
+      await page.getByRole('spinbutton', { name: 'Price' }).fill('360000');
+      await page.getByLabel('Currency').selectOption('EUR');
+      await inspect(page, 'usage-price');
+      await page.getByRole('button', { name: 'Save' }).press('Enter');
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+      await page.getByRole('tab', { name: 'Dashboard' }).click();
+      const row = page.getByRole('row').filter({ hasText: `Spending ${slug}` });
+      const cost = Number((await row.getByRole('cell').last().innerText()).replace(/[€,]/g, ''));
+      assert.ok(Math.abs(cost - found.cpuSeconds * 100) < 0.006, `${cost} for ${found.cpuSeconds} s`);
+      await page.locator('.usage-chart .chart[data-drawn="true"]').waitFor();
+      await inspect(page, 'usage');
+      const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        page.getByRole('link', { name: 'Download CSV' }).click(),
+      ]);
+      assert.match(
+        readFileSync(await download.path(), 'utf8'),
+        new RegExp(`"default/${slug}","Spending ${slug}",101,0,100,`),
+      );
+
+      const { status } = (await send(page, 'GET', `/dashboards/${slug}`)).resource;
+      assert.deepEqual(
+        [status.cost.queries, status.cost.cpuSeconds, status.cost.currency],
+        [101, found.cpuSeconds, 'EUR'],
+      );
+      assert.equal((await send(theirs, 'GET', `/dashboards/${slug}`)).resource.status.cost, undefined);
+      await theirs.goto(`${url}/usage`);
+      await theirs.getByText('Your own usage').waitFor();
+      assert.deepEqual(await theirs.locator('tbody td:first-child').allInnerTexts(), [user]);
+      assert.equal((await send(theirs, 'GET', '/activity?user=admin')).totals.queries, 0);
+      assert.deepEqual((await send(theirs, 'GET', '/compute')).clusters[0].nodes, []);
+      assert.deepEqual([...page.problems, ...theirs.problems], []);
+    } finally {
+      await send(page, 'DELETE', '/usage/price');
+      await page.request.delete(`${url}/api/v1/dashboards/${slug}`, { headers: { 'X-Weir-Request': '1' } });
+      await runSql(page, `DROP USER ${user}`);
+    }
+  });
+
+  test('shows health and nodes, cancels a running query, and profiles one from Trino', async () => {
+    const page = await open('/compute');
+    await page
+      .getByRole('region', { name: 'Health' })
+      .getByRole('row', { name: /metadata DB Ready/ })
+      .waitFor();
+    await inspect(page, 'compute');
+    await page.getByRole('region', { name: 'Clusters' }).getByRole('link').first().click();
+    await page
+      .getByRole('region', { name: 'Nodes' })
+      .getByRole('row', { name: /local Ready/ })
+      .waitFor();
+    const { id } = await send(page, 'POST', '/queries', { sql: ENDLESS });
+    try {
+      const cancel = page.getByRole('button', { name: `Cancel query ${id}` });
+      await cancel.waitFor();
+      await screenshot(page, 'compute-running');
+      await cancel.press('Enter');
+      await cancel.waitFor({ state: 'detached' });
+      assert.equal((await send(page, 'GET', `/queries/${id}`)).state, 'CANCELLED');
+    } finally {
+      await send(page, 'DELETE', `/queries/${id}`);
+    }
+    await inspect(page, 'compute-cluster');
+
+    // The standard suite has no Trino, so its statistics are added to a real response.
+    const stage = {
+      nodes: 3,
+      splits: 96,
+      rowsRead: 59_986_052,
+      bytesRead: 1_830_000_000,
+      cpuMicros: 41_200_000,
+    };
+    await page.route('**/api/v1/activity?*', async (route) => {
+      const json = await (await route.fetch()).json();
+      const { status } = json.queries[0];
+      Object.assign(status, { state: 'SUCCEEDED', error: null });
+      Object.assign(status.stats, {
+        filesTotal: 24,
+        filesRead: 18,
+        filesStreamed: 12,
+        stages: [0, 1, 2].map((n) => ({ ...stage, id: n })),
+      });
+      await route.fulfill({ json });
+    });
+    await page.goto(`${url}/activity/queries/${id}?q=${id}`);
+    await page
+      .getByRole('table', { name: 'Stages' })
+      .getByRole('row', { name: '2 3 59,986,052 1.8 GB 41.2 s' })
+      .waitFor();
+    await page.getByText('12 files were streamed').waitFor();
+    await screenshot(page, 'activity-trino');
+    assert.deepEqual(page.problems, []);
+  });
+
+  test('profiles columns, and shows a dashboard in the lineage graph', async () => {
+    const page = await open('/catalog/default/flights/profile');
+    const [{ origins, top, flights }] = await runSql(
+      page,
+      'SELECT count(*) AS origins, arg_max(origin, n) AS top, max(n) AS flights FROM (SELECT origin, count(*) AS n FROM flights GROUP BY 1)',
+    );
+    const origin = page.getByRole('region', { name: 'Profile of origin' });
+    const first = await origin.getByRole('listitem').first().innerText();
+    assert.deepEqual(first.split('\n').slice(0, 2), [top, flights.toLocaleString('en-GB')]);
+    await origin.getByRole('definition').getByText(String(origins), { exact: true }).waitFor();
+    await page.getByRole('list', { name: 'Histogram of delay' }).waitFor();
+    await page.waitForFunction(() => !document.querySelector('.column-profiles [aria-busy="true"]'));
+    await inspect(page, 'catalog-profile');
+
+    await page.getByRole('tab', { name: 'Lineage' }).click();
+    const graph = page.getByRole('region', { name: 'Lineage graph' });
+    const dashboard = graph.getByRole('link', { name: 'On-time performance (dashboard)' }).first();
+    await dashboard.waitFor();
+    await inspect(page, 'catalog-lineage');
+    assert.match(await dashboard.getAttribute('href'), /^\/d\/on-time/);
+    assert.deepEqual(page.problems, []);
+  });
+});
