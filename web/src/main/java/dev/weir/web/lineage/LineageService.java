@@ -29,7 +29,7 @@ public final class LineageService {
 
   private static final int CONSUMERS_MAX = 200;
   private static final List<ContentKind> CONSUMER_KINDS =
-      List.of(ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.REPORT);
+      List.of(ContentKind.MODEL, ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.REPORT);
 
   private final CatalogService catalog;
   private final DerivationRepository derivations;
