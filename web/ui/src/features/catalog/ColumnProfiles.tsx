@@ -16,7 +16,8 @@ export function ColumnProfiles({ namespace, info }: { namespace: string; info: T
   return (
     <>
       <p className="sm t2 profile-scope">Computed from the rows and values that you may read.</p>
-      <div className="column-profiles">
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: lets the keyboard scroll the page, which has no controls. */}
+      <section className="column-profiles" aria-label="Column profiles" tabIndex={0}>
         {info.columns.map((column, i) => (
           <ProfileCard
             key={`${namespace}.${info.name}.${column.name}`}
@@ -26,7 +27,7 @@ export function ColumnProfiles({ namespace, info }: { namespace: string; info: T
             automatic={i < AUTOMATIC_COLUMNS}
           />
         ))}
-      </div>
+      </section>
     </>
   );
 }
