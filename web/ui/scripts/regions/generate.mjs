@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, resolve } from 'node:path';
 import { boxOf, inset, layOut, mapPoints } from './layout.mjs';
-import { corrected, keysOf, normalizeName, PARENT_NAMES, PARENTS } from './names.mjs';
+import { corrected, keysOf, namesOf, normalizeName, PARENT_NAMES, PARENTS } from './names.mjs';
 
 const sources = resolve(process.argv[2], 'node_modules');
 const require = createRequire(join(sources, 'index.js'));
@@ -36,7 +36,7 @@ function naturalEarth() {
     const twin = divisions.find((other) => other.code === code && other.names[0] === p.name);
     if (twin) twin.polygons.push(...polygons);
     else {
-      const names = [p.name, p.name_en, p.name_local?.split('|')[0]];
+      const names = namesOf(p, country);
       divisions.push({ code, names, parent: PARENTS[country]?.(p), polygons });
     }
   }
@@ -100,7 +100,10 @@ function mapOf(divisions) {
   const { parents, collection } = parentLevel(shapes, divisions);
   if (parents.length > 0) shapes.objects = { parents: collection, ...shapes.objects };
   const { width, height } = boxOf(divisions.flatMap(({ polygons }) => polygons));
-  const { bbox: _, ...map } = quantize(simplify(presimplify(shapes), (Math.max(width, height) * DETAIL) ** 2), GRID);
+  const { bbox: _, ...map } = quantize(
+    simplify(presimplify(shapes), (Math.max(width, height) * DETAIL) ** 2),
+    GRID,
+  );
   // Only the aspect ratio matters. Rounding it keeps the output the same on every platform.
   map.transform = { scale: [Number((width / height).toPrecision(4)), 1], translate: [0, 0] };
   const names = [...divisions, ...parents].flatMap((division) => division.names.filter(Boolean));
@@ -108,7 +111,9 @@ function mapOf(divisions) {
 }
 
 const index = {};
-const countries = [...naturalEarth()].filter(([country, divisions]) => divisions.length > 1 && country !== 'AQ');
+const countries = [...naturalEarth()].filter(
+  ([country, divisions]) => divisions.length > 1 && country !== 'AQ',
+);
 for (const [country, divisions] of countries.sort(([a], [b]) => (a < b ? -1 : 1))) {
   const placed = country === 'US' ? unitedStates(divisions) : layOut(divisions);
   if (placed.length < 2) continue;

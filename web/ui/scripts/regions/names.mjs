@@ -23,7 +23,10 @@ const CORRECTIONS = {
  * the first-level division that contains one.
  */
 export const PARENTS = {
-  ES: (p) => [{ 'ES.PM': 'ES-IB', 'ES.LO': 'ES-RI', 'ES.MU': 'ES-MC' }[p.region_cod] ?? p.region_cod, p.region],
+  ES: (p) => [
+    { 'ES.PM': 'ES-IB', 'ES.LO': 'ES-RI', 'ES.MU': 'ES-MC' }[p.region_cod] ?? p.region_cod,
+    p.region,
+  ],
   FR: (p) => [{ 'FR-COR': 'FR-20R' }[p.region_cod] ?? p.region_cod, p.region],
   GB: (p) => [
     { England: 'GB-ENG', Scotland: 'GB-SCT', Wales: 'GB-WLS', 'Northern Ireland': 'GB-NIR' }[p.geonunit],
@@ -55,6 +58,32 @@ export const PARENT_NAMES = {
   'IT-82': ['Sicilia'],
   'IT-88': ['Sardinia'],
 };
+
+/** The countries whose divisions also have their names in a language of Natural Earth. */
+const LANGUAGES = {
+  de: 'AT CH DE',
+  el: 'GR',
+  es: 'AR BO CL CO CR CU DO EC ES GT HN MX NI PA PE PY SV UY VE',
+  fr: 'BE CA FR',
+  it: 'IT',
+  ja: 'JP',
+  ko: 'KR',
+  nl: 'NL',
+  pl: 'PL',
+  pt: 'BR PT',
+  ru: 'RU',
+  sv: 'SE',
+  tr: 'TR',
+  uk: 'UA',
+  zh: 'CN',
+};
+
+/** Returns the names of a division of `country`, in order of precedence. */
+export function namesOf(properties, country) {
+  const language = Object.keys(LANGUAGES).find((key) => LANGUAGES[key].includes(country));
+  const names = [properties.name, properties.name_en, properties[`name_${language}`]];
+  return [...names, properties.name_local?.split('|')[0]];
+}
 
 export const corrected = (properties) => ({
   ...properties,
