@@ -74,7 +74,7 @@ export default defineConfig({
             },
             {
               name: 'shared',
-              test: /src\/(app\/|ui\/(?!AntTheme|MarkdownContent|markdownOptions)|api\/|features\/(shell|session)\/|features\/charts\/(?!engine|browserEngine|more|download|svg|map|countries)|features\/dashboard-model\/(keys|layout)|features\/dashboards\/(prefetch|relativeDates|useChartData|urlState))|node_modules\/(react|react-dom|scheduler|wouter|@tanstack|lucide-react|regexparam|use-sync-external-store|mitt)\//,
+              test: /src\/(app\/|ui\/(?!AntTheme|MarkdownContent|markdownOptions)|api\/|features\/(shell|session)\/|features\/charts\/(?!engine|browserEngine|more|download|svg|map|countries|display|normalizeName|regions)|features\/dashboard-model\/(keys|layout)|features\/dashboards\/(prefetch|relativeDates|useChartData|urlState))|node_modules\/(react|react-dom|scheduler|wouter|@tanstack|lucide-react|regexparam|use-sync-external-store|mitt)\//,
             },
           ],
         },

@@ -2,7 +2,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { WeirError } from '../api/client.ts';
-import { loadEngine } from '../features/charts/build.ts';
+import { loadEngine } from '../features/charts/loadEngine.ts';
 import type { Prefetch } from '../features/dashboards/prefetch.ts';
 import { App } from './App.tsx';
 

@@ -267,7 +267,7 @@ export function formatCell(cell: unknown, type: string, format?: NumberFormat | 
   if (kind === 'time') {
     const time = toTime(cell);
     if (format?.kind === 'Date' && time !== null) return dataTime(time);
-    return String(cell).replace('T', ' ');
+    return String(cell).replace(/(?<=\d)T/, ' ');
   }
   return String(cell);
 }

@@ -1,50 +1,94 @@
-import type { ChartSpec } from '../../api/types.ts';
+import { useMemo, useState } from 'react';
 import { ChartFrame } from './ChartFrame.tsx';
-import type { ResultData } from './data.ts';
-import { pivot } from './pivot.ts';
+import type { RenderSpec, ResultData } from './data.ts';
+import {
+  centerOf,
+  type MarkListener,
+  markOf,
+  type Position,
+  plannedSelection,
+  positionOf,
+  type RowSelection,
+} from './mark.ts';
+import { type Folding, PivotHead, PivotHeaderCell } from './PivotHead.tsx';
+import { headersOf, isTotalLine, linesOf, type PivotAxis, pivot } from './pivot.ts';
+import { moveCellFocus } from './pivotFocus.ts';
 import { planChart } from './plan.ts';
+import './pivot.css';
 
-/** Renders a pivot table with a row for each value of the `y` columns and a column for each value of `x`. */
-export function PivotTable({ spec, data }: { spec: ChartSpec; data: ResultData }) {
-  const plan = planChart(spec, data);
-  const { corners, columns, rows } = pivot(plan.spec, plan.data);
+interface PivotTableProps {
+  spec: RenderSpec;
+  data: ResultData;
+  isSelected?: RowSelection | undefined;
+  onMark?: MarkListener | undefined;
+}
+
+/** Lays out an axis without the members of the groups that the user has collapsed. */
+function useFolding(axis: PivotAxis): Folding {
+  const [collapsed, setCollapsed] = useState<ReadonlySet<string>>(new Set());
+  return useMemo(() => {
+    const lines = linesOf(axis.root, collapsed);
+    const toggle = (key: string) =>
+      setCollapsed(
+        new Set(collapsed.has(key) ? [...collapsed].filter((other) => other !== key) : [...collapsed, key]),
+      );
+    return { lines, headers: headersOf(axis, lines, collapsed), collapsed, toggle };
+  }, [axis, collapsed]);
+}
+
+/** A pivot table with nested headers and collapsible groups. Arrow keys move between selectable cells. */
+export function PivotTable({ spec, data, isSelected, onMark }: PivotTableProps) {
+  const plan = useMemo(() => planChart(spec, data), [spec, data]);
+  const table = useMemo(() => pivot(plan.spec, plan.data), [plan]);
+  const rows = useFolding(table.rows);
+  const columns = useFolding(table.columns);
+  const selection = isSelected && plannedSelection(plan, data.rows, isSelected);
+  const title = spec.title ?? spec.name;
+
+  const select = (target: EventTarget, position: Position) => {
+    const { row, measure } = (target as HTMLElement).closest('td')?.dataset ?? {};
+    if (row === undefined) return;
+    const mark = markOf(plan, Number(row), Number(measure), position);
+    onMark?.(mark.row, mark);
+  };
+  const interaction = onMark && {
+    role: 'grid',
+    onClick: (event: React.MouseEvent) => select(event.target, positionOf(event)),
+    onKeyDown: (event: React.KeyboardEvent) => {
+      if (!(event.target instanceof HTMLTableCellElement)) return;
+      if (event.key === 'Enter') select(event.target, centerOf(event.target));
+      if (event.key === 'Enter' || moveCellFocus(event.target, event.key)) event.preventDefault();
+    },
+  };
+
   return (
     <ChartFrame notices={plan.notices}>
-      <section
-        className="scroll"
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
-        tabIndex={0}
-        aria-label={spec.title ?? spec.name}
-        style={{ position: 'absolute', inset: 0 }}
-      >
-        <table className="t">
-          <thead>
-            <tr>
-              {corners.map((corner) => (
-                <th key={corner} scope="col">
-                  {corner}
-                </th>
-              ))}
-              {columns.map((column) => (
-                <th key={column.key} scope="col" className="r">
-                  {column.label}
-                </th>
-              ))}
-            </tr>
-          </thead>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
+      <section className="scroll pivot" tabIndex={0} aria-label={`${title}: pivot table`}>
+        <table aria-label={title} {...interaction}>
+          <PivotHead table={table} data={plan.data} columns={columns} />
           <tbody>
-            {rows.map((row) => (
-              <tr key={row.key}>
-                {corners.map((corner, i) => (
-                  <th key={corner} scope="row">
-                    {row.labels[i]}
-                  </th>
+            {rows.lines.map((line, i) => (
+              <tr key={line.key} className={isTotalLine(table.rows, line) ? 'total' : undefined}>
+                {rows.headers[i]?.map((header) => (
+                  <PivotHeaderCell key={header.level} scope="row" header={header} folding={rows} />
                 ))}
-                {columns.map((column, i) => (
-                  <td key={column.key} className="r">
-                    {row.cells[i]}
-                  </td>
-                ))}
+                {columns.lines.flatMap((column, j) => {
+                  const row = table.rowAt(line, column);
+                  const selected = row !== undefined && selection?.(plan.data.rows[row] ?? []);
+                  const classes = `${isTotalLine(table.columns, column) ? 'total' : ''}${selected ? ' on' : ''}`;
+                  return table.measures.map(({ at }, k) => (
+                    <td
+                      key={`${column.key} ${at}`}
+                      className={classes || undefined}
+                      data-row={row}
+                      data-measure={at}
+                      tabIndex={onMark && (i + j + k === 0 ? 0 : -1)}
+                    >
+                      {table.text(row, at)}
+                    </td>
+                  ));
+                })}
               </tr>
             ))}
           </tbody>

@@ -1,6 +1,7 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { isIdentifier, toNumber, toTime, typeKind } from '../../ui/format.ts';
 import { columnCells, labelOf, type ResultData, typeAt } from './data.ts';
+import { isOther, isTotal } from './grouping.ts';
 import { valueText } from './values.ts';
 
 /** A distinct value of a column on an axis. */
@@ -28,7 +29,7 @@ function textOrder(texts: string[]): ((a: string, b: string) => number) | null {
 
 /**
  * Returns the distinct values of a column in axis order. Timestamps, numbers, weekdays, months and strings
- * that start with a digit are sorted; other strings keep their row order. Null is last. If `ranked`, the rows
+ * that start with a digit are sorted; other strings keep their row order. Null, Other and Total are last. If `ranked`, the rows
  * are a ranking and only timestamps are sorted.
  */
 export function axisValuesOf(sources: ResultData[], at: number, ranked = false): AxisValue[] {
@@ -40,9 +41,12 @@ export function axisValuesOf(sources: ResultData[], at: number, ranked = false):
     }
   }
   const all = [...seen.values()];
-  const nulls = all.filter((axisValue) => axisValue.key === NULL_KEY);
-  const axisValues = all.filter((axisValue) => axisValue.key !== NULL_KEY);
-  const kind = typeKind(sources[0] ? typeAt(sources[0], at) : '');
+  const [first = { columns: [], rows: [] }] = sources;
+  const rank = ({ key, cell }: AxisValue) =>
+    isTotal(first, cell) ? 3 : isOther(first, cell) ? 2 : Number(key === NULL_KEY);
+  const last = all.filter(rank).sort((a, b) => rank(a) - rank(b));
+  const axisValues = all.filter((axisValue) => !rank(axisValue));
+  const kind = typeKind(typeAt(first, at));
   if (kind === 'time') axisValues.sort((a, b) => (toTime(a.cell) ?? 0) - (toTime(b.cell) ?? 0));
   else if (!ranked && kind === 'number')
     axisValues.sort((a, b) => (toNumber(a.cell) ?? 0) - (toNumber(b.cell) ?? 0));
@@ -50,7 +54,7 @@ export function axisValuesOf(sources: ResultData[], at: number, ranked = false):
     const order = textOrder(axisValues.map((axisValue) => String(axisValue.cell)));
     if (order) axisValues.sort((a, b) => order(String(a.cell), String(b.cell)));
   }
-  return [...axisValues, ...nulls];
+  return [...axisValues, ...last];
 }
 
 /** Whether a numeric column holds identifiers, which are shown without separators or units. */
@@ -64,6 +68,7 @@ export type Scale = 'time' | 'value' | 'category';
  * categories for all other values.
  */
 export function scaleOf(spec: ChartSpec, data: ResultData, at: number): Scale {
+  if (data.rows.some((row) => isOther(data, row[at]))) return 'category';
   const kind = typeKind(typeAt(data, at));
   if (kind === 'time') return 'time';
   if (kind === 'number') return 'value';

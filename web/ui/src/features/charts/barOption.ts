@@ -1,9 +1,8 @@
 import type { ChartSpec } from '../../api/types.ts';
-import { areYears } from '../../ui/format.ts';
+import { areYears, percent } from '../../ui/format.ts';
 import { type AxisValue, axisValuesOf, isIdentifierColumn, keyOf } from './axis.ts';
+import { configuredColor } from './colors.ts';
 import {
-  colorIndexes,
-  columnAt,
   columnCells,
   type Encoded,
   encoded,
@@ -14,23 +13,26 @@ import {
   measureText,
   numberAt,
   type ResultData,
-  seriesOf,
-  typeAt,
-  withUnit,
 } from './data.ts';
+import { isOther } from './grouping.ts';
 import {
   axisStyle,
+  axisTitle,
   baseOption,
   type ChartInput,
+  cursorOf,
+  FADED,
+  gridOption,
+  isFaded,
   legendOption,
   type Mark,
-  measureAxis,
   type Option,
   tooltipHtml,
   tooltipStyle,
 } from './option.ts';
 import type { Viewport } from './planRows.ts';
-import { isChosen } from './values.ts';
+import { layOutSeries, type PlottedSeries } from './seriesLayout.ts';
+import { dataLabels, lineStyle, markText, PREVIOUS_OPACITY, seriesColors, valueAxes } from './seriesStyle.ts';
 
 /** The most categories that a bar chart shows. More bars would be unreadable. */
 const BARS_MAX = 60;
@@ -38,12 +40,6 @@ const ROW_PX_MIN = 15;
 
 /** The minimum bar width on a time or numeric axis. */
 const THIN_PX = 4;
-
-/** Whether a cross-filter is active and excludes this row. */
-export function isFaded({ spec, data, selected }: ChartInput, row: unknown[]): boolean {
-  const field = columnAt(data, spec.crossFilter?.field);
-  return selected !== undefined && field >= 0 && !isChosen(row[field], typeAt(data, field), selected);
-}
 
 /**
  * Whether a bar chart is a ranking, whose bars keep the order of the result rows instead of being sorted by
@@ -62,49 +58,63 @@ export function barsThatFit(spec: ChartSpec, data: ResultData, { width = 0, heig
   return Math.max(BARS_MAX, ordered ? Math.floor(width / THIN_PX) : 0);
 }
 
-/** Builds the ECharts option of a vertical or horizontal bar chart. */
+/** Returns the mark of a series for each category. */
+function barMarks(input: ChartInput, s: PlottedSeries, axisValues: AxisValue[], color: string): Mark[] {
+  const { spec, data, tokens: t } = input;
+  const e = encoded(spec, data);
+  const rows = new Map(s.rows.map((row) => [keyOf(data, data.rows[row] ?? [], e.x), row]));
+  return axisValues.map(({ key, label, cell }, i) => {
+    const row = rows.get(key) ?? -1;
+    const point = s.points.get(row);
+    if (!point) return { value: null, row: -1 };
+    const cells = data.rows[row] ?? [];
+    const beyond = spec.threshold != null && !s.secondary && (numberAt(cells, s.y) ?? 0) >= spec.threshold;
+    const byCategory = e.series < 0 && e.y.length === 1;
+    const own = byCategory
+      ? (configuredColor(input, label) ?? (isOther(data, cell) ? t.control : color))
+      : color;
+    const opacity = (s.previous ? PREVIOUS_OPACITY : 1) * (isFaded(input, cells) ? FADED : 1);
+    return {
+      value: point.value,
+      row,
+      at: spec.horizontal ? [point.end, i] : [i, point.end],
+      itemStyle: { color: beyond ? t.cat[1] : own, opacity },
+    };
+  });
+}
+
+/** Builds the ECharts option of a vertical or horizontal bar chart, in which measures can be lines. */
 export function barOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const horizontal = spec.horizontal === true;
   const e = encoded(spec, data);
   const axisValues = axisValuesOf([data], e.x, isRanking(spec, data, e));
-  const categories = axisValues.map((value) => value.label);
-  const shown = seriesOf(data, e);
+  const shown = layOutSeries(spec, data);
+  const colors = seriesColors(input, shown);
   const single = shown.length === 1;
-  const colors = colorIndexes(
-    shown.map((s) => s.name),
-    e.series >= 0,
-    t.cat.length,
-  );
-  const indexByKey = new Map(axisValues.map(({ key }, i) => [key, i]));
   const reference = numberAt(data.rows[0] ?? [], e.compare);
 
   const series = shown.map((s, i) => {
-    const marks: (Mark | null)[] = categories.map(() => null);
-    for (const row of s.rows) {
-      const cells = data.rows[row] ?? [];
-      const at = indexByKey.get(keyOf(data, cells, e.x));
-      const value = numberAt(cells, s.y);
-      if (at === undefined || value === null) continue;
-      const beyond = spec.threshold != null && value >= spec.threshold;
-      const faded = isFaded(input, cells);
-      const color = beyond ? t.cat[1] : t.cat[single ? 0 : (colors[i] ?? 0)];
-      marks[at] = { value, row, itemStyle: { color: faded ? t.seq[1] : color } };
-    }
+    const color = colors[i] ?? '';
+    const shape =
+      s.mark === 'Line'
+        ? { type: 'line', symbol: 'circle', symbolSize: 7, z: 3, lineStyle: lineStyle(s, color) }
+        : { type: 'bar', stack: s.stack, barCategoryGap: '38%', barMaxWidth: 48 };
     return {
-      type: 'bar',
+      ...shape,
       name: s.name,
-      data: marks.map((mark) => mark ?? { value: null, row: -1 }),
-      stack: spec.stacked ? 'all' : undefined,
-      barCategoryGap: '38%',
-      barMaxWidth: 48,
-      cursor: spec.crossFilter ? 'pointer' : 'default',
+      column: s.y,
+      yAxisIndex: Number(s.secondary),
+      data: barMarks(input, s, axisValues, color),
+      cursor: cursorOf(input),
       itemStyle: {
-        color: t.cat[single ? 0 : (colors[i] ?? 0)],
+        color,
+        opacity: s.previous ? PREVIOUS_OPACITY : 1,
         borderRadius: horizontal ? [0, 1, 1, 0] : [1, 1, 0, 0],
       },
+      ...dataLabels(input, shown, s, color),
       markLine:
-        i === 0 && reference !== null
+        s === shown.find(({ secondary }) => !secondary) && reference !== null
           ? referenceLine(input, reference, horizontal, measureName(data, e.compare))
           : undefined,
     };
@@ -112,9 +122,10 @@ export function barOption(input: ChartInput): Option {
 
   const category = {
     type: 'category',
-    data: categories,
+    data: axisValues.map((value) => value.label),
     inverse: horizontal,
     ...axisStyle(t),
+    ...axisTitle(t, spec.display?.xAxis?.title),
     axisLine: { show: !horizontal, lineStyle: { color: t['line-2'] } },
     axisLabel: {
       ...axisStyle(t).axisLabel,
@@ -125,43 +136,45 @@ export function barOption(input: ChartInput): Option {
     },
     splitLine: { show: false },
   };
-  const value = {
-    ...measureAxis(
-      input,
-      shown.map((s) => s.y),
-    ),
-    show: !(horizontal && single),
-  };
+  const { labels, yAxis } = spec.display ?? {};
+  // A ranking lists its values in a column instead of having a value axis.
+  const listed = horizontal && single && !labels && !yAxis;
+  const values = valueAxes(input, shown);
   return {
     ...baseOption(t),
-    grid: {
+    grid: gridOption({
       left: 10,
-      right: horizontal && single ? 12 : 14,
-      top: reference !== null && horizontal ? 22 : 10,
+      right: horizontal && labels ? 40 : 12,
+      top: (reference !== null && horizontal) || (labels && !horizontal) ? 22 : 10,
       bottom: single ? 6 : 30,
-      containLabel: true,
-    },
+    }),
     legend: single ? undefined : { ...legendOption(t), data: shown.map((s) => s.name) },
     tooltip: {
       trigger: 'item',
       ...tooltipStyle(t),
-      formatter: (p: { name: string; seriesName: string; value: number | null }) =>
-        tooltipHtml(p.name, [`${p.seriesName}: ${withUnit(spec, p.value)}`]),
+      formatter: (p: { name: string; seriesIndex: number; data: Mark }) => {
+        const s = shown[p.seriesIndex];
+        return tooltipHtml(p.name, s ? [markText(input, s, p.data.row)] : []);
+      },
     },
-    xAxis: horizontal ? value : category,
-    yAxis: horizontal
-      ? single
-        ? [category, valueColumn(input, axisValues, shown[0]?.y ?? -1)]
-        : category
-      : value,
-    series: series as Option['series'],
+    xAxis: horizontal ? { ...values[0], show: !listed } : category,
+    yAxis: horizontal ? [category, ...(listed ? [valueColumn(input, axisValues, shown[0])] : [])] : values,
+    series,
   };
 }
 
 /** Builds a second axis that lists the bars' values at the right edge, where no bar or line overlaps them. */
-function valueColumn({ spec, data, tokens: t }: ChartInput, axisValues: AxisValue[], y: number) {
+function valueColumn(
+  { spec, data, tokens: t }: ChartInput,
+  axisValues: AxisValue[],
+  s: PlottedSeries | undefined,
+) {
   const e = encoded(spec, data);
-  const values = new Map(data.rows.map((row) => [keyOf(data, row, e.x), measureText(spec, row, y)]));
+  const textOf = (row: number) =>
+    spec.display?.percent
+      ? percent(s?.points.get(row)?.value ?? 0)
+      : measureText(spec, data.rows[row] ?? [], s?.y ?? -1);
+  const values = new Map(data.rows.map((cells, row) => [keyOf(data, cells, e.x), textOf(row)]));
   return {
     type: 'category',
     data: axisValues.map((value) => value.label),

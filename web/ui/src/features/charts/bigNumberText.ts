@@ -2,6 +2,7 @@ import type { ChartSpec } from '../../api/types.ts';
 import { exact, formatNumber, percent } from '../../ui/format.ts';
 import { keyOf, lineAxis } from './axis.ts';
 import { encoded, isNumber, labelOf, measureName, numberAt, type ResultData } from './data.ts';
+import { withGroupLabels } from './grouping.ts';
 import type { ChartPlan } from './plan.ts';
 
 const SPARK_POINTS = 60;
@@ -80,7 +81,8 @@ function unfilteredValue(spec: ChartSpec, data: ResultData, unfiltered: ResultDa
 /** The line below a big number: its period, its notices and its comparison. */
 export function caption({ spec, data, notices }: ChartPlan, unfiltered?: ResultData): string {
   const value = numberAt(data.rows[0] ?? [], encoded(spec, data).value);
-  const compared = value === null ? '' : comparison(spec, data, unfiltered, value);
+  const compared =
+    value === null ? '' : comparison(spec, data, unfiltered && withGroupLabels(unfiltered), value);
   return [periodOf(spec, data), ...notices, compared].filter(Boolean).join(' · ');
 }
 

@@ -22,30 +22,12 @@ const BUILDERS: Builders = {
 /** Chart types whose code is loaded lazily, only by pages that use them. */
 const MORE: ChartSpec['type'][] = ['BoxPlot', 'Calendar', 'Funnel', 'Sankey', 'Treemap'];
 const MAPS: ChartSpec['type'][] = ['PointMap', 'RegionMap'];
-const ENGINES = {
-  usual: () => null,
-  more: () => import('./moreEngine.ts'),
-  map: () => import('./mapEngine.ts'),
-};
 
 export const addBuilders = (more: Builders) => Object.assign(BUILDERS, more);
 
 /** Returns the code chunk that renders a chart type. */
 export const engineOf = (type: ChartSpec['type']) =>
   MAPS.includes(type) ? 'map' : MORE.includes(type) ? 'more' : 'usual';
-
-type Engine = typeof import('./browserEngine.ts');
-const loaded = new Map<keyof typeof ENGINES, Engine>();
-
-/** Loads the code that renders a chart type. */
-export async function loadEngine(type: ChartSpec['type']): Promise<Engine> {
-  const [engine] = await Promise.all([import('./browserEngine.ts'), ENGINES[engineOf(type)]()]);
-  loaded.set(engineOf(type), engine);
-  return engine;
-}
-
-/** Returns the code that renders a chart type, if it has been loaded. */
-export const loadedEngine = (type: ChartSpec['type']) => loaded.get(engineOf(type));
 
 /** Builds the ECharts option of a chart; null for types that do not use ECharts. */
 export const buildOption = (input: ChartInput): Option | null => BUILDERS[input.spec.type]?.(input) ?? null;

@@ -4,23 +4,28 @@ import { tokensOf } from '../../ui/theme.ts';
 import { difference, downsample, splitUnit } from './bigNumberText.ts';
 import { buildOption, summary } from './build.ts';
 import { countryKey } from './countries.ts';
-import { colorIndexes, encoded, type ResultData, seriesOf } from './data.ts';
+import { encoded, type ResultData, seriesOf } from './data.ts';
 import { binWidth, fillGaps, shareBeyond } from './histogramOption.ts';
-import './mapEngine.ts';
+import './mapBundle.ts';
 import { outlinesFor, viewOf, WORLD } from './mapView.ts';
 import './moreEngine.ts';
 import { hasCycle, sankeyOption } from './moreOptions.ts';
-import { type ChartInput, escapeHtml, type Mark, niceStep } from './option.ts';
+import { type ChartInput, escapeHtml, FADED, type Mark, niceStep } from './option.ts';
 import { pieces } from './otherOptions.ts';
 import { planChart } from './plan.ts';
-import { isValue, valueText } from './values.ts';
+import { crossFilterSelection, isValue, valueText } from './values.ts';
 
 const column = (name: string, type: string) => ({ name, type, nullable: true });
 const data = (columns: [string, string][], rows: unknown[][]): ResultData => ({
   columns: columns.map(([name, type]) => column(name, type)),
   rows,
 });
-const input = (spec: Partial<ChartSpec>, result: ResultData, more: Partial<ChartInput> = {}): ChartInput => ({
+const input = (
+  spec: Partial<ChartSpec>,
+  result: ResultData,
+  { selected, ...more }: Partial<ChartInput> & { selected?: FilterChoice } = {},
+): ChartInput => ({
+  isSelected: crossFilterSelection({ name: 'c', type: 'Bar', ...spec }, result, selected),
   ...planChart({ name: 'c', type: 'Bar', ...spec }, result, { width: 600, height: 300 }),
   tokens: tokensOf('light'),
   dark: false,
@@ -60,7 +65,7 @@ describe('bars', () => {
   it('should fade marks outside the cross-filter, and highlight those beyond the threshold', () => {
     const t = tokensOf('light');
     const chosen = marks(buildOption(input(spec, airports, { selected: { values: ['ORD'] } })));
-    expect(chosen.map((m) => m.itemStyle?.color)).toEqual([t.cat[0], t.seq[1], undefined]);
+    expect(chosen.map((m) => m.itemStyle?.opacity)).toEqual([1, FADED, undefined]);
     const over = marks(buildOption(input({ ...spec, threshold: 0.23 }, airports)));
     expect(over.map((m) => m.itemStyle?.color)).toEqual([t.cat[1], t.cat[0], undefined]);
   });
@@ -94,7 +99,6 @@ describe('bars', () => {
   });
 
   it('should highlight the selected mark, however its value is formatted', () => {
-    const t = tokensOf('light');
     const colors = (type: string, cells: unknown[], selected: FilterChoice) =>
       marks(
         buildOption(
@@ -110,7 +114,7 @@ describe('bars', () => {
             { selected },
           ),
         ),
-      ).map((mark) => mark.itemStyle?.color === t.cat[0]);
+      ).map((mark) => mark.itemStyle?.opacity === 1);
     expect(colors('INTEGER', [1001, 1002], { values: ['1002'] })).toEqual([false, true]);
     const months = ['2025-01-01T00:00:00', '2025-02-01T00:00:00'];
     expect(colors('TIMESTAMP', months, { values: ['2025-02-01'] })).toEqual([false, true]);
@@ -300,8 +304,8 @@ describe('measures', () => {
               values.map((value, i) => [`x${i}`, value]),
             ),
           ),
-        ) as unknown as { yAxis: { minInterval?: number; max?: (e: { max: number }) => number | null } }
-      ).yAxis;
+        ) as unknown as { yAxis: [{ minInterval?: number; max?: (e: { max: number }) => number | null }] }
+      ).yAxis[0];
     expect(axis({}, [1, 2]).minInterval).toBe(1);
     expect(axis({}, [1, 2.5]).minInterval).toBeUndefined();
     const share = axis({ format: { kind: 'Percent' } }, [0.9]);
@@ -483,13 +487,9 @@ describe('big numbers', () => {
   });
 });
 
-describe('escaping, colors and summaries', () => {
+describe('escaping and summaries', () => {
   it('should not let a value become markup in a tooltip', () => {
     expect(escapeHtml('<img onerror="x">')).toBe('&lt;img onerror=&quot;x&quot;&gt;');
-  });
-
-  it('should give groups distinct colors until the palette is exhausted', () => {
-    expect(new Set(colorIndexes(['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'], true, 8)).size).toBe(8);
   });
 
   it('should summarize a chart for screen readers', () => {

@@ -3,8 +3,8 @@ import codes from 'i18n-iso-countries/codes.json';
 import english from 'i18n-iso-countries/langs/en.json';
 import { feature } from 'topojson-client';
 import type { GeometryCollection, Topology } from 'topojson-specification';
-// Made with Natural Earth (public domain). Imported as a string and parsed when the first map is rendered.
-import atlas from 'world-atlas/countries-50m.json?raw';
+import { mapFileReader, WORLD_MAP } from './mapFiles.ts';
+import { normalizeName } from './normalizeName.ts';
 
 /** A bounding box, in degrees. */
 export interface Box {
@@ -68,40 +68,41 @@ function unrolled(ring: Position[]): Position[] {
 
 const areaOf = ({ west, south, east, north }: Box) => (east - west) * (north - south);
 
-const normalize = (text: string) =>
-  text
-    .normalize('NFKD')
-    .replace(/[^\p{L}\d]/gu, '')
-    .toLowerCase();
-
-function read(): World {
-  const topology = JSON.parse(atlas) as Topology<{ countries: GeometryCollection<{ name: string }> }>;
-  const countries = feature(topology, topology.objects.countries).features.map((item): Country => {
-    const shape = item.geometry as Polygon | MultiPolygon;
-    const lands = (shape.type === 'Polygon' ? [shape.coordinates] : shape.coordinates)
-      .map((polygon) => polygon.map(unrolled))
-      .map((rings) => ({ rings, box: boxAround(rings[0] ?? []) }))
-      .sort((a, b) => areaOf(b.box) - areaOf(a.box));
-    const { name } = item.properties;
-    return { key: item.id === undefined ? name : String(item.id), name, lands };
-  });
-  const keys = new Map(countries.map((country) => [normalize(country.name), country.key]));
-  const numbered = new Set(countries.map((country) => country.key));
+/** Returns the normalized English names and ISO codes of each country, by its numeric code. */
+export function countryAliases(): Map<string, string[]> {
   const names: Record<string, string | string[]> = english.countries;
-  for (const [two = '', three = '', number = ''] of codes) {
-    const aliases = [names[two] ?? []].flat().map(normalize);
-    const key = numbered.has(number) ? number : aliases.map((alias) => keys.get(alias)).find(Boolean);
-    if (key) for (const alias of [...aliases, normalize(two), normalize(three), number]) keys.set(alias, key);
-  }
-  return { countries, keys };
+  return new Map(
+    codes.map(([two = '', three = '', number = '']) => [
+      number,
+      [names[two] ?? [], two, three, number].flat().map(normalizeName),
+    ]),
+  );
 }
 
-let world: World | undefined;
+/** Reads the outlines of `world-atlas`, which are made with Natural Earth (public domain). */
+const read = mapFileReader(
+  (topology: Topology<{ countries: GeometryCollection<{ name: string }> }>): World => {
+    const countries = feature(topology, topology.objects.countries).features.map((item): Country => {
+      const shape = item.geometry as Polygon | MultiPolygon;
+      const lands = (shape.type === 'Polygon' ? [shape.coordinates] : shape.coordinates)
+        .map((polygon) => polygon.map(unrolled))
+        .map((rings) => ({ rings, box: boxAround(rings[0] ?? []) }))
+        .sort((a, b) => areaOf(b.box) - areaOf(a.box));
+      const { name } = item.properties;
+      return { key: item.id === undefined ? name : String(item.id), name, lands };
+    });
+    const keys = new Map(countries.map((country) => [normalizeName(country.name), country.key]));
+    const numbered = new Set(countries.map((country) => country.key));
+    for (const [number, aliases] of countryAliases()) {
+      const key = numbered.has(number) ? number : aliases.map((alias) => keys.get(alias)).find(Boolean);
+      if (key) for (const alias of aliases) keys.set(alias, key);
+    }
+    return { countries, keys };
+  },
+);
+
 /** Returns all countries with their outlines. */
-export function countriesOfTheWorld(): World {
-  world ??= read();
-  return world;
-}
+export const countriesOfTheWorld = () => read(WORLD_MAP);
 
 const NUMBER_LENGTH = 3;
 
@@ -109,7 +110,7 @@ const NUMBER_LENGTH = 3;
  * Returns the key of the country that a cell identifies by English name or ISO code; undefined if unknown.
  */
 export function countryKey(cell: unknown): string | undefined {
-  const text = normalize(String(cell ?? ''));
+  const text = normalizeName(String(cell ?? ''));
   const written = /^\d+$/.test(text) ? text.padStart(NUMBER_LENGTH, '0') : text;
   return countriesOfTheWorld().keys.get(written);
 }

@@ -1,4 +1,4 @@
-import type { ChartSpec, ResultColumn } from '../../api/types.ts';
+import type { ChartSpec, NumberFormatSpec, ResultColumn } from '../../api/types.ts';
 import {
   dataTime,
   formatCell,
@@ -17,9 +17,20 @@ export interface ResultData {
   truncated?: boolean;
   /** The row count of the whole result if it is truncated; absent if the rows were not counted. */
   totalRows?: number | null;
-  /** The label, usually "Other", of the small series or pie slices that `planChart` has combined into one. */
+  /** The cell, usually "Other", that stands for the values that the query or `planChart` has combined. */
   other?: string;
+  /** The cell, usually "Total", that stands for all values of its column. */
+  total?: string;
+  /** The configured title of each column. */
+  titles?: (string | undefined)[];
+  /** The period by which the query groups each column. */
+  periods?: (Period | undefined)[];
 }
+
+export type Period = 'year' | 'quarter' | 'month';
+
+/** A chart with the default formats of its result columns, which come from its model and calculations. */
+export type RenderSpec = ChartSpec & { formats?: Record<string, NumberFormatSpec | undefined> | undefined };
 
 /** Returns the index of a column, falling back to a case-insensitive match; -1 if not found. */
 export function columnAt(data: ResultData, name: string | null | undefined): number {
@@ -80,6 +91,8 @@ const grains = new WeakMap<ResultData, Map<number, Grain>>();
  * Returns the coarsest precision that represents a time column, such as month if all values start a month.
  */
 export function grainOf(data: ResultData, at: number): Grain {
+  const period = data.periods?.[at];
+  if (period) return period === 'year' ? period : 'month';
   const known = grains.get(data)?.get(at);
   if (known) return known;
   const times = [...new Set(columnCells(data, at).map(toTime))].filter((time) => time !== null);
@@ -103,6 +116,8 @@ export function labelOf(data: ResultData, row: unknown[], at: number): string {
   if (cell === null || cell === undefined) return 'null';
   if (isTime(data, at)) {
     const time = toTime(cell);
+    if (time !== null && data.periods?.[at] === 'quarter')
+      return `Q${Math.floor(new Date(time).getUTCMonth() / 3) + 1} ${dataTime(time, 'year')}`;
     if (time !== null) return dataTime(time, grainOf(data, at));
   }
   if (!isNumber(data, at)) return visible(formatCell(cell, typeAt(data, at)) ?? 'null');
@@ -117,9 +132,9 @@ export const amountOf = (data: ResultData, row: unknown[], at: number) =>
     ? (formatCell(row[at], typeAt(data, at), { kind: 'Number' }) ?? 'null')
     : labelOf(data, row, at);
 
-/** Returns the display name of a column, with spaces instead of underscores. */
+/** Returns the title of a column, or else its name with spaces instead of underscores. */
 export const measureName = (data: ResultData, at: number) =>
-  (data.columns[at]?.name ?? '').replaceAll('_', ' ');
+  data.titles?.[at] ?? (data.columns[at]?.name ?? '').replaceAll('_', ' ');
 
 export const formatted = (spec: ChartSpec, value: number | null, short = false) =>
   value === null ? 'null' : formatNumber(value, spec.format, short);
@@ -166,26 +181,4 @@ export function seriesOf(data: ResultData, e: Encoded): Series[] {
   }
   const isOther = ({ name }: Series) => Number(name === data.other);
   return [...groups.values()].sort((a, b) => isOther(a) - isOther(b));
-}
-
-const HASH_PRIME = 16_777_619;
-/** FNV-1a hash, which maps a name to the same palette entry on every page. */
-function hash(text: string): number {
-  let h = 2_166_136_261;
-  for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), HASH_PRIME);
-  return h >>> 0;
-}
-
-/**
- * Returns a palette index for each name. If `sticky`, a name keeps its color across charts unless another
- * name in the same chart has taken it; otherwise colors are assigned in order.
- */
-export function colorIndexes(names: string[], sticky: boolean, palette: number): number[] {
-  const taken = new Set<number>();
-  return names.map((name, i) => {
-    let at = sticky ? hash(name) % palette : i % palette;
-    while (taken.has(at) && taken.size < palette) at = (at + 1) % palette;
-    taken.add(at);
-    return at;
-  });
 }

@@ -3,8 +3,10 @@ import { SVGRenderer } from 'echarts/renderers';
 import type { ChartSpec } from '../../api/types.ts';
 import { saveFile } from '../../ui/saveFile.ts';
 import { tokensOf } from '../../ui/theme.ts';
-import { buildOption, loadEngine } from './build.ts';
+import { buildOption } from './build.ts';
+import { shownColors } from './colors.ts';
 import type { ResultData } from './data.ts';
+import { loadAssets, loadEngine } from './loadEngine.ts';
 import { escapeHtml, FONT } from './option.ts';
 import { planChart } from './plan.ts';
 import { noticeLines, noticesHeight, noticesSvg } from './svgNotices.ts';
@@ -27,12 +29,14 @@ export const fileName = (title: string) =>
 /** Renders a chart and its title as SVG. Always uses the light theme, because images go into documents. */
 export async function svgOf(chart: ChartSpec, data: ResultData): Promise<string> {
   const { init } = await loadEngine(chart.type);
+  await loadAssets(chart, data);
   const t = tokensOf('light');
+  const colors = shownColors.get(data);
   const plan = planChart(chart, data, { width: WIDTH, height: HEIGHT - HEADER_HEIGHT });
   const lines = noticeLines(plan.notices, WIDTH);
   const size = { width: WIDTH, height: HEIGHT - HEADER_HEIGHT - noticesHeight(lines) };
   const instance = init(null, null, { renderer: 'svg', ssr: true, ...size });
-  const option = buildOption({ spec: plan.spec, data: plan.data, tokens: t, dark: false, ...size });
+  const option = buildOption({ spec: plan.spec, data: plan.data, tokens: t, dark: false, colors, ...size });
   if (option) instance.setOption(option);
   const inner = instance.renderToSVGString().replace('<svg ', `<svg y="${HEADER_HEIGHT}" `);
   instance.dispose();

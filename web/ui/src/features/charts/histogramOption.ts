@@ -1,9 +1,18 @@
+import { compact } from '../../ui/format.ts';
+import { colorsInOrder } from './colors.ts';
 import { encoded, isTime, labelOf, measureName, numberAt } from './data.ts';
+import { styleOf } from './measures.ts';
 import {
   axisStyle,
+  axisTitle,
   baseOption,
   type ChartInput,
+  cursorOf,
+  FADED,
   FONT,
+  gridOption,
+  isFaded,
+  measureAxis,
   niceStep,
   type Option,
   tooltipHtml,
@@ -85,6 +94,8 @@ export function histogramOption(input: ChartInput): Option {
   const width = binWidth(starts);
   const sum = pairs.reduce((total, [, count]) => total + count, 0) || 1;
   const { threshold } = spec;
+  const { labels = false, xAxis, yAxis } = spec.display ?? {};
+  const [color] = colorsInOrder(t, [styleOf(spec, data, y)?.color]);
   const unit = spec.format?.unit ? ` ${spec.format.unit}` : '';
   const tick = niceStep(Math.min(...starts), Math.max(...starts), LABELS);
   const beyond = threshold == null ? null : shareBeyond(pairs, threshold);
@@ -97,7 +108,12 @@ export function histogramOption(input: ChartInput): Option {
   });
   return {
     ...baseOption(t),
-    grid: { left: 10, right: 12, top: beyond === null ? 10 : 30, bottom: 6, containLabel: true },
+    grid: gridOption({
+      left: 10,
+      right: 12,
+      top: (beyond === null ? 10 : 30) + (labels ? 12 : 0),
+      bottom: 6,
+    }),
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { dataIndex: number }) => {
@@ -116,13 +132,15 @@ export function histogramOption(input: ChartInput): Option {
       type: 'category',
       data: bins.map((bin) => bin.label),
       ...axisStyle(t),
+      ...axisTitle(t, xAxis?.title),
       axisLabel: {
         ...axisStyle(t).axisLabel,
         interval: (i: number) => isRound(bins[i]?.start ?? null, tick),
       },
       splitLine: { show: false },
     },
-    yAxis: { type: 'value', show: false },
+    // The chart's format describes the bins, not their counts.
+    yAxis: measureAxis({ ...input, spec: { name: spec.name, type: spec.type } }, [y], yAxis),
     graphic:
       beyond === null
         ? undefined
@@ -141,13 +159,24 @@ export function histogramOption(input: ChartInput): Option {
         type: 'bar',
         name: measureName(data, y),
         barCategoryGap: '14%',
-        cursor: spec.crossFilter ? 'pointer' : 'default',
-        data: bins.map((bin) => {
+        cursor: cursorOf(input),
+        column: y,
+        label: {
+          show: labels,
+          position: 'top',
+          color: t['text-2'],
+          fontSize: 11,
+          formatter: (p: { value: number }) => (p.value === 0 ? '' : compact(p.value)),
+        },
+        labelLayout: labels ? { hideOverlap: true } : undefined,
+        data: bins.map((bin, i) => {
+          const faded = isFaded(input, data.rows[bin.row] ?? []);
           const exception = threshold != null && (bin.start ?? -Infinity) >= threshold;
           return {
             value: bin.count,
             row: bin.row,
-            itemStyle: { color: exception ? t.cat[1] : t.cat[0], opacity: exception ? 1 : 0.8 },
+            at: [i, bin.count],
+            itemStyle: { color: exception ? t.cat[1] : color, opacity: faded ? FADED : exception ? 1 : 0.8 },
           };
         }),
       },

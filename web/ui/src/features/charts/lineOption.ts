@@ -1,10 +1,7 @@
-import { compact, toNumber, toTime } from '../../ui/format.ts';
-import { isIdentifierColumn, keyOf, type LineAxis, lineAxis } from './axis.ts';
+import { toNumber, toTime } from '../../ui/format.ts';
+import { keyOf, type LineAxis, lineAxis } from './axis.ts';
 import {
-  colorIndexes,
   encoded,
-  grainOf,
-  isStacked,
   labelOf,
   measureName,
   numberAt,
@@ -13,60 +10,55 @@ import {
   seriesOf,
   withUnit,
 } from './data.ts';
+import { lineAxisOption } from './lineAxisOption.ts';
 import {
-  axisStyle,
   baseOption,
   type ChartInput,
+  cursorOf,
+  FADED,
+  gridOption,
+  isFaded,
   legendOption,
-  measureAxis,
   type Option,
   tooltipHtml,
   tooltipStyle,
 } from './option.ts';
+import { layOutSeries, type PlottedSeries } from './seriesLayout.ts';
+import { dataLabels, lineStyle, markText, PREVIOUS_OPACITY, seriesColors, valueAxes } from './seriesStyle.ts';
 
 /** Up to this many lines are labeled at their ends instead of in a legend. */
 const DIRECT_LABELS_MAX = 4;
 const LABEL_WIDTH = 84;
-/** ECharts tick formats, by the time unit that the tick starts. */
-const TIME_LABELS = {
-  year: '{MMM} {yyyy}',
-  month: '{MMM}',
-  day: '{d} {MMM}',
-  hour: '{HH}:{mm}',
-  minute: '{HH}:{mm}',
-  second: '{HH}:{mm}:{ss}',
-};
-/**
- * Tick formats for an axis that spans a few weeks, on which the first day of a month is labeled like any
- * other day.
- */
-const DAY_LABELS = { ...TIME_LABELS, year: '{d} {MMM} {yyyy}', month: '{d} {MMM}' };
-const WEEKS = 60;
 const NARROW = 420;
+const SYMBOL_PX = 5;
+const SELECTED_PX = 9;
 
 interface Point {
   value: [number, number | null];
   /** The index of the point's row; undefined for a point that only fills a gap in a stacked chart. */
   row?: number;
-  /** The original value in the row. It is stored separately because a stacked chart plots null as zero. */
-  amount?: number | null;
+  at?: number[];
 }
 
 /** Returns the points of a series, sorted along the axis. */
-function pointsOf(data: ResultData, s: Series, axis: LineAxis): Point[] {
+function pointsOf(data: ResultData, s: Series | PlottedSeries, axis: LineAxis): Point[] {
   return s.rows
-    .map((row) => {
+    .flatMap((row): Point[] => {
       const cells = data.rows[row] ?? [];
-      const amount = numberAt(cells, s.y);
-      return { at: axis.position(data, cells), amount, row };
+      const x = axis.position(data, cells);
+      if (x === null) return [];
+      const point = 'points' in s ? s.points.get(row) : undefined;
+      return [
+        point
+          ? { value: [x, point.value], row, at: [x, point.end] }
+          : { value: [x, numberAt(cells, s.y)], row },
+      ];
     })
-    .filter((point): point is { at: number; amount: number | null; row: number } => point.at !== null)
-    .sort((a, b) => a.at - b.at)
-    .map(({ at, amount, row }) => ({ value: [at, amount], row, amount }));
+    .sort((a, b) => a.value[0] - b.value[0]);
 }
 
 /** Returns a point for every axis value, because ECharts stacks series by index. */
-function stackedPoints(data: ResultData, s: Series, axis: LineAxis): Point[] {
+function stackedPoints(data: ResultData, s: PlottedSeries, axis: LineAxis): Point[] {
   const own = new Map(pointsOf(data, s, axis).map((point) => [point.value[0], point]));
   const measured = axis.scale === 'time' ? toTime : toNumber;
   return axis.axisValues.map((axisValue, i) => {
@@ -76,132 +68,131 @@ function stackedPoints(data: ResultData, s: Series, axis: LineAxis): Point[] {
   });
 }
 
-/** Builds the option of a TimeSeries, Line or Area chart. */
+function barSeries(input: ChartInput, s: PlottedSeries, points: Point[], color: string) {
+  const opacity = s.faint ? (input.dark ? 0.34 : 0.22) : s.previous ? PREVIOUS_OPACITY : 1;
+  const faded = ({ row = -1 }: Point) => isFaded(input, input.data.rows[row] ?? []);
+  return {
+    type: 'bar',
+    data: points.map((point) =>
+      faded(point) ? { ...point, itemStyle: { opacity: opacity * FADED } } : point,
+    ),
+    barMaxWidth: s.faint ? 12 : 32,
+    itemStyle: { color, opacity },
+  };
+}
+
+/** Builds a line. Under a selection, it fades if none of its points is selected, and else marks those that are. */
+function lineSeries(input: ChartInput, s: PlottedSeries, points: Point[], color: string, alone: boolean) {
+  const { spec, data, isSelected } = input;
+  const selected = new Set(
+    points.filter(({ row }) => row !== undefined && isSelected?.(data.rows[row] ?? [])),
+  );
+  const opacity = isSelected && selected.size === 0 ? FADED : 1;
+  const marked = (point: Point) => selected.has(point) && selected.size < s.rows.length;
+  const symbols = points.length === 1 || spec.display?.labels;
+  return {
+    type: 'line',
+    data: points.map((point) =>
+      marked(point) ? { ...point, symbol: 'circle', symbolSize: SELECTED_PX } : point,
+    ),
+    symbol: symbols ? 'circle' : 'none',
+    symbolSize: SYMBOL_PX,
+    showAllSymbol: true,
+    stack: s.stack,
+    z: 3,
+    lineStyle: { ...lineStyle(s, color), opacity },
+    itemStyle: { color, opacity },
+    areaStyle:
+      spec.type === 'Area' && !s.previous && !s.secondary
+        ? { color, opacity: (alone ? 0.16 : 0.5) * opacity }
+        : undefined,
+  };
+}
+
+/** Builds the option of a TimeSeries, Line or Area chart, in which measures can be bars. */
 export function lineOption(input: ChartInput): Option {
   const { spec, data, tokens: t, width } = input;
   const e = encoded(spec, data);
-  const shown = seriesOf(data, e);
-  // In a time series with several measures, the first (the raw values) is rendered as faint bars, the rest as
-  // lines.
-  const bars = spec.type === 'TimeSeries' && e.series < 0 && shown.length > 1;
-  const lineCount = shown.length - (bars ? 1 : 0);
-  const labels = width > NARROW && lineCount > 1 && lineCount <= DIRECT_LABELS_MAX;
-  const legend = lineCount > 1 && !labels;
-  const colors = colorIndexes(
-    shown.map((s) => s.name),
-    e.series >= 0,
-    t.cat.length,
-  );
-  const stacked = isStacked(spec) && shown.length > 1;
+  const shown = layOutSeries(spec, data);
+  const colors = seriesColors(input, shown);
+  const named = shown.filter((s) => !s.faint);
+  const plain = named.every((s) => s.mark === 'Line' && !s.secondary && !s.previous) && !spec.display?.labels;
+  const labels = plain && width > NARROW && named.length > 1 && named.length <= DIRECT_LABELS_MAX;
+  const legend = !labels && (named.length > 1 || shown.some((s) => s.secondary));
   const axis = lineAxis(spec, input.unfiltered ? [data, input.unfiltered] : [data], e.x);
-  const referenceLines = [...compareLine(input, axis), ...unfilteredLine(input, axis, bars)];
+  const referenceLines = [
+    ...compareLine(input, axis),
+    ...unfilteredLine(input, axis, shown[0]?.faint === true),
+  ];
 
-  const lines = shown.map((s, i) => {
-    const color = t.cat[bars ? Math.max(0, i - 1) : (colors[i] ?? 0)];
-    const points = (stacked ? stackedPoints : pointsOf)(data, s, axis);
-    if (bars && i === 0) {
-      return {
-        type: 'bar',
-        name: s.name,
-        data: points,
-        barMaxWidth: 12,
-        itemStyle: { color, opacity: input.dark ? 0.34 : 0.22 },
-        markPoint: maximumMarker(input, s, axis),
-      };
-    }
+  const series = shown.map((s, i) => {
+    const color = colors[i] ?? '';
+    const points = (s.stack ? stackedPoints : pointsOf)(data, s, axis);
+    const marksMaximum = (s.faint || shown.length === 1) && !spec.display?.labels && !spec.display?.percent;
     return {
-      type: 'line',
+      ...(s.mark === 'Bar'
+        ? barSeries(input, s, points, color)
+        : lineSeries(input, s, points, color, !s.stack)),
       name: s.name,
-      data: points,
-      symbol: points.length === 1 ? 'circle' : 'none',
-      stack: stacked ? 'all' : undefined,
-      lineStyle: { color, width: 2 },
-      itemStyle: { color },
-      areaStyle: spec.type === 'Area' ? { color, opacity: shown.length > 1 ? 0.5 : 0.16 } : undefined,
-      markPoint: shown.length === 1 ? maximumMarker(input, s, axis) : undefined,
-      endLabel: labels
-        ? { show: true, formatter: s.name, color, fontSize: 11, fontWeight: 600, distance: 6 }
-        : undefined,
-      labelLayout: labels ? { moveOverlap: 'shiftY' } : undefined,
+      column: s.y,
+      yAxisIndex: Number(s.secondary),
+      cursor: cursorOf(input),
+      markPoint: marksMaximum ? maximumMarker(input, s, axis) : undefined,
+      ...dataLabels(input, shown, s, color),
+      ...(labels &&
+        !s.faint && {
+          endLabel: {
+            show: true,
+            formatter: () => s.name,
+            color,
+            fontSize: 11,
+            fontWeight: 600,
+            distance: 6,
+          },
+          labelLayout: { moveOverlap: 'shiftY' },
+        }),
     };
   });
 
   return {
     ...baseOption(t),
-    grid: {
+    grid: gridOption({
       left: 8,
       right: labels || referenceLines.length > 0 ? LABEL_WIDTH : 16,
-      top: 16,
+      top: spec.display?.labels ? 24 : 16,
       bottom: legend ? 30 : 6,
-      containLabel: true,
-    },
-    legend: legend ? { ...legendOption(t), data: shown.map((s) => s.name) } : undefined,
+    }),
+    legend: legend
+      ? {
+          ...legendOption(t),
+          data: shown.map(({ name, previous }) => ({
+            name,
+            ...(previous && { itemStyle: { opacity: PREVIOUS_OPACITY } }),
+          })),
+        }
+      : undefined,
     tooltip: {
       trigger: 'axis',
       ...tooltipStyle(t),
       axisPointer: { lineStyle: { color: t['text-3'], type: 'solid' } },
-      formatter: (points: { data: Point; seriesName: string }[]) => {
+      formatter: (points: { data: Point; seriesName: string; seriesIndex: number }[]) => {
         const row = points.find((p) => p.data.row !== undefined)?.data.row;
-        const head = row === undefined ? '' : labelOf(data, data.rows[row] ?? [], e.x);
-        const amount = ({ data: p }: { data: Point }) => (p.amount === undefined ? p.value[1] : p.amount);
-        return tooltipHtml(
-          head,
-          points
-            .filter((p) => !stacked || p.data.row !== undefined)
-            .map((p) => `${p.seriesName}: ${withUnit(spec, amount(p))}`),
-        );
+        const lines = points.flatMap(({ data: point, seriesName, seriesIndex }) => {
+          const s = shown[seriesIndex - referenceLines.length];
+          if (!s) return `${seriesName}: ${withUnit(spec, point.value[1])}`;
+          return point.row === undefined ? [] : markText(input, s, point.row);
+        });
+        return tooltipHtml(row === undefined ? '' : labelOf(data, data.rows[row] ?? [], e.x), lines);
       },
     },
-    xAxis: xAxis(input, axis, e.x, bars),
-    yAxis: {
-      ...measureAxis(
-        input,
-        shown.map((s) => s.y),
-      ),
-      // The axis of a line chart fits its values; bars and areas start at zero.
-      scale: spec.type === 'Line',
-    },
-    series: [...referenceLines, ...lines] as Option['series'],
-  };
-}
-
-const DAY = 86_400_000;
-/** The minimum tick interval by grain, so that ticks are not finer than the data. */
-const TICK_MIN = { year: 365 * DAY, month: 28 * DAY, day: DAY, minute: 60_000, second: 1000 };
-
-/** Builds the x axis. */
-function xAxis({ data, tokens: t }: ChartInput, axis: LineAxis, at: number, bars: boolean) {
-  const style = { ...axisStyle(t), splitLine: { show: false } };
-  const { axisLabel } = axisStyle(t);
-  if (axis.scale === 'category') {
-    return {
-      type: 'category',
-      data: axis.axisValues.map((axisValue) => axisValue.label),
-      boundaryGap: bars,
-      ...style,
-    };
-  }
-  if (axis.scale === 'time') {
-    const minInterval = TICK_MIN[grainOf(data, at)];
-    const ends = [axis.axisValues[0], axis.axisValues.at(-1)].map(
-      (axisValue) => toTime(axisValue?.cell) ?? 0,
-    );
-    const short = (ends[1] ?? 0) - (ends[0] ?? 0) < WEEKS * DAY;
-    return {
-      type: 'time',
-      minInterval,
-      ...style,
-      axisLabel: { ...axisLabel, formatter: short ? DAY_LABELS : TIME_LABELS },
-    };
-  }
-  const numbers = axis.axisValues.map((axisValue) => toNumber(axisValue.cell));
-  const write = isIdentifierColumn(data, at) ? String : (value: number) => compact(value);
-  return {
-    type: 'value',
-    ...(numbers.length > 1 ? { min: 'dataMin', max: 'dataMax' } : { scale: true }),
-    ...(numbers.every(Number.isInteger) && { minInterval: 1 }),
-    ...style,
-    axisLabel: { ...axisLabel, formatter: write },
+    xAxis: lineAxisOption(
+      input,
+      axis,
+      e.x,
+      shown.some((s) => s.mark === 'Bar'),
+    ),
+    yAxis: valueAxes(input, shown),
+    series: [...referenceLines, ...series],
   };
 }
 

@@ -6,7 +6,7 @@ import { pointMapOption, regionMapOption } from './mapOptions.ts';
 import { planPointMap, planRegionMap } from './mapPlans.ts';
 import { PLANNERS } from './planSteps.ts';
 
-// This chunk includes all country outlines, so only pages with a map load it.
+// Only pages with a map load this code. `mapLoader.ts` or `mapBundle.ts` provides the outlines.
 use([GeoComponent, MapChart]);
 addBuilders({ PointMap: pointMapOption, RegionMap: regionMapOption });
 Object.assign(PLANNERS, { PointMap: planPointMap, RegionMap: planRegionMap });

@@ -1,8 +1,8 @@
 import { registerMap } from 'echarts/core';
-import { isFaded } from './barOption.ts';
-import { type Box, boxAround, countriesOfTheWorld, countryKey } from './countries.ts';
+import { valueColors } from './colors.ts';
+import { type Box, boxAround, countriesOfTheWorld } from './countries.ts';
 import {
-  colorIndexes,
+  columnCells,
   encoded,
   formatted,
   labelOf,
@@ -11,33 +11,49 @@ import {
   seriesOf,
   withUnit,
 } from './data.ts';
-import { outlinesFor, viewOf } from './mapView.ts';
+import { chooseMap } from './mapChoice.ts';
+import { regionsOf } from './mapRegions.ts';
+import { type Outlines, outlinesFor, viewOf } from './mapView.ts';
 import {
   baseOption,
   type ChartInput,
+  cursorOf,
+  FADED,
+  isFaded,
   legendOption,
   type Option,
   tooltipHtml,
   tooltipStyle,
 } from './option.ts';
-import { legendOfPieces, pieces, pointSizes } from './otherOptions.ts';
+import { legendOfPieces, pieces, pointSizes, textColorOnStep } from './otherOptions.ts';
 
 /** The height reserved for the legend below the map. */
 const LEGEND_PX = 30;
 
 const registered = new Set<string>();
 
-/** Builds the map viewport that contains `bounds`, leaving room for an optional legend. */
-function mapOf({ tokens: t, width, height }: ChartInput, bounds: Box | null, legend: boolean) {
-  const bottom = legend ? LEGEND_PX : 0;
-  const view = viewOf(bounds, width, height - bottom);
-  const outlines = outlinesFor(view);
+/** Registers outlines with ECharts, and returns the options that all maps share. */
+function baseMap({ tokens: t }: ChartInput, outlines: Outlines) {
   if (!registered.has(outlines.name)) {
     registerMap(outlines.name, outlines.load() as Parameters<typeof registerMap>[1]);
     registered.add(outlines.name);
   }
   return {
     map: outlines.name,
+    itemStyle: { areaColor: t.hover, borderColor: t['line-2'], borderWidth: 0.5 },
+    label: { show: false },
+    emphasis: { disabled: true },
+    select: { disabled: true },
+    selectedMode: false,
+  };
+}
+
+/** Builds the part of the world map that contains `bounds`, leaving room for an optional legend. */
+function mapOf(input: ChartInput, bounds: Box | null, legend: boolean) {
+  const bottom = legend ? LEGEND_PX : 0;
+  const view = viewOf(bounds, input.width, input.height - bottom);
+  return {
+    ...baseMap(input, outlinesFor(view)),
     boundingCoords: [
       [view.west, view.north],
       [view.east, view.south],
@@ -47,59 +63,68 @@ function mapOf({ tokens: t, width, height }: ChartInput, bounds: Box | null, leg
     top: 0,
     bottom,
     clip: true,
-    itemStyle: { areaColor: t.hover, borderColor: t['line-2'], borderWidth: 0.5 },
-    label: { show: false },
-    emphasis: { disabled: true },
-    select: { disabled: true },
-    selectedMode: false,
   };
 }
 
-/** Builds the option of a RegionMap: countries colored by a value. */
+/** Returns the box around some countries; null if there are none. */
+function boundsOf(keys: string[]): Box | null {
+  // Fit only each country's largest polygon; overseas islands would zoom every map out to the world.
+  const corners = countriesOfTheWorld()
+    .countries.filter(({ key }) => keys.includes(key))
+    .flatMap(({ lands }) => lands.slice(0, 1))
+    .flatMap(({ box }) => [
+      [box.west, box.south],
+      [box.east, box.north],
+    ]);
+  return corners.length > 0 ? boxAround(corners) : null;
+}
+
+/** The layout of a country's map, whose outlines are already projected. */
+const WHOLE_COUNTRY = { left: 8, right: 8, top: 4, bottom: LEGEND_PX, aspectScale: 1, preserveAspect: true };
+
+/** Builds the option of a RegionMap: countries, states or provinces colored by a value. */
 export function regionMapOption(input: ChartInput): Option {
   const { spec, data, tokens: t, width } = input;
   const e = encoded(spec, data);
-  const { countries } = countriesOfTheWorld();
-  const found = new Map<string, { name: string; value: number; row: number; itemStyle: object }>();
-  data.rows.forEach((row, i) => {
-    const name = countryKey(row[e.x]);
-    const value = numberAt(row, e.value);
-    const itemStyle = { opacity: isFaded(input, row) ? 0.35 : 1 };
-    if (name !== undefined && value !== null) found.set(name, { name, value, row: i, itemStyle });
+  const { keyOf, nameOf, outlines } = regionsOf(chooseMap(spec, data).map, columnCells(data, e.x));
+  const items = data.rows.flatMap((cells, row) => {
+    const [name, value] = [keyOf(cells[e.x]), numberAt(cells, e.value)];
+    const itemStyle = { opacity: isFaded(input, cells) ? FADED : 1 };
+    return name === undefined || value === null ? [] : { name, value, row, itemStyle };
   });
-  const items = [...found.values()];
-  // Fit only each country's largest polygon; overseas islands would zoom every map out to the world.
-  const lands = countries.filter(({ key }) => found.has(key)).flatMap(({ lands }) => lands.slice(0, 1));
-  const corners = lands.flatMap(({ box }) => [
-    [box.west, box.south],
-    [box.east, box.north],
-  ]);
   const values = items.map(({ value }) => value);
+  const write = (value: number) => formatted(spec, value, true);
+  // Skip the lightest color, which looks like a region without data.
+  const steps = values.length > 0 ? pieces(values, t.seq.slice(1), write, width < LEGEND_WIDTH) : [];
+  const labelOfValue = (value: number) =>
+    spec.display?.labels && {
+      label: {
+        show: true,
+        fontSize: 10,
+        color: textColorOnStep(steps, value),
+        formatter: () => write(value),
+      },
+    };
   return {
     ...baseOption(t),
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { name: string; data?: { row?: number } }) => {
         const row = data.rows[p.data?.row ?? -1];
-        const name = countries.find(({ key }) => key === p.name)?.name ?? p.name;
-        return row
-          ? tooltipHtml(name, [`${measureName(data, e.value)}: ${withUnit(spec, numberAt(row, e.value))}`])
-          : tooltipHtml(name, ['no data']);
+        const value = row && `${measureName(data, e.value)}: ${withUnit(spec, numberAt(row, e.value))}`;
+        return tooltipHtml(nameOf(p.name), [value ?? 'no data']);
       },
     },
-    visualMap: legendOfPieces(
-      t,
-      // Skip the lightest color, which looks like a country without data.
-      values.length > 0
-        ? pieces(values, t.seq.slice(1), (v) => formatted(spec, v, true), width < LEGEND_WIDTH)
-        : [],
-    ),
+    visualMap: legendOfPieces(t, steps),
     series: [
       {
         type: 'map',
-        ...mapOf(input, corners.length > 0 ? boxAround(corners) : null, true),
-        cursor: spec.crossFilter ? 'pointer' : 'default',
-        data: items,
+        ...(outlines
+          ? { ...baseMap(input, outlines), ...WHOLE_COUNTRY }
+          : mapOf(input, boundsOf(items.map(({ name }) => name)), true)),
+        cursor: cursorOf(input),
+        labelLayout: { hideOverlap: true },
+        data: items.map((item) => ({ ...item, ...labelOfValue(item.value) })),
       },
     ],
   };
@@ -125,11 +150,8 @@ export function pointMapOption(input: ChartInput): Option {
   const located = coordinates.filter((item) => item !== null);
   const groups =
     value < 0 && e.series >= 0 ? seriesOf(data, e) : seriesOf(data, { ...e, series: -1, y: [lat] });
-  const colors = colorIndexes(
-    groups.map((group) => group.name),
-    e.series >= 0,
-    t.cat.length,
-  );
+  const names = groups.map((group) => group.name);
+  const colors = value < 0 && e.series >= 0 ? valueColors(input, e.series, names) : t.cat;
   const sizeOf = pointSizes(data, e.size);
   const numbers = data.rows.map((row) => numberAt(row, value)).filter((item) => item !== null);
   const legend = value >= 0 || groups.length > 1;
@@ -169,8 +191,9 @@ export function pointMapOption(input: ChartInput): Option {
       },
       labelLayout: { hideOverlap: true },
       name: group.name,
-      cursor: spec.crossFilter ? 'pointer' : 'default',
-      itemStyle: { color: t.cat[colors[i] ?? 0], opacity: 0.75, borderColor: t.surface, borderWidth: 0.5 },
+      column: value < 0 ? e.size : value,
+      cursor: cursorOf(input),
+      itemStyle: { color: colors[i], opacity: 0.75, borderColor: t.surface, borderWidth: 0.5 },
       data: group.rows.flatMap((row) => {
         const at = coordinates[row];
         const cells = data.rows[row] ?? [];
@@ -178,6 +201,7 @@ export function pointMapOption(input: ChartInput): Option {
         return {
           value: value < 0 ? at : [...at, numberAt(cells, value)],
           row,
+          at,
           symbolSize: sizeOf(cells),
           ...(isFaded(input, cells) && { itemStyle: { opacity: 0.15 } }),
         };

@@ -1,13 +1,46 @@
-import { countryKey } from './countries.ts';
-import { numberAt } from './data.ts';
-import { namesOf, omit, type PlanState, refuseDuplicates, requireNumbers } from './planRows.ts';
+import { exact } from '../../ui/format.ts';
+import { columnCells, labelOf, numberAt } from './data.ts';
+import { chooseMap } from './mapChoice.ts';
+import { WORLD_MAP } from './mapFiles.ts';
+import { countryName } from './mapNames.ts';
+import { regionsOf } from './mapRegions.ts';
+import { omit, type PlanState, refuseDuplicates, requireNumbers, resultOf } from './planRows.ts';
 import { planPoints } from './planSteps.ts';
 
+/** The most unmatched names that a notice lists, and the most characters of each. */
+const LISTED_MAX = 10;
+const NAME_LENGTH_MAX = 30;
+
+function listOf(names: string[]): string {
+  const listed = names
+    .slice(0, LISTED_MAX)
+    .map((name) =>
+      name.length > NAME_LENGTH_MAX ? `${[...name].slice(0, NAME_LENGTH_MAX).join('')}…` : name,
+    );
+  return (
+    listed.join(', ') + (names.length > LISTED_MAX ? ` and ${exact(names.length - LISTED_MAX)} more` : '')
+  );
+}
+
 export function planRegionMap(state: PlanState): number[] {
+  const { spec, data } = state;
   const { x, value } = state.e;
-  omit(state, (cells) => countryKey(cells[x]) === undefined, `${namesOf(state, [x])} is not on the map`);
+  const { map, guessed } = chooseMap(spec, data);
+  // The renderer must not choose again, from the rows that are left.
+  state.spec = { ...spec, display: { ...spec.display, map } };
+  const name = map === WORLD_MAP ? 'the world map' : `the map of ${countryName(map)}`;
+  if (guessed)
+    state.notices.push(
+      `These names are on several maps. Showing ${name}; the chart's Map option selects another.`,
+    );
+  const { keyOf } = regionsOf(map, columnCells(resultOf(state), x));
+  const isUnknown = (cells: unknown[]) => keyOf(cells[x]) === undefined;
+  const unknown = new Set(
+    state.rows.filter(({ cells }) => isUnknown(cells)).map(({ cells }) => labelOf(data, cells, x)),
+  );
+  omit(state, isUnknown, `${name} has no ${listOf([...unknown])}`);
   requireNumbers(state, [value]);
-  refuseDuplicates(state, (cells) => countryKey(cells[x]), [x], [value]);
+  refuseDuplicates(state, (cells) => keyOf(cells[x]), [x], [value]);
   return [value];
 }
 

@@ -1,11 +1,16 @@
 import { toTime } from '../../ui/format.ts';
 import { type AxisValue, axisValuesOf, keyOf } from './axis.ts';
-import { isFaded } from './barOption.ts';
-import { colorIndexes, encoded, formatted, labelOf, measureName, numberAt, withUnit } from './data.ts';
+import { valueColors } from './colors.ts';
+import { encoded, formatted, labelOf, measureName, numberAt, withUnit } from './data.ts';
 import {
   axisStyle,
+  axisTitle,
   baseOption,
   type ChartInput,
+  cursorOf,
+  FADED,
+  gridOption,
+  isFaded,
   measureAxis,
   type Option,
   textColorOn,
@@ -17,7 +22,8 @@ import { legendOfPieces, pieces } from './otherOptions.ts';
 const DAY = 86_400_000;
 const NARROW = 340;
 
-const cursor = ({ spec }: ChartInput) => (spec.crossFilter ? 'pointer' : 'default');
+const fading = (input: ChartInput, row: number) =>
+  isFaded(input, input.data.rows[row] ?? []) && { itemStyle: { opacity: FADED } };
 
 /** Returns the name, value and row index of each row, largest value first. */
 function items(input: ChartInput) {
@@ -73,10 +79,10 @@ export function calendarOption(input: ChartInput): Option {
       type: 'heatmap',
       coordinateSystem: 'calendar',
       calendarIndex: i,
-      cursor: cursor(input),
+      cursor: cursorOf(input),
       data: days
         .filter((day) => iso(day.time).startsWith(year))
-        .map((day) => ({ value: [iso(day.time), day.value], row: day.row })),
+        .map((day) => ({ value: [iso(day.time), day.value], row: day.row, ...fading(input, day.row) })),
     })),
   };
 }
@@ -91,7 +97,7 @@ export function boxOption(input: ChartInput): Option {
   const rows = new Map(data.rows.map((row, i) => [keyOf(data, row, e.x), i]));
   return {
     ...baseOption(t),
-    grid: { left: 10, right: 14, top: 12, bottom: 6, containLabel: true },
+    grid: gridOption({ left: 10, right: 14, top: 12, bottom: 6 }),
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {
@@ -106,13 +112,14 @@ export function boxOption(input: ChartInput): Option {
       type: 'category',
       data: axisValues.map((axisValue) => axisValue.label),
       ...axisStyle(t),
+      ...axisTitle(t, spec.display?.xAxis?.title),
       splitLine: { show: false },
     },
-    yAxis: { ...measureAxis(input, e.y), scale: true },
+    yAxis: { ...measureAxis(input, e.y, spec.display?.yAxis), scale: true },
     series: [
       {
         type: 'boxplot',
-        cursor: cursor(input),
+        cursor: cursorOf(input),
         boxWidth: [6, 40],
         data: axisValues.map((axisValue) => {
           const row = rows.get(axisValue.key) ?? 0;
@@ -120,7 +127,7 @@ export function boxOption(input: ChartInput): Option {
           return {
             value: e.y.map((y) => numberAt(data.rows[row] ?? [], y) ?? '-'),
             row,
-            itemStyle: { color: t.seq[1], borderColor: t.cat[0], opacity: faded ? 0.35 : 1 },
+            itemStyle: { color: t.seq[1], borderColor: t.cat[0], opacity: faded ? FADED : 1 },
           };
         }),
       },
@@ -155,7 +162,7 @@ export function funnelOption(input: ChartInput): Option {
         bottom: 12,
         gap: 2,
         minSize: '4%',
-        cursor: cursor(input),
+        cursor: cursorOf(input),
         label: {
           position: 'inside',
           fontSize: 11,
@@ -163,7 +170,7 @@ export function funnelOption(input: ChartInput): Option {
         },
         data: steps.map((step, i) => {
           const color = t.seq[Math.max(1, t.seq.length - 2 - i)];
-          const opacity = isFaded(input, input.data.rows[step.row] ?? []) ? 0.35 : 1;
+          const opacity = isFaded(input, input.data.rows[step.row] ?? []) ? FADED : 1;
           // A narrow step is labeled on the outside.
           const label =
             step.value / first > NARROW_STEP
@@ -185,10 +192,10 @@ export function treemapOption(input: ChartInput): Option {
     group: e.series < 0 ? item.name : labelOf(data, data.rows[item.row] ?? [], e.series),
   }));
   const groups = [...new Set(all.map((item) => item.group))];
-  const colors = colorIndexes(groups, e.series >= 0, t.cat.length);
+  const colors = e.series < 0 ? [] : valueColors(input, e.series, groups);
   const leaf = ({ name, value, row, group }: (typeof all)[number]) => {
-    const color = e.series < 0 ? t.cat[0] : t.cat[colors[groups.indexOf(group)] ?? 0];
-    const opacity = isFaded(input, data.rows[row] ?? []) ? 0.35 : 1;
+    const color = colors[groups.indexOf(group)] ?? t.cat[0];
+    const opacity = isFaded(input, data.rows[row] ?? []) ? FADED : 1;
     return { name, value, row, label: { color: textColorOn(color) }, itemStyle: { color, opacity } };
   };
   const tree =
@@ -211,7 +218,7 @@ export function treemapOption(input: ChartInput): Option {
         roam: false,
         nodeClick: false,
         breadcrumb: { show: false },
-        cursor: cursor(input),
+        cursor: cursorOf(input),
         itemStyle: { borderColor: t.surface, borderWidth: 1, gapWidth: 1 },
         label: { fontSize: 11 },
         upperLabel: { show: e.series >= 0, height: 18, fontSize: 11, color: t['text-2'] },
@@ -252,6 +259,7 @@ export function sankeyOption(input: ChartInput): Option {
     target: keyOf(data, data.rows[row] ?? [], to),
     value,
     row,
+    ...(isFaded(input, data.rows[row] ?? []) && { lineStyle: { opacity: FADED / 4 } }),
   }));
   const bipartite = hasCycle(links);
   const side = (axisValues: AxisValue[], mark: string, at: 'source' | 'target') =>
@@ -266,7 +274,7 @@ export function sankeyOption(input: ChartInput): Option {
       (node) => [node.name, node.label],
     ),
   );
-  const colors = colorIndexes([...nodes.values()], true, t.cat.length);
+  const colors = valueColors(input, e.x, [...nodes.values()]);
   const nameOf = (node: string) => nodes.get(node) ?? node;
   return {
     ...baseOption(t),
@@ -292,12 +300,12 @@ export function sankeyOption(input: ChartInput): Option {
         nodeWidth: 10,
         nodeGap: 6,
         draggable: false,
-        cursor: cursor(input),
+        cursor: cursorOf(input),
         label: { color: t['text-2'], fontSize: 11, formatter: (p: { name: string }) => nameOf(p.name) },
         lineStyle: { color: 'source', opacity: 0.3 },
         data: [...nodes.keys()].map((name, i) => ({
           name,
-          itemStyle: { color: t.cat[colors[i] ?? 0], borderWidth: 0 },
+          itemStyle: { color: colors[i], borderWidth: 0 },
         })),
         links: links.map((link) =>
           bipartite ? { ...link, source: `<${link.source}`, target: `>${link.target}` } : link,

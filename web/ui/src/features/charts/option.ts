@@ -1,18 +1,23 @@
 import type { EChartsCoreOption } from 'echarts/core';
-import type { ChartSpec, FilterChoice } from '../../api/types.ts';
+import type { ChartSpec } from '../../api/types.ts';
 import type { Tokens } from '../../ui/theme.ts';
-import { formatted, numberAt, type ResultData } from './data.ts';
+import type { ColorMemory } from './colors.ts';
+import { formatted, numberAt, type RenderSpec, type ResultData } from './data.ts';
+import { specOf } from './measures.ts';
 
 /** The inputs of a chart's option builder. */
 export interface ChartInput {
-  spec: ChartSpec;
+  spec: RenderSpec;
   data: ResultData;
   tokens: Tokens;
   dark: boolean;
   width: number;
   height: number;
-  /** The current value of the cross-filter; undefined if it is not set. */
-  selected?: FilterChoice | undefined;
+  /** Whether a row of `data` is selected; undefined if nothing is. */
+  isSelected?: ((row: unknown[]) => boolean) | undefined;
+  /** Whether a click on a mark has an effect. */
+  clickable?: boolean;
+  colors?: ColorMemory | undefined;
   /** The chart's data without the dashboard filters, for the comparison line. */
   unfiltered?: ResultData | undefined;
 }
@@ -21,10 +26,45 @@ export interface ChartInput {
 export interface Mark {
   value: unknown;
   row: number;
+  /** The axis coordinates of the mark's end. */
+  at?: number[];
   itemStyle?: Record<string, unknown>;
 }
 
 export type Option = EChartsCoreOption & { series: Record<string, unknown>[] };
+
+export type AxisOptions = NonNullable<NonNullable<ChartSpec['display']>['xAxis']>;
+
+/** The opacity of the marks outside a selection. */
+export const FADED = 0.3;
+
+/** Whether there is a selection, and it excludes this row. */
+export const isFaded = ({ isSelected }: ChartInput, row: unknown[]) =>
+  isSelected !== undefined && !isSelected(row);
+
+export const cursorOf = ({ clickable }: ChartInput) => (clickable ? 'pointer' : 'default');
+
+/** Builds a grid whose margins surround the labels and titles of the axes. */
+export const gridOption = (margins: Record<'left' | 'right' | 'top' | 'bottom', number>) => ({
+  ...margins,
+  outerBoundsMode: 'same',
+  outerBoundsContain: 'all',
+});
+
+export const axisTitle = (t: Tokens, title: string | undefined) =>
+  title
+    ? {
+        name: title,
+        nameLocation: 'middle',
+        nameGap: 8,
+        nameTextStyle: { color: t['text-2'], fontSize: 11, textMargin: 6 },
+      }
+    : {};
+
+export const axisRange = ({ min, max }: AxisOptions = {}) => ({
+  ...(min != null && { min }),
+  ...(max != null && { max }),
+});
 
 export const FONT = 'Inter, system-ui, sans-serif';
 
@@ -79,7 +119,11 @@ export function niceStep(min: number, max: number, count: number): number {
 /**
  * Builds the value axis of the columns `ys`, with integer ticks for integers and five ticks for percentages.
  */
-export function measureAxis({ spec, data, tokens: t }: ChartInput, ys: number[]) {
+export function measureAxis(input: ChartInput, ys: number[], options: AxisOptions | undefined) {
+  const { data, tokens: t } = input;
+  const spec: RenderSpec = input.spec.display?.percent
+    ? { ...input.spec, format: { kind: 'Percent' } }
+    : specOf(input.spec, data, ys[0] ?? -1);
   const share = spec.format?.kind === 'Percent';
   const whole =
     !share &&
@@ -97,6 +141,8 @@ export function measureAxis({ spec, data, tokens: t }: ChartInput, ys: number[])
     ...(whole && { minInterval: 1 }),
     // End a percentage axis at 100%. Null lets ECharts choose the maximum.
     ...(share && { max: ({ max }: { max: number }) => (max > 0.8 && max <= 1 + 1e-9 ? 1 : null) }),
+    ...axisRange(options),
+    ...axisTitle(t, options?.title),
     axisLabel: { ...axisStyle(t).axisLabel, formatter: (v: number) => formatted(spec, v, true) },
   };
 }

@@ -1,10 +1,9 @@
 import { toTime } from '../../ui/format.ts';
 import type { Tokens } from '../../ui/theme.ts';
 import { axisValuesOf, isIdentifierColumn, keyOf } from './axis.ts';
-import { isFaded } from './barOption.ts';
+import { colorsInOrder, valueColors } from './colors.ts';
 import {
   amountOf,
-  colorIndexes,
   encoded,
   formatted,
   isTime,
@@ -15,13 +14,23 @@ import {
   seriesOf,
   withUnit,
 } from './data.ts';
+import { isOther } from './grouping.ts';
+import { styleOf } from './measures.ts';
 import {
+  type AxisOptions,
+  axisRange,
   axisStyle,
+  axisTitle,
   baseOption,
   type ChartInput,
+  cursorOf,
+  FADED,
+  gridOption,
+  isFaded,
   legendOption,
   niceStep,
   type Option,
+  textColorOn,
   tooltipHtml,
   tooltipStyle,
 } from './option.ts';
@@ -55,6 +64,10 @@ export function pieces(values: number[], colors: string[], write: (value: number
   });
 }
 
+/** Returns the text color that is readable on the step of a value. */
+export const textColorOnStep = (steps: ReturnType<typeof pieces>, value: number) =>
+  textColorOn((steps.findLast(({ gte }) => value >= gte) ?? steps[0])?.color);
+
 /** Builds the legend of a stepped color scale, below the chart. */
 export const legendOfPieces = (t: Tokens, steps: ReturnType<typeof pieces>) => ({
   type: 'piecewise',
@@ -71,7 +84,9 @@ export const legendOfPieces = (t: Tokens, steps: ReturnType<typeof pieces>) => (
 });
 
 /** Builds the option of a HeatMap: two categories and a value on a stepped color scale. */
-export function heatMapOption({ spec, data, tokens: t, width }: ChartInput): Option {
+export function heatMapOption(input: ChartInput): Option {
+  const { spec, data, tokens: t, width } = input;
+  const { labels = false, xAxis, yAxis } = spec.display ?? {};
   const e = encoded(spec, data);
   const y = e.y[0] ?? 0;
   const xs = axisValuesOf([data], e.x);
@@ -85,9 +100,11 @@ export function heatMapOption({ spec, data, tokens: t, width }: ChartInput): Opt
     }))
     .filter((cell) => cell.value[2] !== null);
   const values = cells.map((cell) => cell.value[2] as number);
+  const write = (value: number) => formatted(spec, value, true);
+  const steps = values.length > 0 ? pieces(values, t.seq, write, width < PIECES * PIECE_PX) : [];
   return {
     ...baseOption(t),
-    grid: { left: 10, right: 12, top: 4, bottom: 42, containLabel: true },
+    grid: gridOption({ left: 10, right: 12, top: 4, bottom: 42 }),
     tooltip: {
       ...tooltipStyle(t),
       formatter: (p: { data: { row: number } }) => {
@@ -100,31 +117,36 @@ export function heatMapOption({ spec, data, tokens: t, width }: ChartInput): Opt
     xAxis: {
       type: 'category',
       data: xs.map((axisValue) => axisValue.label),
+      ...axisTitle(t, xAxis?.title),
       ...axisStyle(t),
       axisLine: { show: false },
     },
     yAxis: {
       type: 'category',
       data: ys.map((axisValue) => axisValue.label),
+      ...axisTitle(t, yAxis?.title),
       inverse: true,
       ...axisStyle(t),
       axisLine: { show: false },
     },
-    visualMap: {
-      ...legendOfPieces(
-        t,
-        values.length > 0
-          ? pieces(values, t.seq, (v) => formatted(spec, v, true), width < PIECES * PIECE_PX)
-          : [],
-      ),
-      dimension: 2,
-    },
+    visualMap: { ...legendOfPieces(t, steps), dimension: 2 },
     series: [
       {
         type: 'heatmap',
-        data: cells,
+        data: cells.map((cell, i) => ({
+          ...cell,
+          at: cell.value.slice(0, 2),
+          ...(labels && { label: { color: textColorOnStep(steps, values[i] ?? 0) } }),
+          ...(isFaded(input, data.rows[cell.row] ?? []) && { itemStyle: { opacity: FADED } }),
+        })),
+        label: {
+          show: labels,
+          fontSize: 11,
+          formatter: (p: { dataIndex: number }) => write(values[p.dataIndex] ?? 0),
+        },
+        labelLayout: labels ? { hideOverlap: true } : undefined,
         itemStyle: { borderColor: t.surface, borderWidth: 1 },
-        cursor: spec.crossFilter ? 'pointer' : 'default',
+        cursor: cursorOf(input),
       },
     ],
   };
@@ -143,22 +165,22 @@ export function pointSizes(data: ResultData, at: number): (row: unknown[]) => nu
 }
 
 /** Builds the option of a Scatter: points by two numbers, with optional size and color columns. */
-export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
+export function scatterOption(input: ChartInput): Option {
+  const { spec, data, tokens: t } = input;
+  const { labels = false, xAxis, yAxis } = spec.display ?? {};
   const e = encoded(spec, data);
   const y = e.y[0] ?? -1;
   const time = isTime(data, e.x);
   const sizeOf = pointSizes(data, e.size);
   const shown = seriesOf(data, { ...e, y: [y] });
-  const colors = colorIndexes(
-    shown.map((s) => s.name),
-    e.series >= 0,
-    t.cat.length,
-  );
-  const axis = (at: number) => ({
+  const names = shown.map((s) => s.name);
+  const colors =
+    e.series >= 0 ? valueColors(input, e.series, names) : colorsInOrder(t, [styleOf(spec, data, y)?.color]);
+  const axis = (at: number, options: AxisOptions | undefined) => ({
     type: 'value',
     scale: true,
-    name: measureName(data, at),
-    nameTextStyle: { color: t['text-3'], fontSize: 11 },
+    ...axisTitle(t, options?.title || measureName(data, at)),
+    ...axisRange(options),
     ...axisStyle(t),
     axisLine: { show: false },
     axisLabel: {
@@ -171,7 +193,7 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
   });
   return {
     ...baseOption(t),
-    grid: { left: 12, right: 18, top: 28, bottom: shown.length > 1 ? 48 : 24, containLabel: true },
+    grid: gridOption({ left: 8, right: 18, top: 16, bottom: shown.length > 1 ? 30 : 6 }),
     legend: shown.length > 1 ? legendOption(t) : undefined,
     tooltip: {
       ...tooltipStyle(t),
@@ -189,41 +211,48 @@ export function scatterOption({ spec, data, tokens: t }: ChartInput): Option {
       },
     },
     xAxis: {
-      ...axis(e.x),
+      ...axis(e.x, xAxis),
       type: time ? 'time' : 'value',
       // A time axis uses the default time labels.
       ...(time && { axisLabel: axisStyle(t).axisLabel }),
-      nameLocation: 'middle',
-      nameGap: 24,
     },
-    yAxis: { ...axis(y), nameLocation: 'end' },
+    yAxis: axis(y, yAxis),
     series: shown.map((s, i) => ({
       type: 'scatter',
       name: s.name,
       data: s.rows.map((row) => {
         const cells = data.rows[row] ?? [];
-        return {
-          value: [time ? toTime(cells[e.x]) : numberAt(cells, e.x), numberAt(cells, y)],
-          row,
-          symbolSize: sizeOf(cells),
-        };
+        const value = [time ? toTime(cells[e.x]) : numberAt(cells, e.x), numberAt(cells, y)];
+        const faded = isFaded(input, cells) && { itemStyle: { opacity: FADED / 2 } };
+        return { value, at: value, row, symbolSize: sizeOf(cells), ...faded };
       }),
-      itemStyle: { color: t.cat[colors[i] ?? 0], opacity: 0.7 },
-      cursor: spec.crossFilter ? 'pointer' : 'default',
+      itemStyle: { color: colors[i], opacity: 0.7 },
+      label: {
+        show: labels,
+        position: 'top',
+        color: t['text-2'],
+        fontSize: 11,
+        formatter: ({ data: { row } }: { data: { row: number } }) =>
+          e.label >= 0
+            ? labelOf(data, data.rows[row] ?? [], e.label)
+            : formatted(spec, numberAt(data.rows[row] ?? [], y), true),
+      },
+      labelLayout: labels ? { hideOverlap: true } : undefined,
+      cursor: cursorOf(input),
     })),
   };
 }
 
 /** Returns the slices of a pie, largest first, with the combined Other slice last. */
 function slices(data: ResultData, x: number, y: number) {
-  const isOther = (row: unknown[]) => data.other !== undefined && row[x] === data.other;
+  const isLast = ({ row }: { row: number }) => Number(isOther(data, data.rows[row]?.[x]));
   return data.rows
     .map((row, i) => ({
       name: labelOf(data, row, x),
       value: numberAt(row, y) ?? 0,
-      row: isOther(row) ? -1 : i,
+      row: i,
     }))
-    .sort((a, b) => Number(a.row < 0) - Number(b.row < 0) || b.value - a.value);
+    .sort((a, b) => isLast(a) - isLast(b) || b.value - a.value);
 }
 
 /** Builds the option of a Pie: a ring labeled with names and shares. */
@@ -231,10 +260,10 @@ export function pieOption(input: ChartInput): Option {
   const { spec, data, tokens: t } = input;
   const e = encoded(spec, data);
   const list = slices(data, e.x, e.y[0] ?? -1);
-  const colors = colorIndexes(
+  const colors = valueColors(
+    input,
+    e.x,
     list.map((s) => s.name),
-    e.series >= 0,
-    t.cat.length,
   );
   const sum = list.reduce((total, s) => total + s.value, 0) || 1;
   return {
@@ -253,7 +282,7 @@ export function pieOption(input: ChartInput): Option {
         radius: ['42%', '70%'],
         center: ['50%', '52%'],
         startAngle: 90,
-        cursor: spec.crossFilter ? 'pointer' : 'default',
+        cursor: cursorOf(input),
         label: {
           color: t['text-2'],
           fontSize: 11,
@@ -264,10 +293,10 @@ export function pieOption(input: ChartInput): Option {
         data: list.map((s, i) => ({
           ...s,
           itemStyle: {
-            color: s.row < 0 ? t['line-2'] : t.cat[colors[i] ?? 0],
+            color: colors[i],
             borderColor: t.surface,
             borderWidth: 1,
-            opacity: isFaded(input, data.rows[s.row] ?? []) ? 0.35 : 1,
+            opacity: isFaded(input, data.rows[s.row] ?? []) ? FADED : 1,
           },
         })),
       },

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { ChartSpec } from '../../api/types.ts';
 import { tokensOf } from '../../ui/theme.ts';
 import { cardSvg } from '../report-images/card.ts';
+import { pivotColumns } from '../report-images/pivotColumns.ts';
 import { caption } from './bigNumberText.ts';
 import { buildOption } from './build.ts';
 import type { ResultData } from './data.ts';
-import { pivot } from './pivot.ts';
 import { type ChartPlan, planChart } from './plan.ts';
 import { measureWith } from './svgText.ts';
 
@@ -35,9 +35,9 @@ interface Item {
 function rendered(plan: ChartPlan): unknown[] {
   const { spec, data } = plan;
   if (spec.type === 'PivotTable')
-    return pivot(spec, data).rows.flatMap((row) =>
-      row.cells.map((c) => c.replace('−', '-').replaceAll(',', '')),
-    );
+    return pivotColumns(spec, data)
+      .slice(1)
+      .flatMap(({ cells }) => cells.map((c) => c.replace('−', '-').replaceAll(',', '')));
   if (spec.type === 'Table') return data.rows.map((row) => row[2]);
   if (spec.type === 'BigNumber') return [data.rows[0]?.[2]];
   const option = buildOption({ spec, data, tokens: tokensOf('light'), dark: false, ...SIZE });
@@ -137,9 +137,10 @@ describe('notices', () => {
       ['tea', 'west', 7, 2],
     ]);
     const plan = planChart(chart('PivotTable', { ...grid, values: ['m'] }), data);
-    expect(pivot(plan.spec, plan.data).rows.map((row) => row.cells)).toEqual([
-      ['2 rows', '2 rows'],
-      ['7', '2'],
+    expect(pivotColumns(plan.spec, plan.data).map(({ cells }) => cells)).toEqual([
+      ['b', 'east', 'west'],
+      ['n', '2 rows', '7'],
+      ['m', '2 rows', '2'],
     ]);
     expect(plan.notices.join()).toContain('2 rows not shown: different values for the same a, b.');
     expect(planChart(chart('HeatMap', { ...grid, values: ['m'] }), data).notices).toContain('Not shown: m.');

@@ -1,7 +1,9 @@
 import type { ChartSpec } from '../../api/types.ts';
 import { exact } from '../../ui/format.ts';
 import { barsThatFit } from './barOption.ts';
-import { columnAt, type ResultData } from './data.ts';
+import { columnAt, type RenderSpec, type ResultData } from './data.ts';
+import { isTotal } from './grouping.ts';
+import { reportRanges } from './planRanges.ts';
 import {
   byColumns,
   groupsOf,
@@ -19,7 +21,7 @@ import { PLANNERS } from './planSteps.ts';
  * `data`.
  */
 export interface ChartPlan {
-  spec: ChartSpec;
+  spec: RenderSpec;
   data: ResultData;
   /** For each row of `data`, its index in the query result; -1 for the combined Other row. */
   sourceRows: number[];
@@ -50,7 +52,7 @@ export const limitsCategories = (type: ChartSpec['type']) => type in CATEGORIES;
  * Decides which rows a chart shows and which notices it needs. Pure; the web app, downloaded images and
  * server-rendered pages all render its result.
  */
-export function planChart(spec: ChartSpec, data: ResultData, viewport: Viewport = {}): ChartPlan {
+export function planChart(spec: RenderSpec, data: ResultData, viewport: Viewport = {}): ChartPlan {
   const state = initialState(spec, data);
   applyLimits(state, viewport);
   reportSqlLimit(state);
@@ -63,6 +65,7 @@ export function planChart(spec: ChartSpec, data: ResultData, viewport: Viewport 
       .filter((at) => at >= 0 && !shown.includes(at));
     if (missing.length > 0) state.notices.push(`Not shown: ${namesOf(state, missing)}.`);
   }
+  reportRanges(state);
   return {
     spec: state.spec,
     data: resultOf(state),
@@ -86,18 +89,20 @@ function applyLimits(state: PlanState, viewport: Viewport) {
   const { spec, data, e } = state;
   // The limit does not cut a pie, which sums the remaining slices into Other instead.
   const limit = spec.type === 'Pie' ? Infinity : (spec.limit ?? Infinity);
-  const noun = CATEGORIES[spec.type];
+  const noun = spec.type === 'PivotTable' && !spec.encoding?.x ? undefined : CATEGORIES[spec.type];
   if (!noun) {
     const rowsMax = spec.type === 'Table' ? (viewport.rowsMax ?? Infinity) : Infinity;
+    const count = state.rows.length;
     state.rows = state.rows.slice(0, Math.min(limit, rowsMax));
-    if (data.truncated || state.rows.length < data.rows.length)
-      state.notices.push(firstRows(state.rows.length, data));
+    if (data.truncated || state.rows.length < count) state.notices.push(firstRows(state.rows.length, data));
     return;
   }
   const max = Math.min(limit, spec.type === 'Bar' ? barsThatFit(spec, data, viewport) : Infinity);
-  const categories = max < data.rows.length ? groupsOf(state.rows, byColumns(e.x)) : [];
+  const groups = max < data.rows.length ? groupsOf(state.rows, byColumns(e.x)) : [];
+  const totals = groups.filter(([first]) => isTotal(data, first.cells[e.x]));
+  const categories = groups.filter((group) => !totals.includes(group));
   const isCut = categories.length > max;
-  if (isCut) retain(state, categories.slice(0, max));
+  if (isCut) retain(state, [...categories.slice(0, max), ...totals]);
   // For a truncated result, report rows rather than categories, because the total number of categories is
   // unknown.
   if (data.truncated && state.rows.every((row, i) => row.source === i)) {
@@ -115,7 +120,7 @@ function applyLimits(state: PlanState, viewport: Viewport) {
 function reportSqlLimit({ spec, data, e, notices }: PlanState) {
   const distorted =
     ['Pie', 'HeatMap', 'PivotTable'].includes(spec.type) || (limitsCategories(spec.type) && e.series >= 0);
-  const limit = /\bLIMIT\s+(\d+)[\s;]*$/i.exec(spec.sql ?? '')?.[1];
+  const limit = spec.structuredQuery?.limit ?? /\bLIMIT\s+(\d+)[\s;]*$/i.exec(spec.sql ?? '')?.[1];
   if (distorted && Number(limit) === data.rows.length)
     notices.push(`Only the ${exact(data.rows.length)} rows within the query's LIMIT are counted.`);
 }

@@ -1,6 +1,7 @@
-import type { ChartSpec } from '../../api/types.ts';
 import { exact } from '../../ui/format.ts';
-import { type Encoded, encoded, measureName, numberAt, type ResultData } from './data.ts';
+import { type Encoded, encoded, measureName, numberAt, type RenderSpec, type ResultData } from './data.ts';
+import { isOther, isTotalRow, withGroupLabels } from './grouping.ts';
+import { withColumnLabels, withFormats } from './measures.ts';
 
 /** A row of a chart plan. */
 export interface PlanRow {
@@ -21,20 +22,27 @@ export interface Viewport {
 
 /** The working state of `planChart`. A step that removes or changes a row adds a notice. */
 export interface PlanState {
-  spec: ChartSpec;
+  spec: RenderSpec;
   data: ResultData;
   e: Encoded;
   rows: PlanRow[];
   notices: string[];
 }
 
-export const initialState = (spec: ChartSpec, data: ResultData): PlanState => ({
-  spec,
-  data,
-  e: encoded(spec, data),
-  rows: data.rows.map((cells, source) => ({ cells, source })),
-  notices: [],
-});
+/** Starts a plan. Only tables show the rows with totals, which would count the other rows twice in a chart. */
+export function initialState(chart: RenderSpec, result: ResultData): PlanState {
+  const data = withColumnLabels(chart, withGroupLabels(result));
+  const spec = withFormats(chart, data);
+  const showsTotals = spec.type === 'Table' || spec.type === 'PivotTable';
+  const rows = data.rows.map((cells, source) => ({ cells, source }));
+  return {
+    spec,
+    data,
+    e: encoded(spec, data),
+    rows: showsTotals || !data.total ? rows : rows.filter(({ cells }) => !isTotalRow(data, cells)),
+    notices: [],
+  };
+}
 
 /** The current rows as a result. */
 export const resultOf = (state: PlanState): ResultData => ({
@@ -192,10 +200,14 @@ export function retainLargest(state: PlanState, keyOf: KeyOf, measure: number, m
 export function renameToOther(state: PlanState, column: number, measure: number, max: number): string | null {
   const groups = groupsOf(state.rows, byColumns(column));
   if (groups.length <= max || column === measure) return null;
-  const rest = bySize(groups, measure).slice(max - 1);
+  // An Other from the query joins the rest, however large it is.
+  const isCombined = ([first]: Group) => Number(isOther(state.data, first.cells[column]));
+  const rest = bySize(groups, measure)
+    .sort((a, b) => isCombined(a) - isCombined(b))
+    .slice(max - 1);
   const renamed = new Set(rest.flat());
   const taken = state.rows.some((row) => row.cells[column] === 'Other' && !renamed.has(row));
-  const other = taken ? `Other (${rest.length})` : 'Other';
+  const other = state.data.other ?? (taken ? `Other (${rest.length})` : 'Other');
   state.data = { ...state.data, other };
   state.rows = state.rows.map((row) =>
     renamed.has(row)

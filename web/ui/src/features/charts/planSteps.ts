@@ -1,8 +1,8 @@
 import type { ChartSpec } from '../../api/types.ts';
-import { exact, toNumber, toTime } from '../../ui/format.ts';
-import { axisValuesOf, keyOf, scaleOf } from './axis.ts';
+import { toNumber, toTime } from '../../ui/format.ts';
+import { scaleOf } from './axis.ts';
 import { GROUPS_MAX, isStacked, isTime, numberAt, withUnit } from './data.ts';
-import { pivotHeaders, pivotMeasures, pivotRows } from './pivot.ts';
+import { planPivot } from './planPivot.ts';
 import {
   byColumns,
   counted,
@@ -15,7 +15,6 @@ import {
   renameToOther,
   reportNonNumbers,
   requireNumbers,
-  resultOf,
   retain,
   retainLargest,
   sumDuplicates,
@@ -23,40 +22,49 @@ import {
   sumOf,
   type Viewport,
 } from './planRows.ts';
+import { previousPeriods } from './seriesLayout.ts';
 
 /** Reduces the rows to those that a chart type renders. Returns the columns that it shows. */
 export type Planner = (state: PlanState, viewport: Viewport) => number[];
 
-const SLICES_MAX = 8;
+/** The most series or slices if the query has chosen its top values: twenty and Other. */
+const TOP_GROUPS_MAX = 21;
 const FUNNEL_STEPS_MAX = 50;
 const AREAS_MAX = 200;
 const LINKS_MAX = 200;
 const YEARS_MAX = 5;
-const PIVOT_COLUMNS_MAX = 100;
-const PIVOT_ROWS_MAX = 1000;
 const BOX_VALUES = 5;
 const DAY_MILLIS = 86_400_000;
 
 const firstY = ({ e }: PlanState) => e.y[0] ?? -1;
 
+/** Returns how many values of a column get their own color. */
+const groupsMax = ({ spec }: PlanState, at: number) =>
+  spec.structuredQuery?.dimensions?.[at]?.top ? TOP_GROUPS_MAX : GROUPS_MAX;
+
 /** Plans bars and lines: one mark per position and series, and no more series than colors. */
 function planSeries(state: PlanState, position: KeyOf): number[] {
   const { spec, e } = state;
-  const measures = e.series >= 0 ? e.y.slice(0, 1) : e.y;
+  const current = e.series >= 0 ? e.y.slice(0, 1) : e.y;
+  const measures = [...new Set([...current, ...previousPeriods(spec, state.data, current)])];
   if (measures.length === 0) requireNumbers(state, [-1]);
   reportNonNumbers(state, measures);
   const series = byColumns(e.series);
   const mark: KeyOf = e.series < 0 ? position : (cells) => `${position(cells)} ${series(cells)}`;
   const dimensions = [e.x, e.series];
 
-  if (isStacked(spec) && (e.series >= 0 || measures.length > 1)) {
+  // A line beside the stack or a measure on the second axis is no part of a whole, so it cannot be summed.
+  const mixed = spec.display?.measures?.some((style) => style.mark || style.axis === 'Secondary');
+  if (isStacked(spec) && !mixed && (e.series >= 0 || current.length > 1)) {
     sumDuplicates(state, mark, dimensions, measures);
-    if (e.series >= 0) sumSmallSeries(state, mark);
+    const isNegative = (cells: unknown[]) => measures.some((at) => (numberAt(cells, at) ?? 0) < 0);
+    if (spec.display?.percent) omit(state, isNegative, 'a 100% stack has no negative values');
+    if (e.series >= 0) sumSmallSeries(state, mark, measures);
     else sumLastMeasures(state);
     return measures;
   }
-  if (e.series >= 0) retainLargest(state, series, firstY(state), GROUPS_MAX, 'series');
-  if (spec.type === 'Bar') refuseDuplicates(state, mark, dimensions, measures);
+  if (e.series >= 0) retainLargest(state, series, firstY(state), groupsMax(state, e.series), 'series');
+  if (spec.type === 'Bar' || (mixed && isStacked(spec))) refuseDuplicates(state, mark, dimensions, measures);
   else if (groupsOf(state.rows, mark).length < state.rows.length)
     state.notices.push(`Rows with the same ${namesOf(state, dimensions)} are separate points, not added up.`);
   if (measures.length > GROUPS_MAX) setMeasures(state, measures.slice(0, GROUPS_MAX));
@@ -72,11 +80,11 @@ function setMeasures(state: PlanState, measures: number[]) {
  * If there are more series than palette colors, sums the smallest into one Other series, so that the stack
  * keeps its total height.
  */
-function sumSmallSeries(state: PlanState, mark: KeyOf) {
-  const y = firstY(state);
-  const renamed = renameToOther(state, state.e.series, y, GROUPS_MAX);
+function sumSmallSeries(state: PlanState, mark: KeyOf, measures: number[]) {
+  const { series } = state.e;
+  const renamed = renameToOther(state, series, firstY(state), groupsMax(state, series));
   if (!renamed) return;
-  state.rows = groupsOf(state.rows, mark).map((group) => summed(group, [y]));
+  state.rows = groupsOf(state.rows, mark).map((group) => summed(group, measures));
   state.notices.push(`${state.data.other} is the sum of ${renamed} series.`);
 }
 
@@ -120,7 +128,7 @@ function planPie(state: PlanState): number[] {
   const { x } = state.e;
   const y = firstY(state);
   planParts(state, [x], y);
-  const renamed = renameToOther(state, x, y, Math.min(state.spec.limit ?? SLICES_MAX, SLICES_MAX));
+  const renamed = renameToOther(state, x, y, Math.min(state.spec.limit ?? Infinity, groupsMax(state, x)));
   if (renamed) {
     state.rows = groupsOf(state.rows, byColumns(x)).map((group) => summed(group, [y]));
     state.notices.push(`${state.data.other} is the sum of ${renamed} slices.`);
@@ -164,30 +172,6 @@ function planHeatMap(state: PlanState): number[] {
   return [y, value];
 }
 
-function planPivot(state: PlanState, viewport: Viewport): number[] {
-  const { rowsMax = PIVOT_ROWS_MAX, columnsMax: room = PIVOT_COLUMNS_MAX } = viewport;
-  const { spec, e } = state;
-  const measures = pivotMeasures(spec, state.data);
-  const data = resultOf(state);
-  const columns = axisValuesOf([data], e.x);
-  const columnsMax = Math.max(1, Math.floor(room / measures.length));
-  if (columns.length > columnsMax) {
-    const shown = new Set(columns.slice(0, columnsMax).map((column) => column.key));
-    state.rows = state.rows.filter(({ cells }) => shown.has(keyOf(data, cells, e.x)));
-    const [first, all] = [columnsMax, columns.length].map((count) => exact(count * measures.length));
-    state.notices.push(`Showing the first ${first} of ${all} columns.`);
-  }
-  const rows = pivotRows(state.spec, resultOf(state));
-  if (rows.length > rowsMax) {
-    const shown = new Set(rows.slice(0, rowsMax).flatMap((row) => row.members));
-    state.rows = state.rows.filter((_, i) => shown.has(i));
-    state.notices.push(`Showing the first ${exact(rowsMax)} of ${exact(rows.length)} pivot rows.`);
-  }
-  const dimensions = [e.x, ...pivotHeaders(spec, data)];
-  refuseDuplicates(state, byColumns(...dimensions), dimensions, measures);
-  return [...dimensions, ...measures];
-}
-
 function planCalendar(state: PlanState): number[] {
   const { x, value } = state.e;
   omit(state, (cells) => toTime(cells[x]) === null, `${namesOf(state, [x])} is null or not a date`);
@@ -215,7 +199,7 @@ function planBoxes(state: PlanState): number[] {
  */
 export function planPoints(state: PlanState, coloredBySeries: boolean) {
   const { series, size } = state.e;
-  const renamed = coloredBySeries && renameToOther(state, series, firstY(state), GROUPS_MAX);
+  const renamed = coloredBySeries && renameToOther(state, series, firstY(state), groupsMax(state, series));
   if (renamed) state.notices.push(`${state.data.other} has the points of ${renamed} series.`);
   const unsized = size < 0 ? 0 : state.rows.filter(({ cells }) => (numberAt(cells, size) ?? -1) < 0).length;
   if (unsized > 0)

@@ -1,5 +1,6 @@
-import type { FilterChoice } from '../../api/types.ts';
+import type { ChartSpec, FilterChoice } from '../../api/types.ts';
 import { toNumber, toTime, typeKind } from '../../ui/format.ts';
+import { columnAt, type ResultData, typeAt } from './data.ts';
 
 const DOUBLE = /^(DOUBLE|FLOAT|REAL)/i;
 
@@ -40,4 +41,12 @@ export function isChosen(cell: unknown, type: string, choice: FilterChoice): boo
   // A date as the upper bound includes that entire day.
   const end = max == null ? null : (measure(max) ?? 0) + (time && max.length <= 10 ? DAY_MILLIS - 1 : 0);
   return at !== null && (min == null || at >= (measure(min) ?? 0)) && (end === null || at <= end);
+}
+
+/** Returns a test for the rows that pass the value of the chart's `crossFilter`; undefined if it has none. */
+export function crossFilterSelection(spec: ChartSpec, data: ResultData, choice: FilterChoice | undefined) {
+  const field = columnAt(data, spec.crossFilter?.field);
+  return choice && field >= 0
+    ? (row: unknown[]) => isChosen(row[field], typeAt(data, field), choice)
+    : undefined;
 }

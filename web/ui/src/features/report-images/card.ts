@@ -8,12 +8,14 @@ import { buildOption, usesECharts } from '../charts/build.ts';
 import { encoded, measureText, numberAt, type ResultData } from '../charts/data.ts';
 import { markdownBlocks } from './markdownBlocks.ts';
 import '../charts/engine.ts';
-import '../charts/mapEngine.ts';
+import '../charts/mapBundle.ts';
 import '../charts/moreEngine.ts';
-import { pivotHeaders } from '../charts/pivot.ts';
+import type { ColorMemory } from '../charts/colors.ts';
+import { pivotFields } from '../charts/pivot.ts';
 import { type ChartPlan, planChart } from '../charts/plan.ts';
 import { noticeLines, noticesHeight, noticesSvg } from '../charts/svgNotices.ts';
 import { text, textWidth, truncate, wrap } from '../charts/svgText.ts';
+import { pivotHeadRows } from './pivotColumns.ts';
 import { columnsOf, columnsThatFit, HEAD_PX, ROW_PX, tableSvg } from './table.ts';
 
 use([SVGRenderer]);
@@ -44,8 +46,14 @@ const cleanSvg = (svg: string, id: string) =>
     .replace(/<[^>]* stroke-width="0"[^>]*>/g, (tag) => tag.replace(/ stroke(-width)?="[^"]*"/g, ''))
     .replace(/zr\d+-/g, `${id}-`);
 
-function echartsSvg({ spec, data }: ChartPlan, width: number, height: number, id: string) {
-  const option = buildOption({ spec, data, tokens: LIGHT, dark: false, width, height });
+function echartsSvg(
+  { spec, data }: ChartPlan,
+  width: number,
+  height: number,
+  id: string,
+  colors?: ColorMemory,
+) {
+  const option = buildOption({ spec, data, tokens: LIGHT, dark: false, width, height, colors });
   if (!option) return '';
   const instance = init(null, null, { renderer: 'svg', ssr: true, width, height });
   try {
@@ -87,13 +95,18 @@ function bigNumberSvg(plan: ChartPlan, width: number): string {
  * at the bottom.
  */
 function fittedTable(spec: ChartSpec, data: ResultData, width: number, height: number, reserved: number) {
-  const rowsMax = Math.max(0, Math.floor((height - HEAD_PX - reserved) / ROW_PX));
+  const subtitles = spec.type === 'PivotTable' ? pivotHeadRows(spec, data) - 1 : 0;
+  const rowsMax = Math.max(0, Math.floor((height - HEAD_PX - reserved) / ROW_PX) - subtitles);
   let plan = planChart(spec, data, { rowsMax });
   let columns = columnsOf(plan.spec, plan.data);
   const fit = columnsThatFit(columns, width);
   if (fit < columns.length && spec.type === 'PivotTable') {
-    plan = planChart(spec, data, { rowsMax, columnsMax: fit - pivotHeaders(spec, data).length });
-    columns = columnsOf(plan.spec, plan.data);
+    // The totals are kept, and can be wider than the columns that they displace.
+    for (let columnsMax = fit - pivotFields(spec, data).rows.length; ; columnsMax--) {
+      plan = planChart(spec, data, { rowsMax, columnsMax });
+      columns = columnsOf(plan.spec, plan.data);
+      if (columnsMax <= 1 || columnsThatFit(columns, width) === columns.length) break;
+    }
   } else if (fit < columns.length) {
     plan.notices.push(`Showing the first ${fit} of ${columns.length} columns.`);
     columns = columns.slice(0, fit);
@@ -173,6 +186,7 @@ function bodySvg(
   height: number,
   id: string,
   onNotices?: NoticeListener,
+  colors?: ColorMemory,
 ): string {
   if (result.error) return noteSvg(result.error, width, LIGHT.bad);
   if (result.rows.length === 0) return noteSvg('The query returned no rows.', width, LIGHT['text-3']);
@@ -185,7 +199,7 @@ function bodySvg(
   try {
     const plan = planChart(spec, result, { width, height });
     const lines = noticeLines(plan.notices, width);
-    const chartSvg = echartsSvg(plan, width, Math.max(1, height - noticesHeight(lines)), id);
+    const chartSvg = echartsSvg(plan, width, Math.max(1, height - noticesHeight(lines)), id, colors);
     onNotices?.(plan.notices);
     return chartSvg + noticesSvg(lines, height, LIGHT);
   } catch {
@@ -223,6 +237,7 @@ export function cardSvg(
   height: number,
   id: string,
   onNotices?: NoticeListener,
+  colors?: ColorMemory,
 ): string {
   if (spec.type === 'Text') return textSvg(linesOf(spec.text ?? '', width));
   const top = spec.type === 'BigNumber' ? 30 : TITLE_PX;
@@ -231,7 +246,7 @@ export function cardSvg(
     spec,
     width,
     height,
-    `<svg x="1" y="${top}" width="${room.width}" height="${room.height}" viewBox="0 0 ${room.width} ${room.height}">${bodySvg(spec, result, room.width, room.height, id, onNotices)}</svg>`,
+    `<svg x="1" y="${top}" width="${room.width}" height="${room.height}" viewBox="0 0 ${room.width} ${room.height}">${bodySvg(spec, result, room.width, room.height, id, onNotices, colors)}</svg>`,
   );
 }
 

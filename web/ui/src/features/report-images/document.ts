@@ -1,4 +1,7 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
+import { newColorMemory } from '../charts/colors.ts';
+import { withGroupLabels } from '../charts/grouping.ts';
+import { withFormats } from '../charts/measures.ts';
 import { textWidth } from '../charts/svgText.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
 import { layoutOn } from '../dashboard-model/layout.ts';
@@ -24,7 +27,7 @@ const count = (value: number) => value.toLocaleString('en-GB');
 
 /** Indexes of the table's columns in groups that fit `width`. Later groups repeat the first column. */
 function columnGroups({ chart, result }: Table, width: number): number[][] {
-  const widths = columnsOf(chart, result).map((column) => {
+  const widths = columnsOf(withFormats(chart, result), result).map((column) => {
     const longest = column.cells.reduce((most, cell) => (cell.length > most.length ? cell : most), '');
     const content = Math.max(
       textWidth(column.title, 12, true),
@@ -138,6 +141,10 @@ export function documentOf(given: RenderRequest): (Page & { notices: string[] })
   const onCards = new Map<string, string[]>();
   const request: RenderRequest = {
     ...given,
+    answers: Object.fromEntries(
+      Object.entries(given.answers).map(([name, rows]) => [name, withGroupLabels(rows)]),
+    ),
+    colors: newColorMemory(),
     onNotices: (chart, notices) => onCards.set(chart.name, notices),
   };
   const appendix = request.paged && !request.flow ? appendixOf(request) : null;

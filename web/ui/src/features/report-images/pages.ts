@@ -1,4 +1,5 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
+import type { ColorMemory } from '../charts/colors.ts';
 import { planChart } from '../charts/plan.ts';
 import { text, truncate } from '../charts/svgText.ts';
 import { layoutOn } from '../dashboard-model/layout.ts';
@@ -56,6 +57,8 @@ export interface RenderRequest {
   paged: boolean;
   /** Receives the notices on each card. */
   onNotices?: (chart: ChartSpec, notices: string[]) => void;
+  /** Gives a value the same color on all cards. */
+  colors?: ColorMemory;
 }
 
 export interface Page {
@@ -78,13 +81,19 @@ export const cardSize = ({ w, h }: { w: number; h: number }) => ({
 });
 
 /** Renders the charts of a tab at their dashboard positions. */
-function gridBlocks({ spec, answers, onNotices }: RenderRequest, tab: string): Block[] {
+function gridBlocks({ spec, answers, onNotices, colors }: RenderRequest, tab: string): Block[] {
   return layoutOn(spec as DashboardSpec, tab).flatMap((item, i) => {
     const chart = spec.charts.find((other) => other.name === item.chart);
     if (!chart) return [];
     const { w, h } = cardSize(item);
-    const svg = cardSvg(chart, answers[chart.name] ?? NO_ROWS, w, h, `${tab}c${i}`, (notices) =>
-      onNotices?.(chart, notices),
+    const svg = cardSvg(
+      chart,
+      answers[chart.name] ?? NO_ROWS,
+      w,
+      h,
+      `${tab}c${i}`,
+      (notices) => onNotices?.(chart, notices),
+      colors,
     );
     return [{ x: Math.round(item.x * COLUMN), y: item.y * ROW, h, svg }];
   });
@@ -114,7 +123,7 @@ class Column {
 }
 
 /** Stacks the charts vertically. Text and tables continue over as many pages as they need. */
-function flowBlocks({ title, spec, answers, paged, onNotices }: RenderRequest): Block[] {
+function flowBlocks({ title, spec, answers, paged, onNotices, colors }: RenderRequest): Block[] {
   const column = new Column(paged);
   spec.charts.forEach((chart, i) => {
     const result = answers[chart.name] ?? NO_ROWS;
@@ -125,7 +134,7 @@ function flowBlocks({ title, spec, answers, paged, onNotices }: RenderRequest): 
       const h = chart.type === 'BigNumber' || empty ? BIG_NUMBER_PX : CHART_PX;
       column.add(
         h,
-        cardSvg(chart, result, CONTENT, h, `c${i}`, (notices) => onNotices?.(chart, notices)),
+        cardSvg(chart, result, CONTENT, h, `c${i}`, (notices) => onNotices?.(chart, notices), colors),
       );
     }
   });
@@ -148,8 +157,8 @@ function addText(chart: ChartSpec, above: string, column: Column) {
 }
 
 function addTable(chart: ChartSpec, result: ChartRows, paged: boolean, column: Column) {
-  const { data, notices } = planChart(chart, result, paged ? {} : { rowsMax: IMAGE_ROWS_MAX });
-  const columns = columnsOf(chart, data);
+  const { spec, data, notices } = planChart(chart, result, paged ? {} : { rowsMax: IMAGE_ROWS_MAX });
+  const columns = columnsOf(spec, data);
   const all = data.rows.length;
   const more = [...notices, chart.subtitle ?? ''].join(' ').trim();
   for (let from = 0; from < all; ) {

@@ -2,9 +2,10 @@ import type { ChartSpec } from '../../api/types.ts';
 import { columnFormat, isAmount, tableCell, toNumber } from '../../ui/format.ts';
 import type { Tokens } from '../../ui/theme.ts';
 import type { ResultData } from '../charts/data.ts';
-import { pivot } from '../charts/pivot.ts';
+import { isTotalRow } from '../charts/grouping.ts';
 import { round, text, textWidth, truncate } from '../charts/svgText.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
+import { pivotColumns } from './pivotColumns.ts';
 
 export const HEAD_PX = 28;
 export const ROW_PX = 24;
@@ -20,27 +21,22 @@ const STRETCH_MAX = 3;
 /** Longer text is truncated, to leave room for other columns. */
 const COLUMN_PX_MAX = 420;
 
-interface Column {
+export interface Column {
   title: string;
   right: boolean;
   cells: string[];
+  /** The number of leading cells that continue the header. */
+  subtitles?: number;
+  /** Whether each cell is a total. */
+  totals: boolean[];
   /** Each value as a fraction of the largest, for bar cells. */
   shares?: number[];
 }
 
 /** Formats the cells of a table by column, as the web page shows them. */
 export function columnsOf(spec: ChartSpec, data: ResultData): Column[] {
-  if (spec.type === 'PivotTable') {
-    const { corners, columns, rows } = pivot(spec, data);
-    return [
-      ...corners.map((title, i) => ({ title, right: false, cells: rows.map((row) => row.labels[i] ?? '') })),
-      ...columns.map(({ label }, i) => ({
-        title: label,
-        right: true,
-        cells: rows.map((row) => row.cells[i] ?? ''),
-      })),
-    ];
-  }
+  if (spec.type === 'PivotTable') return pivotColumns(spec, data);
+  const totals = data.rows.map((row) => isTotalRow(data, row));
   return tableColumns(spec, data, spec.type !== 'Table').map((column) => {
     const values = data.rows.map((row) => row[column.at]);
     const format = columnFormat(column.format, column.name ?? column.title, column.type, values);
@@ -48,6 +44,7 @@ export function columnsOf(spec: ChartSpec, data: ResultData): Column[] {
     const largest = numbers.reduce((most, value) => Math.max(most, value), 1e-12);
     return {
       title: column.title,
+      totals,
       right: isAmount(column.type, format),
       cells: values.map((value) => {
         const shown = tableCell(value, column.type, format);
@@ -58,9 +55,15 @@ export function columnsOf(spec: ChartSpec, data: ResultData): Column[] {
   });
 }
 
+const isBold = (column: Column, row: number) => row < (column.subtitles ?? 0) || column.totals[row] === true;
+
 /** The width of the longest text of a column. */
 const longest = (column: Column) =>
-  column.cells.slice(0, SAMPLE).reduce((most, cell) => Math.max(most, textWidth(cell)), 0);
+  column.cells.reduce(
+    (most, cell, row) =>
+      row < SAMPLE || isBold(column, row) ? Math.max(most, textWidth(cell, 12, isBold(column, row))) : most,
+    0,
+  );
 
 function preferred(column: Column): number {
   const bar = column.shares ? BAR_PX + PADDING : 0;
@@ -97,7 +100,8 @@ export function columnsThatFit(columns: Column[], width: number): number {
 /** Renders the header and the rows from `from` to `to`. */
 export function tableSvg(columns: Column[], [from, to]: [number, number], width: number, t: Tokens): string {
   const sizes = widths(columns, width);
-  const parts = [`<rect x="0" y="0" width="${width}" height="${HEAD_PX}" fill="${t.sunken}"/>`];
+  const head = HEAD_PX + (columns[0]?.subtitles ?? 0) * ROW_PX;
+  const parts = [`<rect x="0" y="0" width="${width}" height="${head}" fill="${t.sunken}"/>`];
   let x = 0;
   columns.forEach((column, i) => {
     const size = sizes[i] ?? 0;
@@ -120,7 +124,12 @@ export function tableSvg(columns: Column[], [from, to]: [number, number], width:
         parts.push(
           `<rect x="${round(bar)}" y="${top + 9}" width="${Math.max(1, share * BAR_PX).toFixed(1)}" height="6" fill="${t.cat[0]}" opacity="0.55"/>`,
         );
-      put(top + 16, column.cells[row] ?? '', false, share === undefined ? room : room - BAR_PX - PADDING);
+      put(
+        top + 16,
+        column.cells[row] ?? '',
+        isBold(column, row),
+        share === undefined ? room : room - BAR_PX - PADDING,
+      );
     }
     x += size;
   });

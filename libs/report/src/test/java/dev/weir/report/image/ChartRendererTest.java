@@ -121,6 +121,44 @@ class ChartRendererTest {
   }
 
   @Test
+  void shouldRenderStatesTotalsAndASecondAxis() throws IOException {
+    // Given
+    String answer =
+        """
+        {"columns": [{"name": "state", "type": "VARCHAR"}, {"name": "year", "type": "INTEGER"},
+                     {"name": "sales", "type": "DOUBLE"}, {"name": "margin", "type": "DOUBLE"},
+                     {"name": "_grouping", "type": "VARCHAR"}],
+         "rows": [["Georgia", 2023, 12, 0.25, "vv"], ["AK", 2024, 34, 0.5, "vv"],
+                  ["Txas", 2025, 5, 0.1, "vv"], [null, null, 777, 0.3, "tt"]]}""";
+    String drawing =
+        """
+        {"title": "Sales", "note": "", "flow": false, "paged": false,
+         "spec": {
+           "charts": [
+             {"name": "map", "type": "RegionMap", "encoding": {"x": "state", "value": "sales"},
+              "display": {"labels": true}},
+             {"name": "pivot", "type": "PivotTable", "formats": {"margin": {"kind": "Percent"}},
+              "encoding": {"x": "year", "y": ["state"], "value": "sales", "values": ["margin"]}},
+             {"name": "mixed", "type": "Bar", "encoding": {"x": "year", "y": ["sales", "margin"]},
+              "display": {"labels": true, "secondaryAxis": {"title": "Share of sales"},
+                "measures": [{"column": "margin", "mark": "Line", "axis": "Secondary"}]}}],
+           "layout": []},
+         "answers": {"map": %1$s, "pivot": %1$s, "mixed": %1$s}}"""
+            .formatted(answer);
+
+    // When
+    Page page = RENDERER.renderPages(drawing).getFirst();
+
+    // Then
+    assertThat(page.svg())
+        .contains(">Total</text>", ">777</text>", ">30.0%</text>", ">Share of sales</text>")
+        .doesNotContain("could not be rendered", "grouping");
+    assertThat(page.notices())
+        .contains("map: 1 row not shown: the map of United States of America has no Txas.");
+    Files.write(Path.of("target/options.png"), RENDERER.png(page)); // for visual inspection
+  }
+
+  @Test
   void shouldPaginateALongTable() throws IOException {
     // When
     List<Page> pages = RENDERER.renderPages(table(100, true));
