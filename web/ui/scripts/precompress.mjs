@@ -2,11 +2,10 @@
 // request.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import { constants, gzipSync } from 'node:zlib';
+import { brotli } from './brotli.mjs';
 
 const TEXT = /\.(js|css|html|svg|json|txt)$/;
-/** Qualities 10 and 11 are many times slower. */
-const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } };
 const root = process.argv[2];
 
 for (const name of readdirSync(root, { recursive: true })) {
@@ -14,6 +13,6 @@ for (const name of readdirSync(root, { recursive: true })) {
     const file = join(root, name);
     const content = readFileSync(file);
     writeFileSync(`${file}.gz`, gzipSync(content, { level: constants.Z_BEST_COMPRESSION }));
-    writeFileSync(`${file}.br`, brotliCompressSync(content, BROTLI));
+    writeFileSync(`${file}.br`, brotli(content));
   }
 }
