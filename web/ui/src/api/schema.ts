@@ -1,5 +1,13 @@
 // Generated from the OpenAPI document of the REST API by scripts/openapi.mjs. Do not edit.
 
+export interface ActivityResponse {
+  queries: ClusterQuery[];
+  totals: HistoryTotals;
+  warnings: string[];
+  completeSinceEpochMillis?: number | null;
+  nowEpochMillis: number;
+}
+
 export interface AppliedResource {
   kind: string;
   namespace: string;
@@ -30,6 +38,15 @@ export interface AuditItem {
 export interface AuditResponse {
   entries: AuditItem[];
   next?: string | null;
+}
+
+export interface CacheUsage {
+  fileBytes: number;
+  fileCapacityBytes: number;
+  fileHits: number;
+  fileMisses: number;
+  hotBytes: number;
+  hotTables: number;
 }
 
 export interface CatalogColumn {
@@ -107,6 +124,35 @@ export interface ChartValuesRequest {
   timeZone?: string | null;
 }
 
+export interface ClusterNode {
+  id: string;
+  accepting: boolean;
+  running: number;
+  sinceEpochMillis?: number | null;
+  cache?: CacheUsage | null;
+}
+
+export interface ClusterOverview {
+  name: string;
+  isDefault: boolean;
+  trino: boolean;
+  state: ClusterState;
+  readyNodes: number;
+  running: number;
+  queued: number;
+  slotsPerNode: number;
+  fileCacheHitRate?: number | null;
+  nodes: ClusterNode[];
+  today: UsageMeasures;
+}
+
+export interface ClusterQuery {
+  cluster?: string | null;
+  status: QueryStatus;
+}
+
+export type ClusterState = "RUNNING" | "WAITING" | "DRAINING" | "SUSPENDED" | "UNAVAILABLE";
+
 export interface ClusterSummary {
   name: string;
   isDefault: boolean;
@@ -115,6 +161,20 @@ export interface ClusterSummary {
 export interface ColumnDescription {
   doc?: string | null;
   tags?: string[] | null;
+}
+
+export interface ColumnProfileResponse {
+  column: string;
+  type: string;
+  rows: number;
+  nulls: number;
+  distinct?: number | null;
+  min?: string | null;
+  max?: string | null;
+  sampled: boolean;
+  profiledValues: number;
+  top: FrequentValue[];
+  histogram: ValueBin[];
 }
 
 export interface CommentRequest {
@@ -138,6 +198,17 @@ export interface ComponentStatus {
   name: string;
   ready: boolean;
   detail: string;
+}
+
+export interface ComputeResponse {
+  standalone: boolean;
+  gateways: number;
+  warnings: string[];
+  clusters: ClusterOverview[];
+  queries: ClusterQuery[];
+  omittedQueries: number;
+  price?: UsagePrice | null;
+  jobs?: QueueDepth | null;
 }
 
 export interface ConnectionProperties {
@@ -218,6 +289,13 @@ export interface Dashboard {
       status: string;
       type: string;
     }[];
+    cost?: {
+      amount?: number;
+      cpuSeconds?: number;
+      currency?: string;
+      days?: number;
+      queries?: number;
+    };
     lastError?: string;
     observedGeneration?: number;
     queries?: number;
@@ -275,8 +353,46 @@ export interface DashboardSpec {
       field: string;
       filter: string;
     };
+    display?: {
+      colors?: {
+        color: string;
+        value: string;
+      }[];
+      labels?: boolean;
+      map?: string;
+      measures?: {
+        axis?: "Primary" | "Secondary";
+        color?: string;
+        column: string;
+        format?: {
+          compact?: boolean;
+          decimals?: number;
+          kind?: "Bytes" | "Date" | "Duration" | "Identifier" | "Money" | "Number" | "Percent";
+          unit?: string;
+        };
+        mark?: "Bar" | "Line";
+        title?: string;
+      }[];
+      percent?: boolean;
+      secondaryAxis?: {
+        max?: number;
+        min?: number;
+        title?: string;
+      };
+      xAxis?: {
+        max?: number;
+        min?: number;
+        title?: string;
+      };
+      yAxis?: {
+        max?: number;
+        min?: number;
+        title?: string;
+      };
+    };
     encoding?: {
       color?: string;
+      columns?: string[];
       compare?: string;
       label?: string;
       series?: string;
@@ -299,6 +415,53 @@ export interface DashboardSpec {
     query?: string;
     sql?: string;
     stacked?: boolean;
+    structuredQuery?: {
+      dimensions?: {
+        binWidth?: number;
+        field: string;
+        grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+        name?: string;
+        top?: {
+          ascending?: boolean;
+          by?: string;
+          count: number;
+          other?: boolean;
+        };
+      }[];
+      filters?: {
+        binWidth?: number;
+        field?: string;
+        grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+        max?: string;
+        measure?: string;
+        min?: string;
+        operator: "Contains" | "DateRange" | "EndsWith" | "GreaterThan" | "In" | "IsNotNull" | "IsNull" | "LessThan" | "NotContains" | "NotIn" | "Range" | "StartsWith";
+        values?: string[];
+        withNull?: boolean;
+      }[];
+      limit?: number;
+      measures?: {
+        aggregate?: "Average" | "Count" | "CountDistinct" | "Max" | "Median" | "Min" | "P25" | "P75" | "P90" | "Sum";
+        calculation?: "Change" | "PercentChange" | "PreviousPeriod" | "RunningTotal" | "Share";
+        field?: string;
+        measure?: string;
+        name?: string;
+        periods?: number;
+        within?: string[];
+      }[];
+      model?: string;
+      sort?: {
+        by: string;
+        descending?: boolean;
+        total?: string;
+      }[];
+      table?: string;
+      totals?: {
+        columns?: string[];
+        subtotals?: boolean;
+      };
+      ungrouped?: boolean;
+    };
     subtitle?: string;
     tab?: string;
     text?: string;
@@ -526,6 +689,11 @@ export interface FrequentQuery {
   users: string[];
 }
 
+export interface FrequentValue {
+  value: string;
+  count: number;
+}
+
 export interface Freshness {
   snapshotEpochMillis?: number | null;
   cacheHit: boolean;
@@ -569,6 +737,15 @@ export interface GuestRequest {
 export interface GuestResponse {
   url: string;
   expiresEpochMillis: number;
+}
+
+export interface HistoryTotals {
+  queries: number;
+  failedQueries: number;
+  cacheHits: number;
+  totalMicros: number;
+  cpuMicros: number;
+  bytesRead: number;
 }
 
 export type HitKind = "dashboard" | "notebook" | "table" | "column" | "chart" | "cell" | "person" | "model" | "query";
@@ -628,10 +805,18 @@ export interface LineageColumn {
   from: string[];
 }
 
+export interface LineageConsumer {
+  kind: ContentKind;
+  slug: string;
+  title: string;
+  tables: string[];
+}
+
 export interface LineageResponse {
   table: string;
   from: LineageStep[];
   to: LineageStep[];
+  consumers: LineageConsumer[];
   complete: boolean;
 }
 
@@ -643,6 +828,103 @@ export interface LineageStep {
   user?: string | null;
   epochMillis?: number | null;
   sql?: string | null;
+}
+
+export interface Model {
+  spec: ModelSpec;
+  status?: {
+    conditions?: {
+      lastTransitionTime: string;
+      message: string;
+      observedGeneration?: number;
+      reason: string;
+      status: string;
+      type: string;
+    }[];
+    joins?: {
+      name?: string;
+      tables?: string[];
+    }[];
+    lastError?: string;
+    measures?: number;
+    observedGeneration?: number;
+    url?: string;
+  };
+  metadata: {
+    name: string;
+    namespace?: string;
+    labels?: Record<string, string>;
+    annotations?: Record<string, string>;
+    generateName?: string;
+    generation?: number;
+    uid?: string;
+    resourceVersion?: string;
+    selfLink?: string;
+    creationTimestamp?: string;
+    deletionTimestamp?: string;
+    deletionGracePeriodSeconds?: number;
+    finalizers?: string[];
+    ownerReferences?: (Record<string, unknown>)[];
+    managedFields?: (Record<string, unknown>)[];
+  };
+  apiVersion: "weir.dev/v1alpha1";
+  kind: "Model";
+}
+
+export interface ModelSpec {
+  columns?: {
+    description?: string;
+    expression: string;
+    name: string;
+  }[];
+  description?: string;
+  grants?: {
+    privileges: ("Select" | "Update")[];
+    role: string;
+  }[];
+  joins?: {
+    keys: {
+      column: string;
+      field: string;
+    }[];
+    name: string;
+    table: string;
+  }[];
+  measures?: {
+    aggregate?: "Average" | "Count" | "CountDistinct" | "Max" | "Median" | "Min" | "P25" | "P75" | "P90" | "Sum";
+    description?: string;
+    expression?: string;
+    field?: string;
+    filters?: {
+      binWidth?: number;
+      field?: string;
+      grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+      max?: string;
+      measure?: string;
+      min?: string;
+      operator: "Contains" | "DateRange" | "EndsWith" | "GreaterThan" | "In" | "IsNotNull" | "IsNull" | "LessThan" | "NotContains" | "NotIn" | "Range" | "StartsWith";
+      values?: string[];
+      withNull?: boolean;
+    }[];
+    format?: {
+      compact?: boolean;
+      decimals?: number;
+      kind?: "Bytes" | "Date" | "Duration" | "Identifier" | "Money" | "Number" | "Percent";
+      unit?: string;
+    };
+    name: string;
+    ratio?: {
+      denominator: string;
+      numerator: string;
+    };
+    title?: string;
+  }[];
+  namespace?: string;
+  table: string;
+  title: string;
+  warehouseRef: {
+    name: string;
+  };
 }
 
 export interface NewInvitationResponse {
@@ -753,8 +1035,46 @@ export interface NotebookSpec {
         name: string;
         title?: string;
       }[];
+      display?: {
+        colors?: {
+          color: string;
+          value: string;
+        }[];
+        labels?: boolean;
+        map?: string;
+        measures?: {
+          axis?: "Primary" | "Secondary";
+          color?: string;
+          column: string;
+          format?: {
+            compact?: boolean;
+            decimals?: number;
+            kind?: "Bytes" | "Date" | "Duration" | "Identifier" | "Money" | "Number" | "Percent";
+            unit?: string;
+          };
+          mark?: "Bar" | "Line";
+          title?: string;
+        }[];
+        percent?: boolean;
+        secondaryAxis?: {
+          max?: number;
+          min?: number;
+          title?: string;
+        };
+        xAxis?: {
+          max?: number;
+          min?: number;
+          title?: string;
+        };
+        yAxis?: {
+          max?: number;
+          min?: number;
+          title?: string;
+        };
+      };
       encoding?: {
         color?: string;
+        columns?: string[];
         compare?: string;
         label?: string;
         series?: string;
@@ -866,6 +1186,11 @@ export interface PinnedTable {
   committedEpochMillis?: number | null;
 }
 
+export interface PriceRequest {
+  cpuHour: number;
+  currency: string;
+}
+
 export interface QueryStage {
   id: number;
   nodes: number;
@@ -913,6 +1238,12 @@ export interface QueryStatus {
   warnings: string[];
 }
 
+export interface QueueDepth {
+  waiting: number;
+  running: number;
+  oldestMillis: number;
+}
+
 export type ReaderKind = "dashboard" | "notebook" | "report" | "query";
 
 export interface ReadingObject {
@@ -950,6 +1281,13 @@ export interface Report {
       status: string;
       type: string;
     }[];
+    cost?: {
+      amount?: number;
+      cpuSeconds?: number;
+      currency?: string;
+      days?: number;
+      queries?: number;
+    };
     lastError?: string;
     lastRunState?: string;
     lastRunTime?: string;
@@ -1257,6 +1595,16 @@ export interface StatusResponse {
   parts: ComponentStatus[];
 }
 
+export interface StreamOverview {
+  name: string;
+  source?: string | null;
+  clusters: string[];
+  phase: string;
+  lagSeconds?: number | null;
+  backlog?: number | null;
+  error?: string | null;
+}
+
 export interface SubmitQuery {
   sql: string;
   parameters?: (string | number | boolean | null)[] | null;
@@ -1399,6 +1747,44 @@ export interface UploadTargets {
   tables: string[];
 }
 
+export interface UsageGroup {
+  key: string;
+  slug?: string | null;
+  title?: string | null;
+  usage: UsageMeasures;
+}
+
+export interface UsageMeasures {
+  queries: number;
+  failedQueries: number;
+  cacheHits: number;
+  unmeasuredQueries: number;
+  rowsReturned: number;
+  bytesScanned: number;
+  cpuSeconds: number;
+  cost?: number | null;
+}
+
+export interface UsagePrice {
+  cpuHour: number;
+  currency: string;
+  managed: boolean;
+}
+
+export interface UsageResponse {
+  from: string;
+  to: string;
+  timeZone: string;
+  retentionDays: number;
+  retentionCut: boolean;
+  allUsers: boolean;
+  price?: UsagePrice | null;
+  total: UsageMeasures;
+  groups: UsageGroup[];
+  omittedGroups: number;
+  days: UsageGroup[];
+}
+
 export interface UsedBy {
   kind: ContentKind;
   slug: string;
@@ -1427,6 +1813,12 @@ export interface UserResponse {
   groupRoles: string[];
   tokens: number;
   invitationExpiresEpochMillis?: number | null;
+}
+
+export interface ValueBin {
+  from: number;
+  to: number;
+  count: number;
 }
 
 export interface VersionResponse {
@@ -1586,6 +1978,12 @@ export interface Operations {
     body: undefined;
     response: undefined;
   };
+  'DELETE /usage/price': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: undefined;
+  };
   'DELETE /users/{name}': {
     path: { name: string };
     query: undefined;
@@ -1603,6 +2001,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: undefined;
+  };
+  'GET /activity': {
+    path: undefined;
+    query: { cluster?: string; from?: string; limit?: number; minMillis?: number; name?: string; offset?: number; origin?: string; q?: string; sort?: string; state?: string; to?: string; user?: string };
+    body: undefined;
+    response: ActivityResponse;
   };
   'GET /audit': {
     path: undefined;
@@ -1633,6 +2037,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: TableResponse;
+  };
+  'GET /catalog/{namespace}/{table}/columns/{column}/profile': {
+    path: { column: string; namespace: string; table: string };
+    query: undefined;
+    body: undefined;
+    response: ColumnProfileResponse;
   };
   'GET /catalog/{namespace}/{table}/files': {
     path: { namespace: string; table: string };
@@ -1669,6 +2079,18 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: ClusterSummary[];
+  };
+  'GET /compute': {
+    path: undefined;
+    query: { cluster?: string };
+    body: undefined;
+    response: ComputeResponse;
+  };
+  'GET /compute/streams': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: StreamOverview[];
   };
   'GET /connections': {
     path: undefined;
@@ -1975,6 +2397,18 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: UploadTargets;
+  };
+  'GET /usage': {
+    path: undefined;
+    query: { by?: string; cluster?: string; from?: string; name?: string; origin?: string; to?: string; user?: string };
+    body: undefined;
+    response: UsageResponse;
+  };
+  'GET /usage/csv': {
+    path: undefined;
+    query: { by?: string; cluster?: string; from?: string; name?: string; origin?: string; to?: string; user?: string };
+    body: undefined;
+    response: undefined;
   };
   'GET /users': {
     path: undefined;
@@ -2305,5 +2739,11 @@ export interface Operations {
     query: undefined;
     body: SubscriptionRequest;
     response: SubscriptionResponse;
+  };
+  'PUT /usage/price': {
+    path: undefined;
+    query: undefined;
+    body: PriceRequest;
+    response: UsagePrice;
   };
 }
