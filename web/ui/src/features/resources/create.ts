@@ -1,5 +1,5 @@
 import { WeirError } from '../../api/client.ts';
-import { listDashboards, loadDashboard } from '../../api/index.ts';
+import { listDashboards, listDashboardVersions, loadDashboardVersion } from '../../api/index.ts';
 import { type SharingFields, withSharingOf } from '../sharing/visibility.ts';
 import { uniqueName } from './names.ts';
 
@@ -47,5 +47,8 @@ export function createPrivate<Spec extends SharingFields, T>(
 /** Returns the name of the Warehouse for new dashboards. */
 export async function warehouseName(): Promise<string> {
   const [first] = await listDashboards();
-  return first ? (await loadDashboard(first.slug)).resource.spec.warehouseRef.name : WAREHOUSE;
+  if (!first) return WAREHOUSE;
+  // Read a version, because loading the dashboard would put it into the user's recent items.
+  const [latest] = await listDashboardVersions(first.slug);
+  return latest ? (await loadDashboardVersion(first.slug, latest.version)).spec.warehouseRef.name : WAREHOUSE;
 }

@@ -59,6 +59,7 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
     this.cache = cache;
     this.dependencies = dependencies;
     dependencies.changes().subscribe(kind, cache::invalidate);
+    dependencies.changes().subscribe(kind, dependencies.health()::clear);
   }
 
   /** Validates a resource. */

@@ -8,6 +8,7 @@ import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.database.ContentKey;
+import dev.weir.database.ContentSummary;
 import dev.weir.database.StoredContent;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ChartSource;
@@ -89,7 +90,8 @@ public final class ThumbnailService implements AutoCloseable {
   /**
    * A cached thumbnail.
    *
-   * @param version the dashboard version
+   * @param dashboard the dashboard that was rendered; its version alone would also match a later
+   *     dashboard of the same name
    * @param tables the tables that were read
    * @param state metadata locations of those tables
    * @param access the permissions with which it was rendered
@@ -99,7 +101,7 @@ public final class ThumbnailService implements AutoCloseable {
       "ArrayRecordComponent") // Instances are never compared, so it does not matter that arrays
   // compare by identity.
   private record Thumbnail(
-      long version,
+      ContentSummary dashboard,
       List<String> tables,
       List<String> state,
       OutputAccess access,
@@ -115,7 +117,7 @@ public final class ThumbnailService implements AutoCloseable {
   public Optional<byte[]> find(Caller caller, String slug) {
     StoredContent dashboard = loader.load(caller, slug).stored();
     Thumbnail cached = cache.getIfPresent(dashboard.key());
-    if (cached == null || cached.version() != dashboard.version()) {
+    if (cached == null || !cached.dashboard().equals(dashboard.summary())) {
       if (catalog.mayRead(caller, dashboard.summary().relations())) {
         scheduleRender(caller, dashboard);
       }
@@ -175,7 +177,7 @@ public final class ThumbnailService implements AutoCloseable {
           .log("failed to render dashboard thumbnail");
     }
     return new Thumbnail(
-        dashboard.version(),
+        dashboard.summary(),
         tables,
         catalog.listMetadataLocations(caller, tables),
         access,
