@@ -21,7 +21,7 @@ const statusFor = async (user) => (await request('GET', `dashboards/${slug}`, { 
 
 async function sql(statement) {
   const query = await json('POST', 'queries', { body: { sql: statement } });
-  const { state, error } = await json('GET', `queries/${query.id}?wait=60`);
+  const { state, error } = await json('GET', `queries/${query.id}?wait=30`);
   assert.equal(state, 'SUCCEEDED', error?.message);
 }
 
