@@ -93,7 +93,7 @@ describe('working with others', () => {
       await sql(`DROP ${statement}`);
   });
 
-  test('a dashboard is private, then shared, moved to the trash and restored', async () => {
+  test('content is private, then shared, moved to the trash and restored', async () => {
     const page = await enter(owner);
     await page.getByRole('heading', { name: `Welcome, ${owner}` }).waitFor();
     await page.getByRole('link', { name: /^Upload/ }).waitFor();
@@ -145,23 +145,26 @@ describe('working with others', () => {
     await page.getByRole('button', { name: `Restore ${title}` }).click();
     await page.getByText(`with a new link, ${slug}-restored`).waitFor();
     await trash(slug);
-    await page.reload();
+    await page.getByRole('link', { name: 'Home' }).first().click();
+    await page.getByRole('region', { name: 'Recent' }).getByText(title).first().waitFor();
+    await page.goBack();
     await page.getByText('30 days left').waitFor();
     await checkAccessibility(page, 'trash');
     await page.getByRole('button', { name: `Delete permanently ${title}` }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
     await page.getByText('The trash is empty.').waitFor();
-  });
 
-  test('a new notebook is private, and uploads offer only what the user may do', async () => {
-    const page = await enter(owner);
+    // A notebook that is created on the home page is private too.
+    await page.getByRole('link', { name: 'Home' }).first().click();
     await page.getByRole('button', { name: /^New notebook/ }).click();
-    const dialog = await openSharing(page);
+    await openSharing(page);
     assert.equal(await dialog.getByRole('radio', { name: /^Private/ }).isChecked(), true);
     const path = new URL(page.url()).pathname.replace('/n/', 'notebooks/');
     assert.equal((await request('GET', path, { as: tokens[reader] })).status, 404);
 
-    await page.goto(`${url}/upload`);
+    // Uploads offer only the destinations that the user may write to.
+    await page.goBack();
+    await page.getByRole('link', { name: /^Upload/ }).click();
     await page.getByRole('button', { name: 'Choose a file' }).waitFor();
     await checkAccessibility(page, 'upload-start');
     const buffer = Buffer.from('[{"origin": "ORD"}]');
@@ -170,10 +173,11 @@ describe('working with others', () => {
     const tables = page.getByRole('combobox', { name: 'Table', exact: true }).getByRole('option');
     assert.deepEqual(await tables.allTextContents(), ['flights']);
 
-    const other = await enter(reader);
-    await other.goto(`${url}/catalog`);
+    await other.getByRole('link', { name: 'Catalog', exact: true }).first().click();
     await other.getByRole('link', { name: 'Load a file' }).click();
     await other.getByRole('heading', { name: 'You cannot upload files' }).waitFor();
     assert.equal(await other.getByLabel('File to load').count(), 0);
+    await sql(`GRANT CREATE ON NAMESPACE "default" TO ROLE ${role}`);
+    assert.deepEqual((await json('GET', 'upload-targets', { as: tokens[owner] })).namespaces, ['default']);
   });
 });

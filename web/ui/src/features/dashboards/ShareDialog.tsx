@@ -111,7 +111,7 @@ function EmbedForm({ dashboard, roles }: EmbedFormProps) {
           </label>
         </div>
         <div className="row">
-          <button type="submit" className="btn primary" disabled={add.isPending}>
+          <button type="submit" className="btn" disabled={add.isPending}>
             Embed
           </button>
           <button type="button" className="btn" disabled={revoke.isPending} onClick={() => revoke.mutate()}>

@@ -79,6 +79,9 @@ abstract class MetadataContractTest {
     // Then
     assertThat(contents().find(KEY)).contains(content);
     assertThat(contents().findVersion(KEY)).hasValue(1);
+    assertThat(contents().isCurrent(content.summary())).isTrue();
+    ContentSummary predecessor = new ContentSummary(KEY, "", null, 3, List.of(), 1, "ada", 9, 9);
+    assertThat(contents().isCurrent(predecessor)).isFalse();
     assertThat(contents().list("default", ContentKind.DASHBOARD))
         .containsExactly(content.summary());
     assertThat(contents().list("other", ContentKind.DASHBOARD)).isEmpty();

@@ -11,15 +11,19 @@ import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.sharing.Visibility;
 import dev.weir.web.WebNode;
 import dev.weir.web.api.AttentionItem;
 import dev.weir.web.api.CommentRequest;
 import dev.weir.web.api.CommentResponse;
+import dev.weir.web.api.SharingGrant;
+import dev.weir.web.api.SharingRequest;
 import dev.weir.web.collaboration.CollaborationService.EditSession;
 import dev.weir.web.notebook.NotebookCommentService;
 import dev.weir.web.testing.TestingDashboards;
 import dev.weir.web.testing.TestingWebWarehouse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -184,6 +188,35 @@ class CollaborationServiceIT {
     assertRejected(
         ErrorCode.BAD_REQUEST,
         () -> comments.add(warehouse.ada(), "ours", new CommentRequest("intro", "@eve?", null)));
+  }
+
+  @Test
+  void shouldKeepANotebookPrivateAndDisconnectAUserWhoLosesAccess() throws Exception {
+    // Given
+    store("draft");
+    share("draft", List.of(new SharingGrant("eve", null, true)));
+    TestingParticipant eve = participant(warehouse.eve());
+    try (EditSession session = one.notebooks().collaboration().join(eve, "draft")) {
+      // When an editor tries to publish it
+      eve.write(session, spec -> spec.replace("Why late", "Mine").replace("Private", "Everyone"));
+      JsonNode unused = eve.await(each -> each.path("type").asText().equals("stored"));
+
+      // Then
+      assertThat(stored(one, "draft")).contains("Mine", "Private");
+
+      // When
+      share("draft", List.of());
+
+      // Then
+      eve.awaitRestart();
+    }
+    assertRejected(
+        ErrorCode.RESOURCE_NOT_FOUND, () -> one.notebooks().collaboration().join(eve, "draft"));
+  }
+
+  private void share(String slug, List<SharingGrant> grants) {
+    SharingRequest request = new SharingRequest(Visibility.PRIVATE, grants);
+    one.sharing().put(warehouse.ada(), "notebook", slug, request);
   }
 
   @Test
