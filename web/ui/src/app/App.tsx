@@ -3,6 +3,7 @@ import { Redirect, Route, Switch } from 'wouter';
 import { DashboardPage } from '../features/dashboards/DashboardPage.tsx';
 import { LoginPage } from '../features/session/LoginPage.tsx';
 import { SessionGate } from '../features/session/SessionGate.tsx';
+import { ViewAsGate } from '../features/session/ViewAsGate.tsx';
 import { Shell } from '../features/shell/Shell.tsx';
 import { TrashToast } from '../features/trash/TrashToast.tsx';
 import { Loading } from '../ui/Loading.tsx';
@@ -32,9 +33,9 @@ const ReportsPage = page(() => import('../features/reports/ReportsPage.tsx').the
 const ReportPage = page(() => import('../features/reports/ReportPage.tsx').then((m) => m.ReportPage));
 const ConsolePage = page(() => import('../features/console/ConsolePage.tsx').then((m) => m.ConsolePage));
 const CatalogPage = page(() => import('../features/catalog/CatalogPage.tsx').then((m) => m.CatalogPage));
-const ConnectionsPage = page(() =>
-  import('../features/catalog/ConnectionsPage.tsx').then((m) => m.ConnectionsPage),
-);
+const AdminPages = page(() => import('../features/admin/AdminPages.tsx').then((m) => m.AdminPages));
+const SettingsPage = page(() => import('../features/admin/SettingsPage.tsx').then((m) => m.SettingsPage));
+const InvitePage = page(() => import('../features/session/InvitePage.tsx').then((m) => m.InvitePage));
 const ActivityPage = page(() => import('../features/activity/ActivityPage.tsx').then((m) => m.ActivityPage));
 const ComputePage = page(() => import('../features/compute/ComputePage.tsx').then((m) => m.ComputePage));
 const UsagePage = page(() => import('../features/usage/UsagePage.tsx').then((m) => m.UsagePage));
@@ -69,9 +70,13 @@ function Pages() {
         <Route path="/sql/saved/:id">{({ id }) => <ConsolePage saved={id} />}</Route>
         <Route path="/sql/:tab?">{({ tab }) => <ConsolePage tab={tab} />}</Route>
         <Route path="/catalog/:namespace?/:table?/:tab?">{(params) => <CatalogPage {...params} />}</Route>
-        <Route path="/connections" component={ConnectionsPage} />
         <Route path="/compute/:cluster?">{({ cluster }) => <ComputePage cluster={cluster} />}</Route>
         <Route path="/usage" component={UsagePage} />
+        <Route path="/connections">
+          <Redirect to="/admin/connections" replace />
+        </Route>
+        <Route path="/admin/*?" component={AdminPages} />
+        <Route path="/settings" component={SettingsPage} />
         <Route path="/activity">
           <Redirect to="/activity/queries" replace />
         </Route>
@@ -88,6 +93,7 @@ export function App() {
   return (
     <Switch>
       <Route path="/login" component={LoginPage} />
+      <Route path="/invite" component={InvitePage} />
       <Route path="/embed/:slug/:token">
         {(guest) => (
           <PageBoundary>
@@ -98,7 +104,9 @@ export function App() {
       <Route>
         <SessionGate>
           <Shell>
-            <Pages />
+            <ViewAsGate>
+              <Pages />
+            </ViewAsGate>
             <TrashToast />
           </Shell>
         </SessionGate>

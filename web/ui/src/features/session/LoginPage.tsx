@@ -82,8 +82,8 @@ export function LoginPage() {
           {busy ? 'Signing in' : 'Sign in'}
         </button>
         <p id="token-hint" className="sm mut">
-          <code className="mono">./weir up</code> prints a sign-in link,{' '}
-          <code className="mono">./weir token</code> the token.
+          Use the token from your invitation, or ask an administrator for a new link. On the server,{' '}
+          <code className="mono">./weir token</code> prints the administrator's token.
         </p>
         {error !== null && <ErrorNote error={error} />}
       </form>

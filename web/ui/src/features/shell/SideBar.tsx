@@ -1,7 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Link, useLocation } from 'wouter';
 import { loadHome, signOut } from '../../api/index.ts';
-import { LayoutDashboard, LogOut, NotebookPen, PanelLeft, Search, Table } from '../../ui/icons.ts';
+import { LayoutDashboard, LogOut, NotebookPen, PanelLeft, Search, Settings2, Table } from '../../ui/icons.ts';
 import { Logo } from '../../ui/Logo.tsx';
 import { useSession } from '../session/session.ts';
 import { objectPath, SECTIONS, sectionOf } from './sections.ts';
@@ -62,6 +62,18 @@ export function SideBar({ path, rail, onSearch, onToggle }: SideBarProps) {
           <span className="tx">{section.title}</span>
         </Link>
       ))}
+      {session.data?.admin && (
+        <Link
+          href="/admin/users"
+          className="place"
+          aria-current={path.startsWith('/admin') ? 'page' : undefined}
+          aria-label={rail ? 'Administration' : undefined}
+          title="Administration"
+        >
+          <Settings2 size={16} aria-hidden="true" />
+          <span className="tx">Administration</span>
+        </Link>
+      )}
       {favorites.length > 0 && !rail && (
         <>
           <h2 className="side-head">Favorites</h2>
@@ -98,12 +110,17 @@ function UserMenu({ onToggle, rail }: { onToggle?: (() => void) | undefined; rai
   };
   return (
     <div className="me">
-      <span className="avatar" aria-hidden="true" title={name}>
-        {initials(name)}
-      </span>
-      <span className="tx grow sm ell" title={name}>
-        {name}
-      </span>
+      <Link
+        href="/settings"
+        className="account"
+        title="Settings and tokens"
+        aria-label={`${name}: settings and tokens`}
+      >
+        <span className="avatar" aria-hidden="true">
+          {initials(name)}
+        </span>
+        <span className="tx grow sm ell">{name}</span>
+      </Link>
       <ThemeMenu />
       <button
         type="button"

@@ -1,0 +1,90 @@
+import type { Connection, ConnectionProperties, ConnectionRequest } from '../../api/admin.ts';
+
+/** The fields of the connection form. Numbers and lists are text as it was typed. */
+export interface ConnectionForm {
+  name: string;
+  type: string;
+  host: string;
+  port: string;
+  database: string;
+  username: string;
+  password: string;
+  requireTls: boolean;
+  schemas: string[];
+  /** Driver properties as `name=value`. */
+  properties: string[];
+  connectionsMax: string;
+  rowsMax: string;
+  timeoutSeconds: string;
+}
+
+export const DEFAULT_PORTS: Record<string, (tls: boolean) => number> = {
+  PostgreSQL: () => 5432,
+  MySQL: () => 3306,
+  Trino: (tls) => (tls ? 443 : 8080),
+};
+
+export function formOf(connection: Connection | null): ConnectionForm {
+  const settings = connection?.settings;
+  return {
+    name: connection?.name ?? '',
+    type: settings?.type ?? 'PostgreSQL',
+    host: settings?.host ?? '',
+    port: String(settings?.port ?? ''),
+    database: settings?.database ?? '',
+    username: '',
+    password: '',
+    requireTls: settings?.requireTls ?? true,
+    schemas: settings?.schemas ?? [],
+    properties: Object.entries(settings?.properties ?? {}).map(([name, value]) => `${name}=${value}`),
+    connectionsMax: String(settings?.connectionsMax ?? 4),
+    rowsMax: String(settings?.rowsMax ?? 10_000_000),
+    timeoutSeconds: String(settings?.timeoutSeconds ?? 300),
+  };
+}
+
+/** Returns whether the form would send the stored password to another server, or in another way. */
+export function changesDestination(form: ConnectionForm, stored: Connection): boolean {
+  const before = formOf(stored);
+  return (['type', 'host', 'port', 'requireTls'] as const).some((field) => form[field] !== before[field]);
+}
+
+/** Builds the request. Without a user name and password, the server keeps the stored ones. */
+export function requestOf(form: ConnectionForm): ConnectionRequest {
+  const settings: ConnectionProperties = {
+    type: form.type,
+    host: form.host.trim(),
+    ...(form.port && { port: Number(form.port) }),
+    database: form.database.trim(),
+    schemas: form.schemas,
+    properties: Object.fromEntries(
+      form.properties.map((pair) => {
+        const [name = '', ...value] = pair.split('=');
+        return [name.trim(), value.join('=').trim()];
+      }),
+    ),
+    requireTls: form.requireTls,
+    connectionsMax: Number(form.connectionsMax),
+    rowsMax: Number(form.rowsMax),
+    timeoutSeconds: Number(form.timeoutSeconds),
+  };
+  const { username, password } = form;
+  return { settings, ...((username || password) && { username, password }) };
+}
+
+/** Returns the Connection resource. Stored credentials are never exported, so it names a secret instead. */
+export function resourceOf({ name, settings, secret, editable }: Connection) {
+  const resourceName = name.replaceAll('_', '-').replace(/-+$/, '');
+  const secretName = editable ? `${resourceName}-credentials` : secret;
+  return {
+    apiVersion: 'weir.dev/v1alpha1',
+    kind: 'Connection',
+    metadata: { name: resourceName, namespace: 'default' },
+    spec: {
+      warehouseRef: { name: 'local' },
+      catalogName: name,
+      ...settings,
+      ...(secretName && { secretRef: { name: secretName } }),
+    },
+  };
+}
