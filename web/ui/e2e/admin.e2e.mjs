@@ -27,7 +27,7 @@ async function api(method, path, body) {
 
 async function sql(statement) {
   const { id } = await api('POST', '/queries', { sql: statement });
-  assert.equal((await api('GET', `/queries/${id}?wait=60`)).state, 'SUCCEEDED');
+  assert.equal((await api('GET', `/queries/${id}?wait=30`)).state, 'SUCCEEDED');
 }
 
 /** Runs axe on the open dialog, or else on the page, in both themes. */

@@ -266,8 +266,8 @@ class ExternalTablesIT {
         "for another host");
     // The connection is still created, and shows its error until it works.
     assertThat(json(node.administer("SHOW CONNECTIONS")))
-        .contains("[\"crm\",\"PostgreSQL\",\"127.0.0.1\",\"postgres\",\"crm-reader\"]")
-        .contains("[\"crm2\",\"PostgreSQL\",\"127.0.0.1\",\"postgres\",\"wrong\"]");
+        .contains("[\"crm\",\"PostgreSQL\",\"127.0.0.1\",\"postgres\",\"crm-reader\",false,")
+        .contains("[\"crm2\",\"PostgreSQL\",\"127.0.0.1\",\"postgres\",\"wrong\",false,");
     assertFails(
         () -> node.administer("TEST CONNECTION crm2"),
         ErrorCode.PERMISSION_DENIED,

@@ -9,6 +9,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
 import dev.weir.contracts.meta.v1.ChangeMembersRequest;
+import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.CreateTokenResponse;
@@ -48,6 +49,10 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
@@ -435,5 +440,46 @@ class MetaServiceIT {
     public Instant instant() {
       return NOW.get();
     }
+  }
+
+  @Test
+  void shouldKeepAnAdministratorUnderConcurrentChanges() throws Exception {
+    List<String> admins = List.of("admin", "second", "third");
+    for (int round = 0; round < 10; round++) {
+      admins.forEach(name -> service.putPrincipal(administrator(name)));
+      ChangePrincipalRequest.Builder change =
+          ChangePrincipalRequest.newBuilder().setTenant("default");
+      ChangePrincipalRequest demote = change.clone().setName("admin").setAdmin(false).build();
+      ChangePrincipalRequest disable = change.clone().setName("second").setDisabled(true).build();
+      DeletePrincipalRequest drop =
+          DeletePrincipalRequest.newBuilder().setTenant("default").setName("third").build();
+      List<Callable<Object>> changes =
+          List.of(
+              () -> service.changePrincipal(demote),
+              () -> service.changePrincipal(disable),
+              () -> service.deletePrincipal(drop));
+
+      try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        assertThat(threads.invokeAll(changes))
+            .filteredOn(result -> result.state() == Future.State.FAILED)
+            .singleElement()
+            .satisfies(
+                result ->
+                    assertThat(result.exceptionNow()).hasMessageContaining("last administrator"));
+      } finally {
+        service.putPrincipal(administrator("admin"));
+      }
+    }
+  }
+
+  private static PutPrincipalRequest administrator(String name) {
+    return PutPrincipalRequest.newBuilder()
+        .setPrincipal(
+            Principal.newBuilder()
+                .setTenant("default")
+                .setName(name)
+                .setDisplayName(name)
+                .setAdmin(true))
+        .build();
   }
 }

@@ -2,6 +2,7 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.config.CredentialKeyFile;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.stream.Stream;
@@ -72,7 +73,12 @@ class StreamIT {
     assertThat(stream.require().getStatus().offsets()).containsEntry("0", "1201");
     assertThat(stream.require().getStatus().lagSeconds()).isEqualTo(2);
     assertThat(mounted().getData())
-        .containsOnlyKeys("login_username", "login_password", "login_host.stream.it", "stream.it");
+        .containsOnlyKeys(
+            CredentialKeyFile.NAME,
+            "login_username",
+            "login_password",
+            "login_host.stream.it",
+            "stream.it");
     assertThat(web.writes()).singleElement().asString().doesNotContain("hunter2");
     List<String> versions = List.of(version(stream), mounted().getMetadata().getResourceVersion());
     double polls = operator.succeeded("Stream");
@@ -88,7 +94,7 @@ class StreamIT {
     // Then
     Eventually.holds(() -> assertThat(conditions(stream)).contains("Stalled=True StreamFailed"));
     assertThat(stream.require().getStatus().lastError()).isEqualTo("the topic was recreated");
-    assertThat(mounted().getData()).isNullOrEmpty();
+    assertThat(mounted().getData()).containsOnlyKeys(CredentialKeyFile.NAME);
 
     // When it recovers without any event in Kubernetes
     web.setState("Running", null);

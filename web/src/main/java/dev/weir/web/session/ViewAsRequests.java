@@ -11,11 +11,12 @@ import java.util.regex.Pattern;
 final class ViewAsRequests {
   private static final Pattern READING_POSTS =
       Pattern.compile(
-          "/api/v1/(queries(/describe)?"
+          "/api/v1/(queries(/describe|/warm)?"
+              + "|reporting/(subscribers/check|chart-values)"
               + "|structured-queries/(data|compile|fields|values)"
               + "|dashboards/[^/]+/(pdf|filters/[^/]+/options"
               + "|charts/[^/]+/(data|csv|excel|preview|drill(/(data|csv|excel))?))"
-              + "|notebooks/[^/]+/cells/[^/]+/run)");
+              + "|notebooks/[^/]+/(dependents|cells/[^/]+/(run|statement)))");
 
   /**
    * Cancellation. The gateway finds only the queries of the view, but a job would be the user's.

@@ -298,6 +298,14 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(86)
+  void shouldInviteAColleagueAndStoreConnectionCredentials(@TempDir Path database)
+      throws Exception {
+    TeamAdministration.inviteAColleague(this);
+    TeamAdministration.queryWithStoredCredentials(this, database);
+  }
+
+  @Test
   @Order(90)
   void shouldApplyTheLimitsOfTheChosenComputeCluster() throws Exception {
     target.apply(resource("limited.yaml"));
