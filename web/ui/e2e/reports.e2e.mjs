@@ -154,7 +154,7 @@ describe('reports and scheduled notebooks', () => {
     await button(edit, 'Save').click();
     await edit.getByText('changed while you were editing').waitFor();
     await button(edit, 'Save my changes').click();
-    await page.getByText('late in Late by city is above 25').waitFor();
+    await page.getByText('“late” in “Late by city” is above 25.').waitFor();
     await button(page, 'Pause').click();
     await button(page, 'Resume').waitFor();
     const merged = await stored();

@@ -5,6 +5,7 @@ import { dateTime, zone } from '../../ui/format.ts';
 import { Database, Link2, Mail, Users } from '../../ui/icons.ts';
 import { Sql } from '../../ui/Sql.tsx';
 import { describeTriggers } from '../schedules/recurrence.ts';
+import { CostNote } from '../usage/CostNote.tsx';
 import { describeValues } from './FilterFields.tsx';
 import { chartTitle, pathOf, sourceRefOf, useSource } from './source.ts';
 import { FORMATS, mailList, OPERATORS, type Recipient } from './spec.ts';
@@ -44,16 +45,18 @@ export function ReportFacts({ report }: { report: ReportResponse }) {
         {condition && <dt>Alert</dt>}
         {condition && (
           <dd>
-            {condition.onlyOnChange === false ? 'On every run in which ' : 'Once, each time '}
-            {condition.chart
-              ? `${condition.column} in ${chartTitle(source.data, condition.chart)}`
-              : 'a value of this query'}{' '}
-            {OPERATORS[condition.operator]} {condition.threshold}
+            {condition.chart ? `“${condition.column}” in “${chartTitle(source.data, condition.chart)}”` : 'A value of this query'}{' '}
+            {OPERATORS[condition.operator]} {condition.threshold}.{' '}
+            <span className="mut">
+              {condition.onlyOnChange === false ? 'Sent on every run while this holds.' : 'Sent when this becomes true.'}
+            </span>
             {condition.sql && <Sql text={condition.sql.trim()} label="Query of the condition" />}
           </dd>
         )}
         <dt>Owner</dt>
         <dd>{report.owner}</dd>
+        {status?.cost && <dt>Cost</dt>}
+        {status?.cost && (<dd><CostNote kind="report" slug={report.slug} cost={status.cost} /></dd>)}
         {spec.failuresTo && <dt>Failures to</dt>}
         {spec.failuresTo && <dd>{spec.failuresTo}</dd>}
       </dl>

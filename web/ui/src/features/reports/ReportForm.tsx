@@ -174,7 +174,8 @@ function Conflict({ theirs, mine }: { theirs: string[]; mine: string[] }) {
       {theirs.length > 0 && ` (${theirs.join(', ')})`}.{' '}
       {both.length > 0
         ? `Saving replaces the changes to ${both.join(', ')} with yours and retains the others.`
-        : 'Saving adds your changes and retains those.'}
+        : 'Saving adds your changes and retains those.'}{' '}
+      The report may then run with your privileges, so cancel and review it if you are unsure.
     </p>
   );
 }
