@@ -2,11 +2,13 @@
 
 const RADIANS = Math.PI / 180;
 /** A polygon belongs to the mainland if it is this close to it, as a fraction of the mainland's diagonal. */
-const GAP_SHARE = 0.3;
+const GAP_SHARE = 0.15;
 /** Polygons within this angle always belong together, so that the atolls of a small country stay in place. */
 const GAP_MIN = 2 * RADIANS;
 /** Islands below this fraction of the map's area are invisible, and are dropped. */
 const AREA_SHARE_MIN = 1e-5;
+/** About 100,000 km², on the unit sphere. */
+const LARGE_AREA = 0.0025;
 const INSETS_PER_COLUMN = 6;
 
 export const mapPoints = (polygons, move) => polygons.map((rings) => rings.map((ring) => ring.map(move)));
@@ -43,12 +45,17 @@ function projectionFor(polygons) {
     const [lon, lat] = [point[0] * RADIANS - lon0, point[1] * RADIANS];
     const toward = Math.cos(lat) * Math.cos(lon);
     const k = Math.sqrt(2 / (1 + Math.sin(lat0) * Math.sin(lat) + Math.cos(lat0) * toward));
-    return [k * Math.cos(lat) * Math.sin(lon), k * (Math.cos(lat0) * Math.sin(lat) - Math.sin(lat0) * toward)];
+    return [
+      k * Math.cos(lat) * Math.sin(lon),
+      k * (Math.cos(lat0) * Math.sin(lat) - Math.sin(lat0) * toward),
+    ];
   };
 }
 
+const totalArea = (polygons) => polygons.reduce((sum, polygon) => sum + areaOf(polygon), 0);
+
 /** Returns the largest polygon and all polygons that are connected to it by short gaps. */
-function mainlandOf(polygons) {
+function clusterOf(polygons) {
   const boxes = new Map(polygons.map((polygon) => [polygon, boxOf([polygon])]));
   for (let mainland = largestFirst(polygons).slice(0, 1); ; ) {
     const all = boxOf(mainland);
@@ -59,9 +66,21 @@ function mainlandOf(polygons) {
       const dy = Math.max(0, box.bottom - all.top, all.bottom - box.top);
       return Math.hypot(dx, dy) <= gap;
     });
-    if (near.length === mainland.length) return new Set(near);
+    if (near.length === mainland.length) return near;
     mainland = near;
   }
+}
+
+/**
+ * Returns the cluster with the largest area, which need not have the largest polygon (French Guiana), together
+ * with a second large one (Malaysia).
+ */
+function mainlandOf(polygons) {
+  const first = clusterOf(polygons);
+  const rest = polygons.filter((polygon) => !first.includes(polygon));
+  const clusters = totalArea(rest) > totalArea(first) / 2 ? [first, clusterOf(rest)] : [first];
+  const largest = Math.max(...clusters.map(totalArea));
+  return new Set(clusters.filter((cluster) => totalArea(cluster) >= Math.min(largest, LARGE_AREA)).flat());
 }
 
 /** Projects polygons into the square of the given size whose lower left corner is (`left`, `bottom`). */
@@ -79,8 +98,12 @@ export function inset(polygons, left, bottom, size) {
 const visible = (polygons, area) =>
   largestFirst(polygons).filter((polygon, i) => i === 0 || areaOf(polygon) > area * AREA_SHARE_MIN);
 
-/** Returns the divisions with planar polygons. Remote divisions without an ISO code are dropped. */
-export function layOut(divisions) {
+/** Returns the divisions with planar polygons. Tiny or remote divisions without an ISO code are dropped. */
+export function layOut(all) {
+  const area = totalArea(all.flatMap(({ polygons }) => polygons));
+  const divisions = all.filter(
+    ({ code, polygons }) => code || totalArea(polygons) > area * AREA_SHARE_MIN * 10,
+  );
   const project = projectionFor(divisions.flatMap(({ polygons }) => polygons));
   const projected = divisions.map(({ polygons }) => mapPoints(polygons, project));
   const mainland = mainlandOf(projected.flat());

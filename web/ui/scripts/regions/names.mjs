@@ -9,6 +9,7 @@ export const normalizeName = (text) =>
 
 /** Errors in Natural Earth that would color the wrong division, by country and name. */
 const CORRECTIONS = {
+  'AU Lord Howe Island': { name: 'New South Wales' },
   'CO Bogota': { iso_3166_2: 'CO-DC' },
   'IT Bozen': { name_en: 'Bolzano' },
   'MX Distrito Federal': { iso_3166_2: 'MX-CMX', name_en: 'Mexico City', name_local: 'Ciudad de México' },

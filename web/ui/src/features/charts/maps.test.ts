@@ -21,6 +21,7 @@ describe('region maps', () => {
     [['Georgia', 'Armenia'], 'place', 'World'],
     [['DE', 'FR', 'CA'], 'state', 'World'],
     [['Bavaria', 'Thüringen', 'DE-BE'], 'place', 'DE'],
+    [['AU-NSW', 'Victoria', 'Tasmania'], 'state', 'AU'],
     [['Quebec', 'Ontario'], 'province', 'CA'],
     [['Tuscany', 'Lazio'], 'place', 'IT'],
     [['Milano', 'Torino'], 'place', 'IT'],
