@@ -1,5 +1,6 @@
 import { fireEvent, render, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
+import { documentOf } from '../report-images/document.ts';
 import { chart, reportTexts, result } from '../report-images/testingCharts.ts';
 import { ChartView } from './ChartView.tsx';
 import type { SelectedMark } from './mark.ts';
@@ -89,6 +90,21 @@ describe('PivotTable', () => {
       'Showing the first 11 of 1,000,000 rows.',
       'Empty cells may have values: filter the rows or remove a field.',
     ]);
+  });
+
+  it('should continue in the appendix of a PDF, with its header on each page', () => {
+    const rows = Array.from({ length: 70 }, (_, i) => [`s${i}`, 2024, i, 1]);
+    const long = chart('PivotTable', { x: 'year', y: ['state'], value: 'n', values: ['m'] });
+    const answers = { c: result({ state: 'VARCHAR', year: 'INTEGER', n: 'INTEGER', m: 'INTEGER' }, rows) };
+    const request = { title: 'T', note: '', flow: false, paged: true, answers };
+    const [first, ...appendix] = documentOf({ ...request, spec: { charts: [long], layout: [] } });
+    expect([first?.svg.includes('of 70 pivot rows'), first?.notices]).toEqual([true, []]);
+    expect(appendix.map(({ svg }) => svg.includes('>state<') && svg.includes('>2024<'))).toEqual([
+      true,
+      true,
+      true,
+    ]);
+    expect(appendix.flatMap(({ svg }) => svg.match(/>s\d+</g))).toEqual(rows.map(([state]) => `>${state}<`));
   });
 
   it('should label totals in a plain table, without the marker column', () => {

@@ -90,13 +90,8 @@ function bigNumberSvg(plan: ChartPlan, width: number): string {
   return parts.concat(below).join('');
 }
 
-/**
- * Lays out the rows and columns of a table or pivot table that fit the card, leaving `reserved` pixels free
- * at the bottom.
- */
-function fittedTable(spec: ChartSpec, data: ResultData, width: number, height: number, reserved: number) {
-  const subtitles = spec.type === 'PivotTable' ? pivotHeadRows(spec, data) - 1 : 0;
-  const rowsMax = Math.max(0, Math.floor((height - HEAD_PX - reserved) / ROW_PX) - subtitles);
+/** Lays out the first rows of a table or pivot table, and those of its columns that fit `width`. */
+export function fittedColumns(spec: ChartSpec, data: ResultData, width: number, rowsMax: number) {
   let plan = planChart(spec, data, { rowsMax });
   let columns = columnsOf(plan.spec, plan.data);
   const fit = columnsThatFit(columns, width);
@@ -111,7 +106,15 @@ function fittedTable(spec: ChartSpec, data: ResultData, width: number, height: n
     plan.notices.push(`Showing the first ${fit} of ${columns.length} columns.`);
     columns = columns.slice(0, fit);
   }
-  return { columns, notices: plan.notices, lines: noticeLines(plan.notices, width) };
+  return { columns, notices: plan.notices };
+}
+
+/** Lays out the part of a table or pivot table that fits the card, leaving `reserved` pixels at the bottom. */
+function fittedTable(spec: ChartSpec, data: ResultData, width: number, height: number, reserved: number) {
+  const subtitles = spec.type === 'PivotTable' ? pivotHeadRows(spec, data) - 1 : 0;
+  const rowsMax = Math.max(0, Math.floor((height - HEAD_PX - reserved) / ROW_PX) - subtitles);
+  const table = fittedColumns(spec, data, width, rowsMax);
+  return { ...table, lines: noticeLines(table.notices, width) };
 }
 
 /** Receives the notices that a card shows. */
@@ -134,7 +137,10 @@ function rowsSvg(
   }
   onNotices?.(table.notices);
   const rows = table.columns[0]?.cells.length ?? 0;
-  return tableSvg(table.columns, [0, rows], width, LIGHT) + noticesSvg(table.lines, height, LIGHT);
+  return (
+    tableSvg(table.columns, [table.columns[0]?.subtitles ?? 0, rows], width, LIGHT) +
+    noticesSvg(table.lines, height, LIGHT)
+  );
 }
 
 export interface Line {

@@ -6,11 +6,17 @@ import { textWidth } from '../charts/svgText.ts';
 import { tableColumns } from '../charts/tableColumns.ts';
 import { layoutOn } from '../dashboard-model/layout.ts';
 import { type ChartRows, rowsIn } from './card.ts';
-import { CONTENT, cardSize, IMAGE_ROWS_MAX, type Page, pagesOf, type RenderRequest } from './pages.ts';
+import {
+  APPENDIX_ROWS,
+  CONTENT,
+  cardSize,
+  IMAGE_ROWS_MAX,
+  type Page,
+  pagesOf,
+  type RenderRequest,
+} from './pages.ts';
 import { columnsOf } from './table.ts';
 
-/** The most rows of a dashboard table that the appendix pages show. */
-const APPENDIX_ROWS = 1_000;
 /** The width that a table cell needs besides its text: left and right padding, plus a margin for rounding. */
 const CELL_PX = 24;
 const BAR_PX = 66;
@@ -101,10 +107,15 @@ function overflows(table: Table, { spec }: RenderRequest): boolean {
   return rowsWithinLimit(table) > room || columnGroups(table, w).length > 1;
 }
 
-/** Returns an appendix with the tables that overflow their cards; null if there are none. */
-function appendixOf(request: RenderRequest): RenderRequest | null {
+/** Returns an appendix with the tables that overflow their cards, and the pivot tables with notices; null if there are none. */
+function appendixOf(request: RenderRequest, onCards: Map<string, string[]>): RenderRequest | null {
   const answers: RenderRequest['answers'] = {};
   const charts = request.spec.charts.filter((chart) => {
+    const result = request.answers[chart.name];
+    if (chart.type === 'PivotTable' && result && onCards.get(chart.name)?.length) {
+      answers[chart.name] = result;
+      return true;
+    }
     const table = tableOf(chart, request);
     if (!table || !overflows(table, request)) return false;
     const { rows, truncated, totalRows } = table.result;
@@ -147,11 +158,10 @@ export function documentOf(given: RenderRequest): (Page & { notices: string[] })
     colors: newColorMemory(),
     onNotices: (chart, notices) => onCards.set(chart.name, notices),
   };
-  const appendix = request.paged && !request.flow ? appendixOf(request) : null;
-  const pages = [
-    ...pagesOf(request.flow ? withSplitTables(request) : request),
-    ...(appendix ? pagesOf(withSplitTables(appendix)) : []),
-  ];
+  const main = pagesOf(request.flow ? withSplitTables(request) : request);
+  // A pivot table in the appendix replaces the notices of its card by its own.
+  const appendix = request.paged && !request.flow ? appendixOf(request, onCards) : null;
+  const pages = [...main, ...(appendix ? pagesOf(withSplitTables(appendix)) : [])];
   const notices = request.spec.charts.flatMap((chart) => {
     // Ignore the notices on a table's card, because the document shows more of the table on later pages.
     const shown = chart.type === 'Table' ? [] : (onCards.get(chart.name) ?? []);

@@ -6,6 +6,7 @@ import { layoutOn } from '../dashboard-model/layout.ts';
 import {
   type ChartRows,
   cardSvg,
+  fittedColumns,
   heightOf,
   LIGHT,
   linesIn,
@@ -15,7 +16,7 @@ import {
   textHeight,
   textSvg,
 } from './card.ts';
-import { columnsOf } from './table.ts';
+import { columnsOf, type Column as TableColumn } from './table.ts';
 
 /** A4 landscape, at a width that matches a dashboard on a typical screen. */
 const WIDTH = 1240;
@@ -41,6 +42,8 @@ const READING_SCALE = 1.25;
 const ROWS_MIN = 3;
 /** The most rows of a table in a single, unpaged image. */
 export const IMAGE_ROWS_MAX = 50;
+/** The most rows of a dashboard table that the appendix pages show, and of a pivot table in any document. */
+export const APPENDIX_ROWS = 1_000;
 const NO_ROWS: ChartRows = { columns: [], rows: [] };
 
 /** The content and layout of a report, as the Java server sends it. */
@@ -130,7 +133,16 @@ function flowBlocks({ title, spec, answers, paged, onNotices, colors }: RenderRe
     const empty = result.error || result.rows.length === 0;
     if (chart.type === 'Text') addText(chart, i === 0 ? title : '', column);
     else if (chart.type === 'Table' && !empty) addTable(chart, result, paged, column);
-    else {
+    else if (chart.type === 'PivotTable' && !empty) {
+      const { columns, notices } = fittedColumns(
+        chart,
+        result,
+        CONTENT - 2,
+        paged ? APPENDIX_ROWS : IMAGE_ROWS_MAX,
+      );
+      onNotices?.(chart, notices);
+      addRows(chart, columns, notices, column);
+    } else {
       const h = chart.type === 'BigNumber' || empty ? BIG_NUMBER_PX : CHART_PX;
       column.add(
         h,
@@ -158,15 +170,24 @@ function addText(chart: ChartSpec, above: string, column: Column) {
 
 function addTable(chart: ChartSpec, result: ChartRows, paged: boolean, column: Column) {
   const { spec, data, notices } = planChart(chart, result, paged ? {} : { rowsMax: IMAGE_ROWS_MAX });
-  const columns = columnsOf(spec, data);
-  const all = data.rows.length;
-  const more = [...notices, chart.subtitle ?? ''].join(' ').trim();
-  for (let from = 0; from < all; ) {
+  addRows(chart, columnsOf(spec, data), notices, column);
+}
+
+/** Adds the rows of a table or pivot table, with its header on each page. */
+function addRows(chart: ChartSpec, columns: TableColumn[], notices: string[], column: Column) {
+  const head = columns[0]?.subtitles ?? 0;
+  const all = columns[0]?.cells.length ?? 0;
+  const card: ChartSpec = {
+    ...chart,
+    type: 'Table',
+    subtitle: [...notices, chart.subtitle ?? ''].join(' ').trim(),
+  };
+  for (let from = head; from < all; ) {
     const rest = all - from;
-    const fits = rowsIn(column.left);
-    const count = Math.min(rest, fits >= Math.min(rest, ROWS_MIN) ? fits : rowsIn(ROOM));
-    const h = heightOf(count);
-    column.add(h, tableCard({ ...chart, subtitle: more }, columns, [from, from + count], CONTENT, h));
+    const fits = rowsIn(column.left) - head;
+    const count = Math.min(rest, fits >= Math.min(rest, ROWS_MIN) ? fits : rowsIn(ROOM) - head);
+    const h = heightOf(head + count);
+    column.add(h, tableCard(card, columns, [from, from + count], CONTENT, h));
     from += count;
   }
 }

@@ -100,7 +100,11 @@ export function columnsThatFit(columns: Column[], width: number): number {
 /** Renders the header and the rows from `from` to `to`. */
 export function tableSvg(columns: Column[], [from, to]: [number, number], width: number, t: Tokens): string {
   const sizes = widths(columns, width);
-  const head = HEAD_PX + (columns[0]?.subtitles ?? 0) * ROW_PX;
+  const subtitles = columns[0]?.subtitles ?? 0;
+  const rows = Array.from({ length: subtitles + to - from }, (_, i) =>
+    i < subtitles ? i : from + i - subtitles,
+  );
+  const head = HEAD_PX + subtitles * ROW_PX;
   const parts = [`<rect x="0" y="0" width="${width}" height="${head}" fill="${t.sunken}"/>`];
   let x = 0;
   columns.forEach((column, i) => {
@@ -117,8 +121,8 @@ export function tableSvg(columns: Column[], [from, to]: [number, number], width:
       parts.push(text(at, y, truncate(content, free, 12, bold), { bold, fill, end: column.right }));
     };
     put(18, column.title, true);
-    for (let row = from; row < to; row++) {
-      const top = HEAD_PX + (row - from) * ROW_PX;
+    for (const [line, row] of rows.entries()) {
+      const top = HEAD_PX + line * ROW_PX;
       const share = column.shares?.[row];
       if (share !== undefined)
         parts.push(
@@ -133,8 +137,8 @@ export function tableSvg(columns: Column[], [from, to]: [number, number], width:
     }
     x += size;
   });
-  for (let row = from; row < to; row++) {
-    const y = HEAD_PX + (row - from + 1) * ROW_PX - 0.5;
+  for (let line = subtitles; line < rows.length; line++) {
+    const y = HEAD_PX + (line + 1) * ROW_PX - 0.5;
     parts.push(`<path d="M0 ${y}H${width}" stroke="${t.line}" fill="none"/>`);
   }
   return parts.join('');
