@@ -3,6 +3,7 @@ import { areYears, percent } from '../../ui/format.ts';
 import { type AxisValue, axisValuesOf, isIdentifierColumn, keyOf } from './axis.ts';
 import { configuredColor } from './colors.ts';
 import {
+  columnAt,
   columnCells,
   type Encoded,
   encoded,
@@ -46,6 +47,8 @@ const THIN_PX = 4;
  * label.
  */
 function isRanking(spec: ChartSpec, data: ResultData, e: Encoded): boolean {
+  const [sort] = spec.structuredQuery?.sort ?? [];
+  if (sort && (e.series < 0 || columnAt(data, sort.by) === e.x)) return true;
   const names = !isNumber(data, e.x) || (isIdentifierColumn(data, e.x) && !areYears(columnCells(data, e.x)));
   return e.series < 0 && (spec.horizontal === true || names);
 }
@@ -92,6 +95,7 @@ export function barOption(input: ChartInput): Option {
   const shown = layOutSeries(spec, data);
   const colors = seriesColors(input, shown);
   const single = shown.length === 1;
+  const legend = !single || e.series >= 0;
   const reference = numberAt(data.rows[0] ?? [], e.compare);
 
   const series = shown.map((s, i) => {
@@ -146,9 +150,9 @@ export function barOption(input: ChartInput): Option {
       left: 10,
       right: horizontal && labels ? 40 : 12,
       top: (reference !== null && horizontal) || (labels && !horizontal) ? 22 : 10,
-      bottom: single ? 6 : 30,
+      bottom: legend ? 30 : 6,
     }),
-    legend: single ? undefined : { ...legendOption(t), data: shown.map((s) => s.name) },
+    legend: legend ? { ...legendOption(t), data: shown.map((s) => s.name) } : undefined,
     tooltip: {
       trigger: 'item',
       ...tooltipStyle(t),

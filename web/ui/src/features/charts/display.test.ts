@@ -38,7 +38,7 @@ describe('axes and marks', () => {
       ['Gross margin', 'line', 1, undefined],
     ]);
     expect(reportTexts(spec, months)).toEqual(
-      expect.arrayContaining(['Month', 'Sales', 'Share', '€1.2k', '25%']),
+      expect.arrayContaining(['Month', 'Sales', 'Share', '€1.2k', '50%']),
     );
   });
 

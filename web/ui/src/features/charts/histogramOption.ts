@@ -69,7 +69,7 @@ export function fillGaps(bins: Bin[]): Bin[] {
   const known = new Map(sorted.map((bin, i) => [Math.round(steps[i] ?? 0), bin]));
   return Array.from({ length: Math.round(count) }, (_, i) => {
     const start = Number((first + i * width).toPrecision(12));
-    return known.get(i) ?? { start, label: formatNumberPlain(start), count: 0, row: -1 };
+    return known.get(i) ?? { start, label: String(start).replace('-', '−'), count: 0, row: -1 };
   });
 }
 

@@ -118,7 +118,7 @@ export function lineOption(input: ChartInput): Option {
   const named = shown.filter((s) => !s.faint);
   const plain = named.every((s) => s.mark === 'Line' && !s.secondary && !s.previous) && !spec.display?.labels;
   const labels = plain && width > NARROW && named.length > 1 && named.length <= DIRECT_LABELS_MAX;
-  const legend = !labels && (named.length > 1 || shown.some((s) => s.secondary));
+  const legend = !labels && (named.length > 1 || e.series >= 0 || shown.some((s) => s.secondary));
   const axis = lineAxis(spec, input.unfiltered ? [data, input.unfiltered] : [data], e.x);
   const referenceLines = [
     ...compareLine(input, axis),

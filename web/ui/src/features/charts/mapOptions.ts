@@ -120,7 +120,11 @@ export function regionMapOption(input: ChartInput): Option {
       {
         type: 'map',
         ...(outlines
-          ? { ...baseMap(input, outlines), ...WHOLE_COUNTRY }
+          ? {
+              ...baseMap(input, outlines),
+              ...WHOLE_COUNTRY,
+              itemStyle: { areaColor: t.hover, borderColor: t.control, borderWidth: 0.4 },
+            }
           : mapOf(input, boundsOf(items.map(({ name }) => name)), true)),
         cursor: cursorOf(input),
         labelLayout: { hideOverlap: true },

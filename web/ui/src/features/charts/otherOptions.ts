@@ -71,6 +71,7 @@ export const textColorOnStep = (steps: ReturnType<typeof pieces>, value: number)
 /** Builds the legend of a stepped color scale, below the chart. */
 export const legendOfPieces = (t: Tokens, steps: ReturnType<typeof pieces>) => ({
   type: 'piecewise',
+  show: steps.length > 0,
   pieces: steps,
   orient: 'horizontal',
   left: 8,
