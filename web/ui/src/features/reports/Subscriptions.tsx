@@ -41,7 +41,7 @@ export function Subscriptions({ subscriptions }: { subscriptions: Subscription[]
       </div>
       {toggle.error && <ErrorNote error={toggle.error} />}
       <div className="scroll">
-        <table className="t roomy">
+        <table className="t roomy subscriptions">
           <thead>
             <tr>
               <th>Title</th>

@@ -33,6 +33,8 @@ class ReportFilesIT {
   private static final String DASHBOARD = "/api/v1/dashboards/parcels";
   private static final String EAST = "{\"filters\": {\"depot\": {\"values\": [\"east\"]}}}";
 
+  private static final String SHEET = "East west & co";
+
   @TestHTTPResource("/")
   URI base;
 
@@ -52,7 +54,7 @@ class ReportFilesIT {
          "spec": {"warehouseRef": {"name": "local"}, "title": "Parcels",
           "filters": [{"name": "depot", "type": "Values",
                        "targets": [{"table": "parcels", "column": "depot"}]}],
-          "charts": [{"name": "list", "type": "Table", "limit": 20,
+          "charts": [{"name": "list", "title": "East/west & co", "type": "Table", "limit": 20,
                       "sql": "SELECT id, depot FROM parcels ORDER BY id"}]}}
         """);
   }
@@ -121,7 +123,7 @@ class ReportFilesIT {
     assertThat(lines(report("Csv", "{\"sql\": \"" + sql + "\"}")))
         .hasSize(100_002)
         .endsWith("100000,2026-02-01 05:00:00+09,2026-02-01");
-    assertThat(sheet(report("Excel", "{\"dashboardRef\": {\"name\": \"parcels\"}}"), "list"))
+    assertThat(sheet(report("Excel", "{\"dashboardRef\": {\"name\": \"parcels\"}}"), SHEET))
         .hasSize(25_001);
   }
 
@@ -130,10 +132,10 @@ class ReportFilesIT {
     assertThat(lines(download(admin, "/charts/list/csv", EAST)))
         .hasSize(12_501)
         .endsWith("24998,east");
-    assertThat(sheet(download(admin, "/charts/list/excel", EAST), "list")).hasSize(12_501);
+    assertThat(sheet(download(admin, "/charts/list/excel", EAST), SHEET)).hasSize(12_501);
 
     byte[] limited = download(admin, "/charts/list/excel", "{\"rowsMax\": 3}");
-    assertThat(sheet(limited, "list")).hasSize(4);
+    assertThat(sheet(limited, SHEET)).hasSize(4);
     assertThat(sheet(limited, "Notes").getFirst().getCellText(0))
         .isEqualTo("list: first 3 of 25,000 rows.");
   }

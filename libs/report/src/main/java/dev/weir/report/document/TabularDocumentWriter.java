@@ -1,5 +1,6 @@
 package dev.weir.report.document;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.ExportFormat;
@@ -92,18 +93,19 @@ final class TabularDocumentWriter {
 
   /** Returns a chart's title without the characters that Excel forbids in a sheet name. */
   private static String sheetTitle(ReportRows report, String chartName) {
-    return report
-        .spec()
-        .path("charts")
-        .valueStream()
-        .filter(chart -> chart.path("name").asText().equals(chartName))
-        .map(chart -> NOT_IN_SHEET_NAME.matcher(chart.path("title").asText("")).replaceAll(" "))
-        .map(String::strip)
-        // Excel reserves the name History.
-        .map(title -> title.equalsIgnoreCase("History") ? title + " (chart)" : title)
-        .filter(title -> !title.isEmpty())
-        .findFirst()
-        .orElse(chartName);
+    // The download of one chart has no spec, and has the chart's title as its own.
+    String title = report.spec().isMissingNode() ? report.title() : "";
+    for (JsonNode chart : report.spec().path("charts")) {
+      if (chart.path("name").asText().equals(chartName)) {
+        title = chart.path("title").asText("");
+      }
+    }
+    String allowed = NOT_IN_SHEET_NAME.matcher(title).replaceAll(" ").strip();
+    if (allowed.isEmpty()) {
+      return chartName;
+    }
+    // Excel reserves this name.
+    return allowed.equalsIgnoreCase("History") ? allowed + " (chart)" : allowed;
   }
 
   /** Returns notices for failed charts and for results truncated at a requested row limit. */
