@@ -35,7 +35,6 @@ async function inspect(page, name) {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
   for (const [colorScheme, runOnly] of Object.entries({ dark: ['color-contrast'], light: RULES })) {
     await page.emulateMedia({ colorScheme });
-    await page.waitForFunction((theme) => document.documentElement.dataset.theme === theme, colorScheme);
     await screenshot(page, `admin-${name}-${colorScheme}`);
     const { violations } = await page.evaluate(
       (options) => window.axe.run(document.querySelector('dialog[open]') ?? document, options),

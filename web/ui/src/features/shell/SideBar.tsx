@@ -110,16 +110,12 @@ function UserMenu({ onToggle, rail }: { onToggle?: (() => void) | undefined; rai
   };
   return (
     <div className="me">
-      <Link
-        href="/settings"
-        className="account"
-        title="Settings and tokens"
-        aria-label={`${name}: settings and tokens`}
-      >
+      <Link href="/settings" className="account" title="Settings and tokens">
         <span className="avatar" aria-hidden="true">
           {initials(name)}
         </span>
         <span className="tx grow sm ell">{name}</span>
+        <span className="sr">Settings</span>
       </Link>
       <ThemeMenu />
       <button
