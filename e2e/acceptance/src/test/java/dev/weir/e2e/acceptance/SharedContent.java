@@ -24,40 +24,39 @@ final class SharedContent {
 
   static void shareTrashAndRestore(AcceptanceSuite suite) throws Exception {
     AcceptanceRestClient owner = suite.admin;
-    owner.sql("CREATE USER colleague");
-    JsonNode token = owner.call("POST", "/api/v1/tokens", "{\"user\": \"colleague\"}");
-    try (AcceptanceRestClient colleague =
+    owner.sql("CREATE USER reviewer");
+    JsonNode token = owner.call("POST", "/api/v1/tokens", "{\"user\": \"reviewer\"}");
+    try (AcceptanceRestClient reviewer =
         AcceptanceRestClient.at(suite.target.web(), token.path("token").asText())) {
       owner.call("PUT", PATH, DASHBOARD);
-      awaitStatus(colleague, 404);
-      assertThat(search(colleague)).isEmpty();
-      assertThat(colleague.call("GET", "/api/v1/upload-targets", null).path("namespaces"))
-          .isEmpty();
+      awaitStatus(reviewer, 404);
+      assertThat(search(reviewer)).isEmpty();
+      assertThat(reviewer.call("GET", "/api/v1/upload-targets", null).path("namespaces")).isEmpty();
 
       JsonNode sharing =
           owner.call(
               "PUT",
               SHARING,
               "{\"visibility\": \"Private\","
-                  + " \"grants\": [{\"user\": \"colleague\", \"editor\": false}]}");
+                  + " \"grants\": [{\"user\": \"reviewer\", \"editor\": false}]}");
       assertThat(sharing.at("/recipients/0/missingTables/0").asText()).isEqualTo("default.orders");
-      awaitStatus(colleague, 200);
+      awaitStatus(reviewer, 200);
       Eventually.holds(
-          () -> assertThat(search(colleague).at("/0/slug").asText()).isEqualTo("draft"));
+          () -> assertThat(search(reviewer).at("/0/slug").asText()).isEqualTo("draft"));
 
       String item = moveToTrash(owner);
-      awaitStatus(colleague, 404);
-      assertThat(colleague.call("GET", "/api/v1/trash", null).path("items")).isEmpty();
+      awaitStatus(reviewer, 404);
+      assertThat(reviewer.call("GET", "/api/v1/trash", null).path("items")).isEmpty();
 
       owner.call("POST", item + "/restore", null);
-      awaitStatus(colleague, 200);
-      assertThat(colleague.call("GET", PATH + "/versions", null)).hasSize(2);
+      awaitStatus(reviewer, 200);
+      assertThat(reviewer.call("GET", PATH + "/versions", null)).hasSize(2);
 
       owner.call("PUT", SHARING, "{\"visibility\": \"Private\", \"grants\": []}");
-      awaitStatus(colleague, 404);
+      awaitStatus(reviewer, 404);
     }
     owner.call("DELETE", moveToTrash(owner), null);
-    owner.sql("DROP USER colleague");
+    owner.sql("DROP USER reviewer");
   }
 
   /** Returns the path of the new item. */
