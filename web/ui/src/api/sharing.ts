@@ -17,8 +17,6 @@ export const loadSharing = (kind: SharedKind, slug: string) =>
   call('GET /sharing/{kind}/{slug}', { path: { kind, slug } });
 export const saveSharing = (kind: SharedKind, slug: string, body: SharingRequest) =>
   call('PUT /sharing/{kind}/{slug}', { path: { kind, slug }, body });
-export const findRecipients = (q: string, signal: AbortSignal) =>
-  call('GET /directory', { query: { q }, signal });
 
 export const listTrash = () => call('GET /trash', {});
 export const moveToTrash = (body: TrashRequest) => call('POST /trash', { body });

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type KeyboardEvent, useId, useState } from 'react';
-import { findRecipients, type SharingGrant } from '../../api/sharing.ts';
+import { searchDirectory } from '../../api/directory.ts';
+import type { SharingGrant } from '../../api/sharing.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { keyOf } from './grants.ts';
 import { RecipientName } from './RecipientList.tsx';
@@ -20,7 +21,7 @@ export function RecipientPicker({ listed, onAdd }: RecipientPickerProps) {
   const [at, setAt] = useState(0);
   const directory = useQuery({
     queryKey: ['share-directory', text?.trim()],
-    queryFn: ({ signal }) => findRecipients(text?.trim() ?? '', signal),
+    queryFn: ({ signal }) => searchDirectory(text?.trim() ?? '', signal),
     enabled: text !== null,
     placeholderData: keepPreviousData,
   });
