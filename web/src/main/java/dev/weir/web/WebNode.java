@@ -4,6 +4,8 @@ import dev.weir.content.ContentCache;
 import dev.weir.content.ContentWriter;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.SourceResolver;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.OutputGuard;
@@ -52,6 +54,9 @@ import dev.weir.web.lineage.LineageService;
 import dev.weir.web.lineage.RemovalService;
 import dev.weir.web.lineage.TableReaderService;
 import dev.weir.web.lineage.TableUseCollector;
+import dev.weir.web.model.FieldLister;
+import dev.weir.web.model.ModelService;
+import dev.weir.web.model.StructuredQueryService;
 import dev.weir.web.notebook.NotebookService;
 import dev.weir.web.notebook.Notebooks;
 import dev.weir.web.report.Reports;
@@ -77,6 +82,8 @@ public final class WebNode implements AutoCloseable {
 
   private final SessionService sessions;
   private final SingleSignOnService singleSignOn;
+  private final ModelService models;
+  private final StructuredQueryService structuredQueries;
   private final Dashboards dashboards;
   private final NotebookService notebooks;
   private final Reports reports;
@@ -144,10 +151,35 @@ public final class WebNode implements AutoCloseable {
             stored -> stored,
             clock,
             config.contentRecheckMillis());
+    ContentCache<QuerySource> modelCache =
+        new ContentCache<>(
+            repository,
+            ContentKind.MODEL,
+            QuerySource::parse,
+            clock,
+            config.contentRecheckMillis());
+    WarehouseSettingsCache settings = new WarehouseSettingsCache(ports.meta());
+    SourceResolver resolver = new SourceResolver(modelCache, settings::load);
+    this.models =
+        new ModelService(
+            ports.gateway(),
+            catalog,
+            config.publicUrl(),
+            resolver,
+            dashboardCache,
+            contentDependencies);
+    this.structuredQueries =
+        new StructuredQueryService(
+            ports.gateway(), resolver, new FieldLister(ports.gateway(), catalog));
     ContentIndex index = new ContentIndex(dashboardCache, notebookCache);
     this.dashboards =
         Dashboards.create(
-            ports.gateway(), catalog, config.publicUrl(), dashboardCache, contentDependencies);
+            ports.gateway(),
+            catalog,
+            config.publicUrl(),
+            dashboardCache,
+            resolver,
+            contentDependencies);
     this.notebooks =
         Notebooks.create(
             ports.gateway(),
@@ -176,6 +208,7 @@ public final class WebNode implements AutoCloseable {
     this.dashboardFiles =
         new DashboardDownloads(
             new DashboardLoader(dashboardCache),
+            dashboards.compiler(),
             ports.gateway(),
             reports.reader(),
             reports.writer());
@@ -199,7 +232,7 @@ public final class WebNode implements AutoCloseable {
     this.console = new ConsoleService(consoles, visits, audit, clock);
     RecipientInspector recipients = new RecipientInspector(users, catalog, ports.gateway());
     this.sharing = new SharingService(repository, contentDependencies, console, users, recipients);
-    this.trash = new TrashService(database, console, changes, (caller, key) -> {}, audit, clock);
+    this.trash = new TrashService(database, console, changes, models::requireUnused, audit, clock);
     TableUseRepository tableUses = new TableUseRepository(database);
     this.uses = new TableUseCollector(ports.gateway(), tableUses);
     this.lineage =
@@ -219,7 +252,6 @@ public final class WebNode implements AutoCloseable {
     this.roles = new RoleService(meta, audit);
     this.tokens = new TokenService(meta, audit);
     this.administration = Administration.create(ports, config.publicUrl(), clock);
-    WarehouseSettingsCache settings = new WarehouseSettingsCache(ports.meta());
     this.clusters = new ClusterService(settings);
     this.sessions =
         new SessionService(
@@ -262,6 +294,14 @@ public final class WebNode implements AutoCloseable {
 
   public SingleSignOnService singleSignOn() {
     return singleSignOn;
+  }
+
+  public ModelService models() {
+    return models;
+  }
+
+  public StructuredQueryService structuredQueries() {
+    return structuredQueries;
   }
 
   public Dashboards dashboards() {

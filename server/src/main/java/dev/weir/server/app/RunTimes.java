@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.server.resources.CurrentRun;
 import dev.weir.server.resources.StoredResource;
+import dev.weir.web.model.ModelService;
 import dev.weir.web.notebook.NotebookService;
 import dev.weir.web.report.ReportService;
 import dev.weir.web.usage.ContentCosts;
@@ -25,8 +26,11 @@ public class RunTimes {
   private final NotebookService notebooks;
   private final ReportService reports;
   private final ContentCosts costs;
+  private final ModelService models;
 
-  RunTimes(NotebookService notebooks, ReportService reports, ContentCosts costs) {
+  RunTimes(
+      NotebookService notebooks, ReportService reports, ContentCosts costs, ModelService models) {
+    this.models = models;
     this.notebooks = notebooks;
     this.reports = reports;
     this.costs = costs;
@@ -34,7 +38,17 @@ public class RunTimes {
 
   /** Returns the resource with the current values of the fields that its kind has. */
   StoredResource addTo(StoredResource resource, Caller caller) {
-    return addCost(addRuns(resource, caller), caller);
+    return addCost(addRuns(addProblems(resource, caller), caller), caller);
+  }
+
+  private StoredResource addProblems(StoredResource resource, Caller caller) {
+    if (!resource.key().kind().equals("Model") || resource.phase() != StoredResource.Phase.Ready) {
+      return resource;
+    }
+    ObjectNode document = resource.document().deepCopy();
+    models.addProblems(
+        caller, new Slug(resource.key().namespace(), resource.key().name()), document);
+    return new StoredResource(document, resource.source());
   }
 
   private StoredResource addCost(StoredResource resource, Caller caller) {

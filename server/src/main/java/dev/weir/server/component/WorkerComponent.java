@@ -3,6 +3,7 @@ package dev.weir.server.component;
 import dev.weir.config.ServerConfig;
 import dev.weir.config.ServerSettings;
 import dev.weir.content.report.ReportReaders;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.report.document.DocumentWriter;
@@ -50,7 +51,10 @@ public final class WorkerComponent {
             adapters::store,
             () -> adapters.catalog().open(),
             new ReportRunner.Dependencies(
-                ReportReaders.create(gateway, database), new DocumentWriter(), delivery)),
+                ReportReaders.create(
+                    gateway, database, new WarehouseSettingsCache(adapters.meta())),
+                new DocumentWriter(),
+                delivery)),
         metrics);
   }
 }

@@ -1,6 +1,8 @@
 package dev.weir.web.api;
 
+import dev.weir.content.dashboard.ChartMark;
 import dev.weir.content.dashboard.FilterValue;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param filters filter values, as in {@link ChartDataRequest}
  * @param asOf ISO 8601 instant at which to read the tables; null for now
+ * @param crossFilters selected marks, as in {@link ChartDataRequest}
  */
 public record DashboardPdfRequest(
-    @Nullable Map<String, FilterValue> filters, @Nullable String asOf) {}
+    @Nullable Map<String, FilterValue> filters,
+    @Nullable String asOf,
+    @Nullable List<ChartMark> crossFilters) {}

@@ -1,7 +1,10 @@
 package dev.weir.web.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A dashboard with its metadata.
@@ -14,6 +17,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param owner the user who created the dashboard
  * @param editable whether the caller may save changes; false for a dashboard managed by a file, Git
  *     or the Kubernetes API, where changes would be reverted
+ * @param compiled the compiled queries by chart name; omitted if no chart has a structured query
  */
 public record DashboardResponse(
     String slug,
@@ -21,4 +25,5 @@ public record DashboardResponse(
     boolean favourite,
     long version,
     String owner,
-    boolean editable) {}
+    boolean editable,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, CompiledChart> compiled) {}

@@ -1,5 +1,6 @@
 package dev.weir.web.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.ResultColumn;
 import java.util.List;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param stats execution statistics
  * @param queryId the query's ID in the history
  * @param freshness the age of the data
+ * @param ignoredCrossFilters the charts whose cross-filters did not apply to this chart, or applied
+ *     only in part; omitted if there are none
  */
 public record RowsResponse(
     List<ResultColumn> columns,
@@ -27,4 +30,5 @@ public record RowsResponse(
     @Nullable Long totalRows,
     QueryStats stats,
     String queryId,
-    Freshness freshness) {}
+    Freshness freshness,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ignoredCrossFilters) {}

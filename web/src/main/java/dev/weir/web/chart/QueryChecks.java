@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,9 +88,33 @@ public final class QueryChecks {
     if (before != null) {
       return before;
     }
-    Optional<StatementDescription> description = describeUncached(path, owner + ": ", sql);
+    Optional<StatementDescription> description = describeUncached(path, owner + ": ", sql, false);
     described.put(sql, description);
     return description;
+  }
+
+  /** Like {@link #describe}, for a statement that is compiled from a structured query. */
+  public Optional<StatementDescription> describeCompiled(
+      String path, String owner, Supplier<String> compile) {
+    try {
+      return describeUncached(path, owner + ": ", compile.get(), true);
+    } catch (WeirException e) {
+      problems.add(toProblem(path, owner + ": ", e));
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Converts the failure of a statement to a problem of its resource.
+   *
+   * @throws WeirException the failure itself, if it is unrelated to the resource
+   */
+  public static Problem toProblem(String path, String prefix, WeirException failure) {
+    if (failure.code().httpStatus() >= 500 || failure.code() == ErrorCode.UNAUTHENTICATED) {
+      throw failure;
+    }
+    Problem problem = Problem.of(path, prefix + failure.getMessage(), failure.hint());
+    return isMissing(failure.code()) ? problem.withMissingTable() : problem;
   }
 
   /** Returns the problems found so far. */
@@ -104,7 +129,8 @@ public final class QueryChecks {
     return List.copyOf(relations);
   }
 
-  private Optional<StatementDescription> describeUncached(String path, String owner, String sql) {
+  private Optional<StatementDescription> describeUncached(
+      String path, String owner, String sql, boolean generated) {
     try {
       StatementDescription description =
           describer.apply(
@@ -122,17 +148,16 @@ public final class QueryChecks {
       // The columns are unknown while the statement's Trino cluster is not running.
       return description.columns().isEmpty() ? Optional.empty() : Optional.of(description);
     } catch (WeirException e) {
-      if (e.code().httpStatus() >= 500 || e.code() == ErrorCode.UNAUTHENTICATED) {
-        throw e;
-      }
-      Problem problem = Problem.of(path, owner + position(e) + e.getMessage(), e.hint());
-      problems.add(isMissing(e.code()) ? problem.withMissingTable() : problem);
+      problems.add(toProblem(path, owner + (generated ? "" : position(e)), e));
       return Optional.empty();
     }
   }
 
   private static boolean isMissing(ErrorCode code) {
-    return code == ErrorCode.TABLE_NOT_FOUND || code == ErrorCode.NAMESPACE_NOT_FOUND;
+    // Like a table, a missing model may be applied a moment later.
+    return code == ErrorCode.TABLE_NOT_FOUND
+        || code == ErrorCode.RESOURCE_NOT_FOUND
+        || code == ErrorCode.NAMESPACE_NOT_FOUND;
   }
 
   private static String position(WeirException failure) {

@@ -1,22 +1,20 @@
 package dev.weir.web.dashboard;
 
 import dev.weir.content.Slug;
+import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.ChartQuery;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
-import dev.weir.contracts.query.QueryHandle;
-import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.database.ContentKey;
-import dev.weir.report.rows.RowCounter;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.rows.EncodedRows;
-import dev.weir.web.rows.RowsEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +24,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChartDataService {
   private final DashboardLoader dashboards;
+  private final ChartCompiler compiler;
   private final QueryGateway gateway;
   private final ContentHealth health;
 
-  public ChartDataService(DashboardLoader dashboards, QueryGateway gateway, ContentHealth health) {
+  public ChartDataService(
+      DashboardLoader dashboards,
+      ChartCompiler compiler,
+      QueryGateway gateway,
+      ContentHealth health) {
+    this.compiler = compiler;
     this.dashboards = dashboards;
     this.gateway = gateway;
     this.health = health;
@@ -44,14 +48,19 @@ public final class ChartDataService {
   public EncodedRows read(
       Caller caller, String slug, String chart, @Nullable ChartDataRequest request) {
     LoadedDashboard dashboard = dashboards.load(caller, slug).parsed();
-    QueryRequest query = ChartQuery.of(caller, dashboard, chart, request);
+    PreparedChart prepared = compiler.view(caller, dashboard, request).chart(chart);
     ContentKey key = dashboards.key(caller, slug);
     try {
-      EncodedRows rows = run(query);
+      EncodedRows rows =
+          ChartRunner.run(gateway, prepared, ChartQuery.isPivot(dashboard.chart(chart)));
       health.succeeded(key, chart);
       return rows;
     } catch (WeirException e) {
-      if (query.filters().isEmpty()) {
+      // A failure under filters may be caused by their values.
+      PreparedChart.Structured structured = prepared.structured();
+      if (prepared.request().filters().isEmpty()
+          && (structured == null
+              || structured.query().equals(dashboard.chart(chart).structuredQuery()))) {
         health.failed(caller, key, chart, e);
       }
       throw e;
@@ -67,13 +76,10 @@ public final class ChartDataService {
   public EncodedRows preview(Caller caller, String slug, String json, String chart) {
     Dashboard resource = ResourceParser.parseOne(Dashboard.class, "request", json);
     LoadedDashboard dashboard = LoadedDashboard.of(Slug.parse(slug), resource.getSpec());
-    QueryRequest query = ChartQuery.of(caller, dashboard, chart, null);
-    return run(query);
-  }
-
-  private EncodedRows run(QueryRequest query) {
-    QueryHandle result = gateway.runForJson(query);
-    Long totalRows = result.status().stats().truncated() ? RowCounter.count(gateway, query) : null;
-    return RowsEncoder.encode(result, Math.toIntExact(query.rowsMax()), totalRows);
+    ModelAccess.require(compiler.sources(), dashboards, caller, dashboard, dashboard.chart(chart));
+    return ChartRunner.run(
+        gateway,
+        compiler.view(caller, dashboard, null).chart(chart),
+        ChartQuery.isPivot(dashboard.chart(chart)));
   }
 }

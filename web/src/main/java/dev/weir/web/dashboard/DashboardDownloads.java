@@ -1,12 +1,15 @@
 package dev.weir.web.dashboard;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartDataRequest;
+import dev.weir.content.dashboard.ChartMark;
 import dev.weir.content.dashboard.ChartQuery;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.FilterValue;
 import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -33,12 +36,18 @@ import org.jspecify.annotations.Nullable;
 /** Generates dashboard downloads with the same writers as reports. Thread-safe. */
 public final class DashboardDownloads {
   private final DashboardLoader library;
+  private final ChartCompiler compiler;
   private final QueryGateway gateway;
   private final ReportReader reader;
   private final DocumentWriter writer;
 
   public DashboardDownloads(
-      DashboardLoader library, QueryGateway gateway, ReportReader reader, DocumentWriter writer) {
+      DashboardLoader library,
+      ChartCompiler compiler,
+      QueryGateway gateway,
+      ReportReader reader,
+      DocumentWriter writer) {
+    this.compiler = compiler;
     this.library = library;
     this.gateway = gateway;
     this.reader = reader;
@@ -61,10 +70,13 @@ public final class DashboardDownloads {
       @Nullable ChartDataRequest request) {
     LoadedDashboard dashboard = library.load(caller, slug).parsed();
     Chart chart = dashboard.chart(name);
-    QueryRequest limited = ChartQuery.of(caller, dashboard, name, request);
+    PreparedChart prepared = compiler.view(caller, dashboard, request).chartForFile(name);
+    QueryRequest limited = prepared.request();
     QueryRequest query =
         request == null || request.rowsMax() == null ? limited.withRowsMax(0) : limited;
-    ChartRows rows = ResultRows.forFile(gateway, query, gateway.run(query), 0);
+    ChartRows rows =
+        ResultRows.forFile(
+            gateway, query, ChartRunner.explained(gateway, prepared, () -> gateway.run(query)), 0);
     return writer.write(
         new ReportRows(
             Objects.requireNonNullElse(chart.title(), name),
@@ -90,8 +102,11 @@ public final class DashboardDownloads {
         request == null || request.filters() == null ? Map.of() : request.filters();
     Instant pinned = ChartQuery.asOf(request == null ? null : request.asOf());
     ZonedDateTime asOf = Objects.requireNonNullElseGet(pinned, Instant::now).atZone(ZoneOffset.UTC);
+    List<ChartMark> marks =
+        request == null || request.crossFilters() == null ? List.of() : request.crossFilters();
     ReportCharts charts =
-        DashboardChartSource.charts(caller, library.load(caller, slug).parsed(), filters, asOf);
+        new DashboardChartSource(library, compiler)
+            .charts(caller, library.load(caller, slug).parsed(), filters, marks, asOf);
     try {
       return writer.write(reader.read(charts, asOf), ReportFormat.PDF);
     } catch (InterruptedException e) {

@@ -3,25 +3,33 @@ package dev.weir.web.dashboard;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.Slug;
+import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.query.CompiledQuery;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.database.ContentSummary;
 import dev.weir.database.StoredContent;
+import dev.weir.web.api.CompiledChart;
 import dev.weir.web.api.DashboardResponse;
 import dev.weir.web.api.DashboardSummary;
 import dev.weir.web.api.VersionResponse;
 import dev.weir.web.content.ContentStore;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /** Lists, reads, stores and deletes dashboards. Thread-safe. */
 public final class DashboardService {
   private final ContentStore<Dashboard, LoadedDashboard> store;
+  private final ChartCompiler compiler;
 
-  public DashboardService(ContentStore<Dashboard, LoadedDashboard> store) {
+  public DashboardService(ContentStore<Dashboard, LoadedDashboard> store, ChartCompiler compiler) {
+    this.compiler = compiler;
     this.store = store;
   }
 
@@ -112,7 +120,30 @@ public final class DashboardService {
         store.listFavourites(caller).contains(slug),
         stored.version(),
         stored.summary().owner(),
-        store.isEditable(caller, stored, document));
+        store.isEditable(caller, stored, document),
+        document.at("/spec/charts").findValue("structuredQuery") == null
+            ? null
+            : compile(caller, LoadedDashboard.parse(stored)));
+  }
+
+  private Map<String, CompiledChart> compile(Caller caller, LoadedDashboard dashboard) {
+    Map<String, CompiledChart> charts = new LinkedHashMap<>();
+    for (Chart chart : dashboard.spec().charts()) {
+      if (chart.structuredQuery() == null) {
+        continue;
+      }
+      try {
+        CompiledQuery compiled =
+            compiler.compile(caller.tenant(), dashboard, chart.structuredQuery());
+        charts.put(
+            chart.name(),
+            new CompiledChart(
+                caller.hasGuestName() ? null : compiled.sql(), compiled.formats(), null));
+      } catch (WeirException e) {
+        charts.put(chart.name(), new CompiledChart(null, Map.of(), e.getMessage()));
+      }
+    }
+    return charts;
   }
 
   /** Removes SQL, grants and annotations, which guests of an embedded dashboard must not see. */
@@ -121,6 +152,8 @@ public final class DashboardService {
     ObjectNode spec = (ObjectNode) document.path("spec");
     spec.remove(List.of("queries", "visibility", "grants"));
     spec.path("charts").forEach(chart -> ((ObjectNode) chart).remove(List.of("sql", "query")));
+    spec.findValues("structuredQuery")
+        .forEach(query -> ((ObjectNode) query).remove(List.of("table", "model", "filters")));
   }
 
   private DashboardSummary summary(Caller caller, ContentSummary summary, Set<String> favourites) {

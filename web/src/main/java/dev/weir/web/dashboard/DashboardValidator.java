@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ContentValidation;
 import dev.weir.content.Slug;
+import dev.weir.content.dashboard.ChartCompiler;
+import dev.weir.content.dashboard.DashboardLoader;
+import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
@@ -27,9 +30,18 @@ import java.util.Optional;
 final class DashboardValidator {
   private final QueryGateway gateway;
   private final CatalogService catalog;
+  private final ChartCompiler compiler;
+  private final DashboardLoader stored;
   private final String publicUrl;
 
-  DashboardValidator(QueryGateway gateway, CatalogService catalog, String publicUrl) {
+  DashboardValidator(
+      QueryGateway gateway,
+      CatalogService catalog,
+      ChartCompiler compiler,
+      DashboardLoader stored,
+      String publicUrl) {
+    this.compiler = compiler;
+    this.stored = stored;
     this.gateway = gateway;
     this.catalog = catalog;
     this.publicUrl = publicUrl;
@@ -45,7 +57,7 @@ final class DashboardValidator {
             spec.computeClusterRef(),
             new Origin(Origin.Kind.DASHBOARD, slug.label(), null));
     List<Problem> problems = new ArrayList<>(SpecChecks.check(spec));
-    List<Problem> encodings = encodings(spec, queries);
+    List<Problem> encodings = encodings(caller, LoadedDashboard.of(slug, spec), queries);
     problems.addAll(queries.problems());
     problems.addAll(encodings);
     problems.addAll(FilterChecks.check(catalog, caller, spec));
@@ -63,7 +75,8 @@ final class DashboardValidator {
         ContentValidation.sharing(spec.visibility(), spec.grants()));
   }
 
-  private static List<Problem> encodings(DashboardSpec spec, QueryChecks queries) {
+  private List<Problem> encodings(Caller caller, LoadedDashboard dashboard, QueryChecks queries) {
+    DashboardSpec spec = dashboard.spec();
     Map<String, Optional<StatementDescription>> named = new HashMap<>();
     for (int i = 0; i < spec.queries().size(); i++) {
       NamedQuery query = spec.queries().get(i);
@@ -79,10 +92,17 @@ final class DashboardValidator {
         continue;
       }
       String path = "spec.charts[" + i + "]";
-      Optional<StatementDescription> rows =
-          chart.sql() != null
-              ? queries.describe(path + ".sql", "chart \"" + chart.name() + "\"", chart.sql())
-              : named.getOrDefault(chart.query(), Optional.empty());
+      String owner = "chart \"" + chart.name() + "\"";
+      Optional<StatementDescription> rows;
+      if (chart.structuredQuery() != null) {
+        rows =
+            queries.describeCompiled(
+                path + ".structuredQuery", owner, () -> compile(caller, dashboard, chart));
+      } else if (chart.sql() != null) {
+        rows = queries.describe(path + ".sql", owner, chart.sql());
+      } else {
+        rows = named.getOrDefault(chart.query(), Optional.empty());
+      }
       rows.ifPresent(
           description -> {
             problems.addAll(EncodingChecks.check(path, chart, description.columns()));
@@ -93,8 +113,16 @@ final class DashboardValidator {
     return problems;
   }
 
+  private String compile(Caller caller, LoadedDashboard dashboard, Chart chart) {
+    ModelAccess.require(compiler.sources(), stored, caller, dashboard, chart);
+    return compiler.compile(caller.tenant(), dashboard, chart.structuredQuery()).sql();
+  }
+
   private static int statements(DashboardSpec spec) {
     return spec.queries().size()
-        + (int) spec.charts().stream().filter(chart -> chart.sql() != null).count();
+        + (int)
+            spec.charts().stream()
+                .filter(chart -> chart.sql() != null || chart.structuredQuery() != null)
+                .count();
   }
 }

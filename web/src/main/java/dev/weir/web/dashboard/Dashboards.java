@@ -1,9 +1,11 @@
 package dev.weir.web.dashboard;
 
 import dev.weir.content.ContentCache;
+import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.query.SourceResolver;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
@@ -13,6 +15,7 @@ import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentStore;
+import dev.weir.web.model.FieldLister;
 import java.time.InstantSource;
 
 /**
@@ -21,12 +24,16 @@ import java.time.InstantSource;
  * @param service lists, reads, stores and deletes dashboards
  * @param charts serves chart data
  * @param options serves filter options
+ * @param drills serves drill-downs
+ * @param compiler turns charts into queries
  * @param reports loads charts for reports
  */
 public record Dashboards(
     DashboardService service,
     ChartDataService charts,
     FilterOptionService options,
+    DrillService drills,
+    ChartCompiler compiler,
     ChartSource reports) {
 
   /**
@@ -39,17 +46,22 @@ public record Dashboards(
       CatalogService catalog,
       String publicUrl,
       ContentCache<LoadedDashboard> cache,
+      SourceResolver sources,
       ContentStore.Dependencies dependencies) {
-    DashboardValidator validator = new DashboardValidator(gateway, catalog, publicUrl);
+    DashboardLoader loader = new DashboardLoader(cache);
+    ChartCompiler compiler = new ChartCompiler(sources, gateway);
+    DashboardValidator validator =
+        new DashboardValidator(gateway, catalog, compiler, loader, publicUrl);
     ContentStore<Dashboard, LoadedDashboard> store =
         new ContentStore<>(
             ContentKind.DASHBOARD, Dashboard.class, validator::validate, cache, dependencies);
-    DashboardLoader loader = new DashboardLoader(cache);
     return new Dashboards(
-        new DashboardService(store),
-        new ChartDataService(loader, gateway, dependencies.health()),
+        new DashboardService(store, compiler),
+        new ChartDataService(loader, compiler, gateway, dependencies.health()),
         new FilterOptionService(loader, gateway),
-        new DashboardChartSource(loader));
+        new DrillService(loader, compiler, gateway, new FieldLister(gateway, catalog)),
+        compiler,
+        new DashboardChartSource(loader, compiler));
   }
 
   /** Creates the thumbnail service, which uses the report renderer. */
@@ -60,6 +72,13 @@ public record Dashboards(
       ReportReader reader,
       DocumentWriter writer) {
     return new ThumbnailService(
-        loader, catalog, guard, reports, reader, writer, InstantSource.system());
+        loader,
+        compiler.sources(),
+        catalog,
+        guard,
+        reports,
+        reader,
+        writer,
+        InstantSource.system());
   }
 }

@@ -2,7 +2,10 @@ package dev.weir.web.dashboard;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.content.ContentCache;
 import dev.weir.content.dashboard.DashboardLoader;
+import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.query.SourceResolver;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
@@ -28,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +53,7 @@ public final class ThumbnailService implements AutoCloseable {
   private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(10);
 
   private final DashboardLoader loader;
+  private final SourceResolver sources;
   private final CatalogService catalog;
   private final OutputGuard guard;
   private final ChartSource charts;
@@ -72,6 +77,7 @@ public final class ThumbnailService implements AutoCloseable {
 
   ThumbnailService(
       DashboardLoader loader,
+      SourceResolver sources,
       CatalogService catalog,
       OutputGuard guard,
       ChartSource charts,
@@ -79,6 +85,7 @@ public final class ThumbnailService implements AutoCloseable {
       DocumentWriter writer,
       InstantSource clock) {
     this.loader = loader;
+    this.sources = sources;
     this.catalog = catalog;
     this.guard = guard;
     this.charts = charts;
@@ -90,8 +97,8 @@ public final class ThumbnailService implements AutoCloseable {
   /**
    * A cached thumbnail.
    *
-   * @param dashboard the dashboard that was rendered; its version alone would also match a later
-   *     dashboard of the same name
+   * @param versions the dashboard and its models; version numbers alone would also match later
+   *     objects of the same names
    * @param tables the tables that were read
    * @param state metadata locations of those tables
    * @param access the permissions with which it was rendered
@@ -101,7 +108,7 @@ public final class ThumbnailService implements AutoCloseable {
       "ArrayRecordComponent") // Instances are never compared, so it does not matter that arrays
   // compare by identity.
   private record Thumbnail(
-      ContentSummary dashboard,
+      List<ContentSummary> versions,
       List<String> tables,
       List<String> state,
       OutputAccess access,
@@ -115,10 +122,11 @@ public final class ThumbnailService implements AutoCloseable {
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public Optional<byte[]> find(Caller caller, String slug) {
-    StoredContent dashboard = loader.load(caller, slug).stored();
-    Thumbnail cached = cache.getIfPresent(dashboard.key());
-    if (cached == null || !cached.dashboard().equals(dashboard.summary())) {
-      if (catalog.mayRead(caller, dashboard.summary().relations())) {
+    ContentCache.Entry<LoadedDashboard> dashboard = loader.load(caller, slug);
+    StoredContent stored = dashboard.stored();
+    Thumbnail cached = cache.getIfPresent(stored.key());
+    if (cached == null || !cached.versions().equals(versions(dashboard))) {
+      if (catalog.mayRead(caller, stored.summary().relations())) {
         scheduleRender(caller, dashboard);
       }
       return Optional.empty();
@@ -139,12 +147,20 @@ public final class ThumbnailService implements AutoCloseable {
     return Optional.of(cached.png()).filter(png -> png.length > 0);
   }
 
-  private void scheduleRender(Caller caller, StoredContent dashboard) {
+  private List<ContentSummary> versions(ContentCache.Entry<LoadedDashboard> dashboard) {
+    Stream<ContentSummary> models =
+        sources.listModels(dashboard.stored().key().tenant(), dashboard.parsed()).stream();
+    return Stream.concat(Stream.of(dashboard.stored().summary()), models)
+        .toList();
+  }
+
+  private void scheduleRender(Caller caller, ContentCache.Entry<LoadedDashboard> loaded) {
+    StoredContent dashboard = loaded.stored();
     if (waiting.size() < WAITING_MAX && waiting.add(dashboard.key())) {
       renderExecutor.execute(
           () -> {
             try {
-              cache.put(dashboard.key(), render(caller, dashboard));
+              cache.put(dashboard.key(), render(caller, dashboard, versions(loaded)));
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             } finally {
@@ -154,7 +170,8 @@ public final class ThumbnailService implements AutoCloseable {
     }
   }
 
-  private Thumbnail render(Caller caller, StoredContent dashboard) throws InterruptedException {
+  private Thumbnail render(Caller caller, StoredContent dashboard, List<ContentSummary> versions)
+      throws InterruptedException {
     Instant now = clock.instant();
     List<String> tables = dashboard.summary().relations();
     byte[] png = {};
@@ -177,12 +194,7 @@ public final class ThumbnailService implements AutoCloseable {
           .log("failed to render dashboard thumbnail");
     }
     return new Thumbnail(
-        dashboard.summary(),
-        tables,
-        catalog.listMetadataLocations(caller, tables),
-        access,
-        now,
-        png);
+        versions, tables, catalog.listMetadataLocations(caller, tables), access, now, png);
   }
 
   @Override

@@ -1,11 +1,17 @@
 package dev.weir.web.lineage;
 
 import dev.weir.content.ResourceDocument;
+import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.query.ModelStatements;
+import dev.weir.content.query.QueryCompiler;
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.SourceResolver;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.crds.WeirResource;
+import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.dashboard.DashboardSpec;
 import dev.weir.crds.notebook.CellStatement;
@@ -15,6 +21,7 @@ import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.database.StoredContent;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -22,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Extracts the queries that a dashboard, notebook or report would run. Stateless. */
+/** Extracts the queries that a model, dashboard, notebook or report would run. Stateless. */
 final class ContentStatements {
   private ContentStatements() {}
 
@@ -36,13 +43,26 @@ final class ContentStatements {
   static List<QueryRequest> of(
       Caller caller,
       StoredContent content,
+      SourceResolver sources,
       Function<QueryRequest, StatementDescription> describer) {
     return switch (content.key().kind()) {
       case DASHBOARD -> {
         DashboardSpec spec = read(Dashboard.class, content).getSpec();
+        LoadedDashboard dashboard = LoadedDashboard.parse(content);
+        Stream<String> compiled =
+            spec.charts().stream()
+                .map(Chart::structuredQuery)
+                .filter(Objects::nonNull)
+                .map(
+                    query ->
+                        QueryCompiler.compile(
+                                query,
+                                sources.load(caller.tenant(), dashboard, query),
+                                LocalDate.EPOCH)
+                            .sql());
         yield Stream.concat(
                 spec.queries().stream().map(query -> query.sql()),
-                spec.charts().stream().map(chart -> chart.sql()))
+                Stream.concat(spec.charts().stream().map(chart -> chart.sql()), compiled))
             .filter(Objects::nonNull)
             .map(sql -> request(caller, sql, spec.namespace()))
             .toList();
@@ -66,7 +86,13 @@ final class ContentStatements {
             .map(sql -> request(caller, sql, spec.namespace()))
             .toList();
       }
-      case TABLE, COLUMN, MODEL, QUERY -> List.of();
+      case MODEL -> {
+        QuerySource model = QuerySource.parse(content);
+        yield ModelStatements.all(model).stream()
+            .map(sql -> request(caller, sql, model.namespace()))
+            .toList();
+      }
+      case TABLE, COLUMN, QUERY -> List.of();
     };
   }
 

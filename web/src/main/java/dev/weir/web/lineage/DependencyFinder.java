@@ -1,6 +1,7 @@
 package dev.weir.web.lineage;
 
 import dev.weir.content.ResourceDocument;
+import dev.weir.content.query.SourceResolver;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DependencyFinder {
   private static final List<ContentKind> KINDS =
-      List.of(ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.REPORT);
+      List.of(ContentKind.MODEL, ContentKind.DASHBOARD, ContentKind.NOTEBOOK, ContentKind.REPORT);
 
   /**
    * Maximum number of statements analyzed per search. Any further statement is assumed to possibly
@@ -102,7 +103,9 @@ final class DependencyFinder {
       String name = table.substring(table.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
       Use strongest = Use.NONE;
       try {
-        for (QueryRequest statement : ContentStatements.of(caller, stored, gateway::describe)) {
+        for (QueryRequest statement :
+            ContentStatements.of(
+                caller, stored, SourceResolver.current(content), gateway::describe)) {
           if (reads || statement.sql().toLowerCase(Locale.ROOT).contains(name)) {
             Use use = analyze(statement);
             strongest = use.compareTo(strongest) > 0 ? use : strongest;

@@ -37,7 +37,7 @@ public final class RowsEncoder {
 
   /** Encodes rows whose total was not counted. */
   public static EncodedRows encode(QueryHandle handle, int rowsMax) {
-    return encode(handle, rowsMax, null);
+    return encode(handle, rowsMax, null, List.of());
   }
 
   /**
@@ -46,9 +46,11 @@ public final class RowsEncoder {
    * @param handle a successful query
    * @param rowsMax the query's row limit
    * @param totalRows total row count of a truncated result; null if complete or not counted
+   * @param ignoredCrossFilters the charts whose cross-filters did not apply
    * @throws WeirException RESULT_TOO_LARGE, or QUERY_NOT_FOUND if the result has expired
    */
-  public static EncodedRows encode(QueryHandle handle, int rowsMax, @Nullable Long totalRows) {
+  public static EncodedRows encode(
+      QueryHandle handle, int rowsMax, @Nullable Long totalRows, List<String> ignoredCrossFilters) {
     QueryStatus status = handle.status();
     QueryStats stats = status.stats();
     LimitedBytes out = new LimitedBytes(RESPONSE_BYTES_MAX);
@@ -69,6 +71,9 @@ public final class RowsEncoder {
       json.writeStringField("queryId", handle.id());
       json.writeFieldName("freshness");
       FRESHNESS.writeValue(json, freshness(stats));
+      if (!ignoredCrossFilters.isEmpty()) {
+        json.writeObjectField("ignoredCrossFilters", ignoredCrossFilters);
+      }
       json.writeEndObject();
     } catch (LimitedBytes.Overflow e) {
       throw new WeirException(

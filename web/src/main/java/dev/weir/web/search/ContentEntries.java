@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds the search entries of dashboards, notebooks, models and saved queries. Pure functions. */
 final class ContentEntries {
@@ -36,6 +37,9 @@ final class ContentEntries {
       String name = part.path("name").asText();
       JsonNode chart = dashboard ? part : part.path("chart");
       String text = part.path(part.path("text").isTextual() ? "text" : "sql").asText();
+      if (part.has("structuredQuery")) {
+        text = sourceText(part.path("structuredQuery"));
+      }
       entries.add(
           new SearchEntry(
               dashboard ? HitKind.CHART : HitKind.CELL,
@@ -78,6 +82,14 @@ final class ContentEntries {
   }
 
   /** Joins a model's description with the names of its table, measures and calculated columns. */
+  /** Returns the names that a structured query uses. */
+  private static String sourceText(JsonNode query) {
+    return Stream.of("table", "model", "field", "measure")
+        .flatMap(key -> query.findValuesAsText(key).stream())
+        .distinct()
+        .collect(Collectors.joining(" · "));
+  }
+
   private static String modelText(JsonNode spec) {
     List<JsonNode> texts = new ArrayList<>(List.of(spec.path("description"), spec.path("table")));
     for (String field : List.of("measures", "columns")) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.kind.Kind;
+import dev.weir.crds.validation.QuerySchema;
 import dev.weir.crds.validation.Schemas;
 import java.math.BigDecimal;
 import java.util.List;
@@ -29,9 +30,21 @@ final class ResourceSchemas {
 
   /**
    * Adds two schemas for each resource kind: one for the resource and one for its spec, such as
-   * {@code Dashboard} and {@code DashboardSpec}.
+   * {@code Dashboard} and {@code DashboardSpec}. Also adds the parts that requests use alone.
    */
   static void addTo(Components components) {
+    JsonNode format =
+        Schemas.of(Kind.MODEL).at("/properties/spec/properties/measures/items/properties/format");
+    components
+        .addSchema("StructuredQuery", convert(QuerySchema.load()))
+        .addSchema("QueryDimension", convert(QuerySchema.load().at("/properties/dimensions/items")))
+        .addSchema("ValueFormat", convert(format))
+        .addSchema(
+            "ColumnFormats",
+            OASFactory.createSchema()
+                .addType(Schema.SchemaType.OBJECT)
+                .additionalPropertiesSchema(
+                    OASFactory.createSchema().ref(REFERENCE + "ValueFormat")));
     for (Kind kind : KINDS) {
       JsonNode whole = Schemas.of(kind);
       String spec = kind.text() + "Spec";

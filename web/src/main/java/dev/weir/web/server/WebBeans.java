@@ -19,6 +19,7 @@ import dev.weir.web.console.ConsoleService;
 import dev.weir.web.dashboard.ChartDataService;
 import dev.weir.web.dashboard.DashboardDownloads;
 import dev.weir.web.dashboard.DashboardService;
+import dev.weir.web.dashboard.DrillService;
 import dev.weir.web.dashboard.FilterOptionService;
 import dev.weir.web.dashboard.ThumbnailService;
 import dev.weir.web.embed.GuestService;
@@ -29,6 +30,8 @@ import dev.weir.web.lineage.LineageService;
 import dev.weir.web.lineage.RemovalService;
 import dev.weir.web.lineage.TableReaderService;
 import dev.weir.web.live.LiveConnectionLimiter;
+import dev.weir.web.model.ModelService;
+import dev.weir.web.model.StructuredQueryService;
 import dev.weir.web.notebook.NotebookCommentService;
 import dev.weir.web.notebook.NotebookService;
 import dev.weir.web.report.ReportFormService;
@@ -100,6 +103,24 @@ public class WebBeans {
   @Singleton
   DashboardDownloads dashboardFiles(WebNode node) {
     return node.dashboardFiles();
+  }
+
+  @Produces
+  @Singleton
+  ModelService models(WebNode node) {
+    return node.models();
+  }
+
+  @Produces
+  @Singleton
+  StructuredQueryService structuredQueries(WebNode node) {
+    return node.structuredQueries();
+  }
+
+  @Produces
+  @Singleton
+  DrillService drills(WebNode node) {
+    return node.dashboards().drills();
   }
 
   @Produces

@@ -142,7 +142,7 @@ public final class NotebookRunner implements JobHandler {
    */
   private Caller author(JobRun run, StoredContent notebook) {
     try {
-      return authors.load(run, notebook.summary(), null);
+      return authors.load(run, notebook.summary(), List.of());
     } catch (WeirException e) {
       if (e.code() == ErrorCode.PERMISSION_DENIED) {
         long now = clock.millis();

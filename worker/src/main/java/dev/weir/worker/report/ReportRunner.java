@@ -3,6 +3,8 @@ package dev.weir.worker.report;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.query.SourceResolver;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
@@ -44,6 +46,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,7 +121,7 @@ public final class ReportRunner implements JobHandler {
     run.checkpoint(attempt.delivered.checkpoint());
     try {
       ContentSummary content = findContent(job.tenant(), report);
-      Caller author = authors.load(run, stored.summary(), content);
+      Caller author = authors.load(run, stored.summary(), withModels(content));
       attempt.access = OutputAccess.personal(author);
       attempt.audience = new Audience(authors, author);
       AlertCondition condition = report.getSpec().condition();
@@ -189,6 +192,24 @@ public final class ReportRunner implements JobHandler {
         .find(new ContentKey(tenant, kind, ReportReader.slug(report, shown.name())))
         .map(StoredContent::summary)
         .orElse(null);
+  }
+
+  /** Lists a report's content together with the models whose expressions it runs. */
+  private List<ContentSummary> withModels(@Nullable ContentSummary content) {
+    if (content == null) {
+      return List.of();
+    }
+    Stream<ContentSummary> models =
+        contents
+            .find(content.key())
+            .filter(stored -> stored.key().kind() == ContentKind.DASHBOARD)
+            .stream()
+            .flatMap(
+                stored ->
+                    SourceResolver.current(contents)
+                        .listModels(stored.key().tenant(), LoadedDashboard.parse(stored))
+                        .stream());
+    return Stream.concat(Stream.of(content), models).toList();
   }
 
   /**

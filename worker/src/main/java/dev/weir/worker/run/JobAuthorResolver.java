@@ -12,7 +12,6 @@ import dev.weir.database.ContentSummary;
 import dev.weir.queue.Job;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the user as whom a job runs, with that user's current privileges. A query or export runs
@@ -51,12 +50,12 @@ public final class JobAuthorResolver {
    * Returns the identity under which a notebook or report runs: its author, the user who last
    * changed it. With several authors, only the privileges that they all have apply.
    *
-   * @param referenced the dashboard or notebook that a report sends. If it was changed after the
-   *     report, its authors count as authors of the report too
+   * @param referenced the dashboard or notebook that a report sends, and the dashboard's models. If
+   *     one was changed after the report, its authors count as authors of the report too
    * @throws WeirException PERMISSION_DENIED if an author was dropped or may no longer edit the
    *     object
    */
-  public Caller load(JobRun run, ContentSummary content, @Nullable ContentSummary referenced) {
+  public Caller load(JobRun run, ContentSummary content, List<ContentSummary> referenced) {
     List<Caller> authors = new ArrayList<>();
     for (String id : content.authorship().userIds()) {
       Caller author = author(content, id, content);
@@ -65,9 +64,10 @@ public final class JobAuthorResolver {
       }
       authors.add(author);
     }
-    if (referenced != null
-        && referenced.authorship().epochMillis() > content.authorship().epochMillis()) {
-      referenced.authorship().userIds().forEach(id -> authors.add(author(referenced, id, content)));
+    for (ContentSummary used : referenced) {
+      if (used.authorship().epochMillis() > content.authorship().epochMillis()) {
+        used.authorship().userIds().forEach(id -> authors.add(author(used, id, content)));
+      }
     }
     Caller caller = authors.stream().reduce(Caller::limitedBy).orElseThrow();
     run.errorAccess(OutputAccess.personal(caller));

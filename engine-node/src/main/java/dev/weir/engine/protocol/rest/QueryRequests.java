@@ -154,11 +154,14 @@ final class QueryRequests {
     if (kind == null) {
       return Origin.of(Origin.Kind.REST);
     }
+    if (kind.equals("PREVIEW")) {
+      return Origin.PREVIEW;
+    }
     if (!ORIGINS.contains(kind)) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
           "The origin '" + kind + "' is unknown.",
-          "Omit 'origin', or set it to CONSOLE, CLI or REST.");
+          "Omit 'origin', or set it to CONSOLE, CLI, REST or PREVIEW.");
     }
     return Origin.of(Origin.Kind.valueOf(kind));
   }

@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
+import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.reference.ObjectRef;
@@ -24,40 +25,42 @@ public final class ChartQuery {
   /** Highest row limit that a request may specify. */
   static final int ROWS_MAX = 100_000;
 
+  /** Maximum number of cells of a structured pivot table, including its totals. */
+  public static final int PIVOT_CELLS_MAX = 20_000;
+
   private ChartQuery() {}
 
+  /** Returns whether a chart is a pivot table or has totals, and has a structured query. */
+  public static boolean isPivot(Chart chart) {
+    return chart.structuredQuery() != null
+        && (chart.type() == ChartType.PIVOT_TABLE || chart.structuredQuery().totals() != null);
+  }
+
   /**
-   * Builds the query request.
+   * Builds the request for a statement of a chart.
    *
-   * @param request filters and options; null for the defaults
-   * @throws WeirException RESOURCE_NOT_FOUND for an unknown chart, BAD_REQUEST for an unknown
-   *     filter or an invalid value
+   * @param request options; null for the defaults
+   * @throws WeirException BAD_REQUEST for an invalid option
    */
-  public static QueryRequest of(
+  static QueryRequest of(
       Caller caller,
       LoadedDashboard dashboard,
-      String chartName,
-      @Nullable ChartDataRequest request) {
-    Chart chart = dashboard.chart(chartName);
-    String statement = dashboard.statements().get(chart.name());
-    if (statement == null) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "The chart '" + chart.name() + "' is a text chart and has no rows.",
-          "Read the chart's 'text' field from the dashboard.");
-    }
+      Chart chart,
+      @Nullable ChartDataRequest request,
+      String statement,
+      List<TableFilter> filters) {
     ObjectRef cluster = dashboard.spec().computeClusterRef();
     return new QueryRequest(
         caller,
         statement,
         List.of(),
-        filters(dashboard, chart, request),
+        filters,
         dashboard.spec().namespace(),
         new Origin(Origin.Kind.DASHBOARD, dashboard.slug().label(), chart.name()),
         cluster == null ? null : cluster.name(),
         asOf(request == null ? null : request.asOf()),
         0,
-        rowsMax(chart, request),
+        rowsMax(request == null ? null : request.rowsMax(), chart.limit()),
         request == null || !Boolean.TRUE.equals(request.refresh()));
   }
 
@@ -67,10 +70,11 @@ public final class ChartQuery {
    * rendering code applies it after the fetch.
    */
   static int rowsToRender(Chart chart) {
-    return Math.max(ROWS_DEFAULT, chart.limit() == null ? 0 : chart.limit());
+    return Math.max(
+        isPivot(chart) ? PIVOT_CELLS_MAX : ROWS_DEFAULT, chart.limit() == null ? 0 : chart.limit());
   }
 
-  private static List<TableFilter> filters(
+  static List<TableFilter> filters(
       LoadedDashboard dashboard, Chart chart, @Nullable ChartDataRequest request) {
     Map<String, FilterValue> values =
         request == null || request.filters() == null ? Map.of() : request.filters();
@@ -104,11 +108,15 @@ public final class ChartQuery {
     }
   }
 
-  private static long rowsMax(Chart chart, @Nullable ChartDataRequest request) {
-    int chartLimit = chart.limit() == null ? ROWS_DEFAULT : chart.limit();
-    Integer requested = request == null ? null : request.rowsMax();
+  /**
+   * Returns the row limit of a request.
+   *
+   * @param chartLimit applies if no limit is requested; null for the default
+   * @throws WeirException BAD_REQUEST if the requested limit is out of range
+   */
+  public static long rowsMax(@Nullable Integer requested, @Nullable Integer chartLimit) {
     if (requested == null) {
-      return chartLimit;
+      return chartLimit == null ? ROWS_DEFAULT : chartLimit;
     }
     if (requested < 1 || requested > ROWS_MAX) {
       throw new WeirException(

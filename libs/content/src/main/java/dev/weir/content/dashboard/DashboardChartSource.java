@@ -1,11 +1,14 @@
 package dev.weir.content.dashboard;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryRequest;
+import dev.weir.crds.chart.ChartType;
+import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.FilterType;
 import dev.weir.report.rows.ChartSource;
@@ -27,8 +30,10 @@ public final class DashboardChartSource implements ChartSource {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   private final DashboardLoader loader;
+  private final ChartCompiler compiler;
 
-  public DashboardChartSource(DashboardLoader loader) {
+  public DashboardChartSource(DashboardLoader loader, ChartCompiler compiler) {
+    this.compiler = compiler;
     this.loader = loader;
   }
 
@@ -41,7 +46,7 @@ public final class DashboardChartSource implements ChartSource {
         (name, text) ->
             requested.put(
                 name, FilterText.parse(dashboard.filter(name, ErrorCode.BAD_REQUEST), text)));
-    return charts(caller, dashboard, requested, asOf);
+    return charts(caller, dashboard, requested, List.of(), asOf);
   }
 
   /**
@@ -49,10 +54,11 @@ public final class DashboardChartSource implements ChartSource {
    * defaults. Relative dates such as {@code today} are resolved once, so that the queries, the
    * report's filter summary and its link to the dashboard all use the same dates.
    */
-  public static ReportCharts charts(
+  public ReportCharts charts(
       Caller caller,
       LoadedDashboard dashboard,
       Map<String, FilterValue> requested,
+      List<ChartMark> crossFilters,
       ZonedDateTime asOf) {
     requested.keySet().forEach(name -> dashboard.filter(name, ErrorCode.BAD_REQUEST));
     String instant = asOf.toInstant().toString();
@@ -77,14 +83,26 @@ public final class DashboardChartSource implements ChartSource {
       }
     }
     Map<String, QueryRequest> queries = new LinkedHashMap<>();
-    for (String chart : dashboard.statements().keySet()) {
-      int rowsMax = ChartQuery.rowsToRender(dashboard.chart(chart));
-      ChartDataRequest request = new ChartDataRequest(values, instant, null, rowsMax);
-      queries.put(
-          chart, ChartQuery.of(caller, dashboard, chart, request).withTimeZone(asOf.getZone()));
-    }
+    DashboardView view =
+        compiler.view(
+            caller,
+            dashboard,
+            new ChartDataRequest(values, instant, null, null, crossFilters),
+            asOf.getZone());
+    crossFilters.forEach(selected -> notes.add(selected.mark().describe()));
     ObjectNode spec = JSON.createObjectNode();
-    spec.set("charts", JSON.valueToTree(dashboard.spec().charts()));
+    ArrayNode charts = spec.putArray("charts");
+    for (Chart chart : dashboard.spec().charts()) {
+      ObjectNode json = JSON.valueToTree(chart);
+      charts.add(json);
+      if (chart.type() != ChartType.TEXT) {
+        PreparedChart prepared = view.chart(chart.name());
+        queries.put(chart.name(), prepared.request().withRowsMax(ChartQuery.rowsToRender(chart)));
+        if (prepared.structured() != null) {
+          json.set("formats", JSON.valueToTree(prepared.structured().compiled().formats()));
+        }
+      }
+    }
     spec.set("layout", JSON.valueToTree(dashboard.spec().layout()));
     spec.set("tabs", JSON.valueToTree(dashboard.spec().tabs()));
     return new ReportCharts(

@@ -7,6 +7,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
+import java.util.Optional;
 
 /** Provides access-checked, cached dashboards for chart and filter requests. Thread-safe. */
 public final class DashboardLoader {
@@ -28,6 +29,14 @@ public final class DashboardLoader {
             .orElseThrow(() -> ContentWriter.notFound(key(caller, Slug.parse(slug).text())));
     ContentWriter.checkReader(caller, found.stored().summary());
     return found;
+  }
+
+  /** Finds a dashboard that the caller may view. */
+  public Optional<LoadedDashboard> findReadable(Caller caller, String slug) {
+    return cache
+        .find(caller.tenant(), slug)
+        .filter(found -> found.stored().summary().mayRead(caller))
+        .map(ContentCache.Entry::parsed);
   }
 
   /** Returns whether the dashboard exists and belongs to the caller. */

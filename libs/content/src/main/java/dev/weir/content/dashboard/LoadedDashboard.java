@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  *
  * @param charts charts by name
  * @param filters filters by name
- * @param statements SQL by chart name; text charts have no entry
+ * @param statements SQL by chart name; text charts and structured charts have no entry
  */
 public record LoadedDashboard(
     Slug slug,
@@ -48,7 +48,7 @@ public record LoadedDashboard(
         spec.queries().stream().collect(Collectors.toMap(NamedQuery::name, NamedQuery::sql));
     Map<String, String> statements = new LinkedHashMap<>();
     for (Chart chart : spec.charts()) {
-      if (chart.type() != ChartType.TEXT) {
+      if (chart.type() != ChartType.TEXT && chart.structuredQuery() == null) {
         statements.put(
             chart.name(), chart.sql() != null ? chart.sql() : queries.get(chart.query()));
       }

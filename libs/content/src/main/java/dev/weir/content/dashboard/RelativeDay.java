@@ -2,6 +2,7 @@ package dev.weir.content.dashboard;
 
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.temporal.IsoFields;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -11,14 +12,14 @@ import java.util.regex.Pattern;
  * Parses relative dates in date filters: {@code today}, {@code today-6d}, {@code month} (its first
  * day), {@code month-1m}, {@code year}. The web UI implements the same syntax. Pure functions.
  */
-final class RelativeDay {
+public final class RelativeDay {
   private static final Pattern TEXT =
-      Pattern.compile("(today|week|month|year)(?:([+-]\\d{1,4})([dwmy]))?");
+      Pattern.compile("(today|week|month|quarter|year)(?:([+-]\\d{1,4})([dwmy]))?");
 
   private RelativeDay() {}
 
   /** Resolves {@code text} to a date, or returns empty if it is not a relative date. */
-  static Optional<LocalDate> parse(String text, LocalDate today) {
+  public static Optional<LocalDate> parse(String text, LocalDate today) {
     Matcher parts = TEXT.matcher(text);
     if (!parts.matches()) {
       return Optional.empty();
@@ -27,6 +28,7 @@ final class RelativeDay {
         switch (parts.group(1)) {
           case "week" -> today.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
           case "month" -> today.withDayOfMonth(1);
+          case "quarter" -> today.with(IsoFields.DAY_OF_QUARTER, 1);
           case "year" -> today.withDayOfYear(1);
           default -> today;
         };

@@ -1,10 +1,13 @@
 package dev.weir.content.report;
 
 import dev.weir.content.ContentCache;
+import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.notebook.NotebookChartSource;
+import dev.weir.content.query.SourceResolver;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
@@ -24,7 +27,8 @@ public final class ReportReaders {
    * Returns a report reader that checks on every run whether the stored dashboard or notebook has
    * changed.
    */
-  public static ReportReader create(QueryGateway gateway, MetadataDatabase database) {
+  public static ReportReader create(
+      QueryGateway gateway, MetadataDatabase database, WarehouseSettingsCache settings) {
     ContentRepository repository = new ContentRepository(database);
     InstantSource clock = InstantSource.system();
     ContentCache<LoadedDashboard> dashboards =
@@ -33,7 +37,9 @@ public final class ReportReaders {
         new ContentCache<>(repository, ContentKind.NOTEBOOK, stored -> stored, clock, 0);
     return new ReportReader(
         gateway,
-        new DashboardChartSource(new DashboardLoader(dashboards)),
+        new DashboardChartSource(
+            new DashboardLoader(dashboards),
+            new ChartCompiler(SourceResolver.current(repository, settings::load), gateway)),
         new NotebookChartSource(gateway, notebooks));
   }
 }

@@ -11,6 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
 
+  /**
+   * The origin of the chart builder's previews, which the query history does not list. It has no
+   * kind of its own, because gateways of earlier releases reject an unknown kind.
+   */
+  public static final Origin PREVIEW = new Origin(Kind.REST, null, "preview");
+
   /** The kinds of origin. */
   public enum Kind {
     DASHBOARD,

@@ -1,0 +1,62 @@
+package dev.weir.content.dashboard;
+
+import dev.weir.content.query.CompiledQuery;
+import dev.weir.content.query.QueryCompiler;
+import dev.weir.content.query.SourceResolver;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.crds.query.StructuredQuery;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the charts of a dashboard into queries, under the filters of a request. Chart data,
+ * downloads, drills, thumbnails and reports all use it. Thread-safe.
+ */
+public final class ChartCompiler {
+  private final SourceResolver sources;
+  private final QueryGateway gateway;
+
+  /**
+   * Creates the compiler.
+   *
+   * @param gateway runs the query that determines which values an "Other" mark excludes
+   */
+  public ChartCompiler(SourceResolver sources, QueryGateway gateway) {
+    this.sources = sources;
+    this.gateway = gateway;
+  }
+
+  public SourceResolver sources() {
+    return sources;
+  }
+
+  /**
+   * Returns a dashboard as the caller sees it under a request.
+   *
+   * @param request filters and options; null for the defaults
+   * @param zone the time zone of relative dates and of the queries
+   */
+  public DashboardView view(
+      Caller caller, LoadedDashboard dashboard, @Nullable ChartDataRequest request, ZoneId zone) {
+    return new DashboardView(sources, gateway, caller, dashboard, request, zone);
+  }
+
+  /** Like the other overload, in UTC. */
+  public DashboardView view(
+      Caller caller, LoadedDashboard dashboard, @Nullable ChartDataRequest request) {
+    return view(caller, dashboard, request, ZoneOffset.UTC);
+  }
+
+  /**
+   * Compiles a structured query of a dashboard without the dashboard's filters.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, STATEMENT_NOT_SUPPORTED
+   */
+  public CompiledQuery compile(String tenant, LoadedDashboard dashboard, StructuredQuery query) {
+    return QueryCompiler.compile(
+        query, sources.load(tenant, dashboard, query), LocalDate.now(ZoneOffset.UTC));
+  }
+}

@@ -1,0 +1,265 @@
+package dev.weir.content.dashboard;
+
+import dev.weir.content.query.CompiledQuery;
+import dev.weir.content.query.JsonRows;
+import dev.weir.content.query.Mark;
+import dev.weir.content.query.Marks;
+import dev.weir.content.query.QueryCompiler;
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.SourceResolver;
+import dev.weir.content.query.TableFilters;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.crds.dashboard.Chart;
+import dev.weir.crds.query.Aggregate;
+import dev.weir.crds.query.QueryFilter;
+import dev.weir.crds.query.QueryMeasure;
+import dev.weir.crds.query.StructuredQuery;
+import dev.weir.crds.validation.QuerySchema;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A dashboard under the filters and cross-filters of one request. Its methods throw {@link
+ * WeirException}: RESOURCE_NOT_FOUND for an unknown chart or model, and BAD_REQUEST for an invalid
+ * query, filter or mark. Not thread-safe.
+ */
+public final class DashboardView {
+  private static final int CROSS_FILTERS_MAX = 10;
+  private static final int STEPS_MAX = 10;
+
+  private final SourceResolver sources;
+  private final QueryGateway gateway;
+  private final Caller caller;
+  private final LoadedDashboard dashboard;
+  private final @Nullable ChartDataRequest request;
+  private final ZoneId zone;
+  private final LocalDate today;
+  private final List<ChartConditions.Selection> selections = new ArrayList<>();
+
+  private enum Output {
+    CHART,
+    FILE,
+    SELF_CONTAINED
+  }
+
+  DashboardView(
+      SourceResolver sources,
+      QueryGateway gateway,
+      Caller caller,
+      LoadedDashboard dashboard,
+      @Nullable ChartDataRequest request,
+      ZoneId zone) {
+    this.sources = sources;
+    this.gateway = gateway;
+    this.caller = caller;
+    this.dashboard = dashboard;
+    this.request = request;
+    this.zone = zone;
+    Instant asOf = ChartQuery.asOf(request == null ? null : request.asOf());
+    this.today = LocalDate.ofInstant(asOf == null ? Instant.now() : asOf, zone);
+    List<ChartMark> marks =
+        request == null || request.crossFilters() == null ? List.of() : request.crossFilters();
+    requireAtMost(marks, CROSS_FILTERS_MAX, "crossFilters");
+    // Each mark is resolved under the marks before it, which is how the user saw its chart.
+    marks.forEach(mark -> selections.add(select(mark)));
+  }
+
+  /** Returns the query of a chart. */
+  public PreparedChart chart(String name) {
+    return prepare(dashboard.chart(name), Output.CHART);
+  }
+
+  /** Like {@link #chart}, with labels in the cells of totals and of "Other". */
+  public PreparedChart chartForFile(String name) {
+    return prepare(dashboard.chart(name), Output.FILE);
+  }
+
+  /** Returns the source that the marks of a chart refer to. */
+  public QuerySource source(String name) {
+    return sources.load(caller.tenant(), dashboard, markedQuery(dashboard.chart(name)));
+  }
+
+  /**
+   * Returns the query of a drill-down.
+   *
+   * @param selfContained whether the dashboard's filters become conditions of the structured query
+   *     wherever possible
+   */
+  public PreparedChart drill(String name, DrillRequest drill, boolean selfContained) {
+    Chart chart = dashboard.chart(name);
+    QuerySource source = source(name);
+    StructuredQuery query = markedQuery(chart);
+    List<DrillStep> steps = drill.steps() == null ? List.of() : drill.steps();
+    requireAtMost(steps, STEPS_MAX, "steps");
+    for (DrillStep step : steps) {
+      query = narrow(query, marks(chart, source, query), step);
+    }
+    if (Boolean.TRUE.equals(drill.rows())) {
+      // A step has already selected its mark's rows.
+      List<QueryFilter> filters =
+          steps.isEmpty()
+              ? marks(chart, source, query).rowFilters(new Mark(null, null))
+              : query.fieldFilters();
+      query =
+          new StructuredQuery(
+              query.table(),
+              query.model(),
+              List.of(),
+              List.of(),
+              filters,
+              List.of(),
+              null,
+              null,
+              true);
+    }
+    PreparedChart prepared =
+        prepare(chart, query, source, selfContained ? Output.SELF_CONTAINED : Output.CHART);
+    boolean limited = request != null && request.rowsMax() != null;
+    return limited
+        ? prepared
+        : new PreparedChart(
+            prepared.request().withRowsMax(ChartQuery.ROWS_DEFAULT),
+            prepared.structured(),
+            prepared.crossFilterTables(),
+            prepared.unusableCrossFilters());
+  }
+
+  private static StructuredQuery narrow(
+      StructuredQuery query, Marks marks, @Nullable DrillStep step) {
+    if (step == null || step.mark() == null) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "A drill step has no 'mark'.",
+          "Send an empty mark for all rows of the chart.");
+    }
+    List<QueryFilter> filters = marks.rowFilters(step.mark());
+    if (step.by() == null) {
+      return query.withFilters(filters);
+    }
+    QuerySchema.require(query.select(List.of(step.by()), List.of(), List.of()));
+    List<QueryMeasure> measures = plainMeasures(query);
+    return query.select(List.of(step.by()), measures, filters);
+  }
+
+  /** Returns the measures without calculations, which refer to dimensions that a drill replaces. */
+  private static List<QueryMeasure> plainMeasures(StructuredQuery query) {
+    List<QueryMeasure> plain =
+        query.measures().stream().filter(measure -> measure.calculation() == null).toList();
+    if (!plain.isEmpty()) {
+      return plain;
+    }
+    QueryMeasure first =
+        query.measures().isEmpty()
+            ? new QueryMeasure(Aggregate.COUNT, null, null, null, null, List.of(), null)
+            : query.measures().getFirst();
+    return List.of(
+        new QueryMeasure(
+            first.aggregate(), first.field(), first.measure(), null, null, List.of(), null));
+  }
+
+  /** Returns the structured query that the marks of a chart refer to. */
+  private StructuredQuery markedQuery(Chart chart) {
+    if (chart.structuredQuery() == null) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The chart '"
+              + chart.name()
+              + "' has no structured query, so its marks cannot be explored.",
+          "Rebuild the chart in the chart builder.");
+    }
+    return chart.structuredQuery();
+  }
+
+  private ChartConditions.Selection select(@Nullable ChartMark mark) {
+    if (mark == null || mark.chart() == null || mark.mark() == null) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST, "A cross-filter must have both 'chart' and 'mark'.", null);
+    }
+    Chart chart = dashboard.chart(mark.chart());
+    QuerySource source = source(mark.chart());
+    return new ChartConditions.Selection(
+        chart.name(), source, marks(chart, source, markedQuery(chart)).conditions(mark.mark()));
+  }
+
+  private Marks marks(Chart chart, QuerySource source, StructuredQuery query) {
+    return new Marks(
+        query,
+        ranking -> {
+          QueryRequest lookup =
+              prepare(chart, ranking, source, Output.CHART)
+                  .request()
+                  .withRowsMax(ChartQuery.ROWS_DEFAULT);
+          List<@Nullable String> values = new ArrayList<>();
+          JsonRows.read(gateway, lookup).forEach(row -> values.add(JsonRows.text(row.path(0))));
+          return values;
+        });
+  }
+
+  private PreparedChart prepare(Chart chart, Output output) {
+    StructuredQuery query = chart.structuredQuery();
+    if (query != null) {
+      return prepare(chart, query, sources.load(caller.tenant(), dashboard, query), output);
+    }
+    String statement = dashboard.statements().get(chart.name());
+    if (statement == null) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The chart '" + chart.name() + "' is a text chart and has no rows.",
+          "Read the chart's 'text' field from the dashboard.");
+    }
+    ChartConditions conditions = conditions(chart, null);
+    return conditions.prepared(request(chart, statement, conditions.tableFilters()), null);
+  }
+
+  private PreparedChart prepare(
+      Chart chart, StructuredQuery query, QuerySource source, Output output) {
+    ChartConditions conditions = conditions(chart, source);
+    TableFilters.Filtered filtered =
+        TableFilters.apply(
+            query.withFilters(conditions.fieldFilters()),
+            source,
+            conditions.tableFilters(),
+            dashboard.spec().namespace(),
+            output == Output.SELF_CONTAINED);
+    CompiledQuery compiled =
+        output == Output.FILE
+            ? QueryCompiler.compileForFile(filtered.query(), source, today)
+            : QueryCompiler.compile(filtered.query(), source, today);
+    return conditions.prepared(
+        request(chart, compiled.sql(), filtered.filters()),
+        new PreparedChart.Structured(filtered.query(), source, compiled));
+  }
+
+  /** Collects all conditions of the dashboard on a chart. */
+  private ChartConditions conditions(Chart chart, @Nullable QuerySource source) {
+    ChartConditions conditions =
+        new ChartConditions(source, ChartQuery.filters(dashboard, chart, request));
+    selections.stream()
+        .filter(selection -> !selection.chart().equals(chart.name()))
+        .forEach(conditions::add);
+    return conditions;
+  }
+
+  private QueryRequest request(Chart chart, String sql, List<TableFilter> filters) {
+    QueryRequest query = ChartQuery.of(caller, dashboard, chart, request, sql, filters);
+    return zone.equals(query.timeZone()) ? query : query.withTimeZone(zone);
+  }
+
+  private static void requireAtMost(List<?> list, int max, String field) {
+    if (list.size() > max) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "'" + field + "' has more than " + max + " entries.",
+          "Remove some of them.");
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package dev.weir.content.query;
+
+import dev.weir.content.dashboard.RelativeDay;
+import dev.weir.crds.query.QueryFilter;
+import dev.weir.sql.SqlText;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the SQL of a {@link QueryFilter}. A value only ever becomes a quoted string, or a number
+ * or date that was parsed first. Pure functions.
+ */
+final class ConditionSql {
+  private static final Pattern NUMBER =
+      Pattern.compile("-?(\\d{1,400}(\\.\\d{0,400})?|\\.\\d{1,400})([eE][-+]?\\d{1,3})?");
+  private static final Pattern INTEGER = Pattern.compile("-?\\d+");
+
+  private ConditionSql() {}
+
+  /**
+   * Returns the condition on an operand.
+   *
+   * @param today resolves relative dates. They become literals, so the result cache sees a new
+   *     statement each day
+   * @throws WeirException BAD_REQUEST if the arguments do not fit the operator
+   */
+  static String of(QueryFilter filter, String value, LocalDate today) {
+    requireArguments(filter);
+    String operand = BucketSql.of(value, filter.grain(), filter.binWidth());
+    return switch (filter.operator()) {
+      case IN -> membership(filter, operand);
+      case NOT_IN -> "(" + membership(filter, operand) + ") IS NOT TRUE";
+      case RANGE ->
+          bounds(
+              filter, min -> operand + " >= " + bound(min), max -> operand + " <= " + bound(max));
+      case DATE_RANGE ->
+          bounds(
+              filter,
+              min -> operand + timeBound(filter, min, false, today),
+              max -> operand + timeBound(filter, max, true, today));
+      case GREATER_THAN -> operand + " > " + bound(filter.values().getFirst());
+      case LESS_THAN -> operand + " < " + bound(filter.values().getFirst());
+      case CONTAINS -> text("contains", operand, filter);
+      case NOT_CONTAINS -> text("contains", operand, filter) + " IS NOT TRUE";
+      case STARTS_WITH -> text("starts_with", operand, filter);
+      case ENDS_WITH -> text("ends_with", operand, filter);
+      case IS_NULL -> operand + " IS NULL";
+      case IS_NOT_NULL -> operand + " IS NOT NULL";
+    };
+  }
+
+  private static void requireArguments(QueryFilter filter) {
+    boolean bounded = filter.min() != null || filter.max() != null;
+    boolean nulls = Boolean.TRUE.equals(filter.withNull());
+    int values = filter.values().size();
+    switch (filter.operator()) {
+      case IN, NOT_IN ->
+          require(filter, !bounded && (values > 0 || nulls), "at least one value or 'withNull'");
+      case RANGE, DATE_RANGE -> require(filter, bounded && values == 0 && !nulls, "'min' or 'max'");
+      case IS_NULL, IS_NOT_NULL -> require(filter, !bounded && values == 0 && !nulls, "no values");
+      default -> require(filter, !bounded && values == 1 && !nulls, "one value");
+    }
+  }
+
+  private static void require(QueryFilter filter, boolean valid, String arguments) {
+    if (!valid) {
+      throw QueryErrors.invalid(
+          subject(filter) + " takes " + arguments + ", and no other argument.",
+          "Correct the filter or remove it.");
+    }
+  }
+
+  private static String subject(QueryFilter filter) {
+    return "The filter on '" + (filter.field() == null ? filter.measure() : filter.field()) + "'";
+  }
+
+  private static String membership(QueryFilter filter, String operand) {
+    Map<Boolean, List<String>> byFraction =
+        filter.values().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    value -> NUMBER.matcher(value).matches() && !INTEGER.matcher(value).matches()));
+    List<String> alternatives = new ArrayList<>();
+    if (!byFraction.get(false).isEmpty()) {
+      alternatives.add(in(operand, byFraction.get(false)));
+    }
+    if (!byFraction.get(true).isEmpty()) {
+      // For an integer column, the cast of the literal rounds: '2.5' alone would match 3.
+      String number = "TRY_CAST(CAST(" + operand + " AS VARCHAR) AS DOUBLE)";
+      alternatives.add(
+          in(operand, byFraction.get(true)) + " AND " + in(number, byFraction.get(true)));
+    }
+    if (Boolean.TRUE.equals(filter.withNull())) {
+      alternatives.add(operand + " IS NULL");
+    }
+    return alternatives.size() == 1
+        ? alternatives.getFirst()
+        : "(" + String.join(" OR ", alternatives) + ")";
+  }
+
+  private static String in(String operand, List<String> values) {
+    return values.stream()
+        .map(ConditionSql::string)
+        .collect(Collectors.joining(", ", operand + " IN (", ")"));
+  }
+
+  private static String bounds(
+      QueryFilter filter, UnaryOperator<String> low, UnaryOperator<String> high) {
+    return Stream.concat(
+            Stream.ofNullable(filter.min()).map(low), Stream.ofNullable(filter.max()).map(high))
+        .collect(Collectors.joining(" AND "));
+  }
+
+  /** Numbers are not quoted, because a quoted bound would be rounded to the column's type. */
+  private static String bound(String value) {
+    return NUMBER.matcher(value.strip()).matches() ? value.strip() : string(value);
+  }
+
+  private static String timeBound(
+      QueryFilter filter, String bound, boolean upper, LocalDate today) {
+    String text = bound.strip().replace(' ', 'T');
+    try {
+      if (text.indexOf('T') < 0) {
+        LocalDate day = RelativeDay.parse(text, today).orElseGet(() -> LocalDate.parse(text));
+        // An upper bound includes the whole day, also for a timestamp column.
+        return upper ? " < DATE '" + day.plusDays(1) + "'" : " >= DATE '" + day + "'";
+      }
+      var time =
+          DateTimeFormatter.ISO_DATE_TIME.parseBest(
+              text, OffsetDateTime::from, LocalDateTime::from);
+      return (upper ? " <= " : " >= ")
+          + (time instanceof OffsetDateTime ? "TIMESTAMPTZ " : "TIMESTAMP ")
+          + string(DateTimeFormatter.ISO_DATE_TIME.format(time));
+    } catch (DateTimeException e) {
+      throw QueryErrors.invalid(
+          subject(filter) + " accepts dates, not '" + bound + "'.",
+          "Use a date such as 2001-12-31, or a relative date such as today-6d or month-1m.");
+    }
+  }
+
+  private static String text(String function, String operand, QueryFilter filter) {
+    return "%s(lower(CAST(%s AS VARCHAR)), lower(%s))"
+        .formatted(function, operand, string(filter.values().getFirst()));
+  }
+
+  private static String string(String value) {
+    if (value.indexOf('\0') >= 0) {
+      throw QueryErrors.invalid(
+          "A filter value contains a NUL character.", "Remove the character.");
+    }
+    return SqlText.string(value);
+  }
+}

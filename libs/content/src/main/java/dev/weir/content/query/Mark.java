@@ -1,0 +1,29 @@
+package dev.weir.content.query;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bar, point or cell of a chart. A dimension that the mark does not name is unrestricted, as in a
+ * total.
+ *
+ * @param values the mark's cells by dimension name, as they are in the result
+ * @param other the dimensions in which the mark is the "Other" group
+ */
+public record Mark(@Nullable Map<String, @Nullable Object> values, @Nullable List<String> other) {
+  /** Describes the mark for a reader, as in {@code state: Texas, year: Other}. */
+  public String describe() {
+    Stream<String> cells =
+        values == null
+            ? Stream.empty()
+            : values.entrySet().stream()
+                .map(cell -> cell.getKey() + ": " + Objects.toString(cell.getValue(), "NULL"));
+    return Stream.concat(
+            cells, other == null ? Stream.empty() : other.stream().map(name -> name + ": Other"))
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,136 @@
+package dev.weir.content.query;
+
+import dev.weir.content.ContentCache;
+import dev.weir.content.Slug;
+import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.query.Caller;
+import dev.weir.crds.ApiGroup;
+import dev.weir.crds.dashboard.Chart;
+import dev.weir.crds.query.StructuredQuery;
+import dev.weir.crds.reference.ObjectRef;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.ContentSummary;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the table or model that a structured query names. Thread-safe. */
+public final class SourceResolver {
+  private final ContentCache<QuerySource> models;
+  private final Supplier<WarehouseSettings> settings;
+
+  public SourceResolver(ContentCache<QuerySource> models, Supplier<WarehouseSettings> settings) {
+    this.models = models;
+    this.settings = settings;
+  }
+
+  public ContentCache<QuerySource> models() {
+    return models;
+  }
+
+  /** Returns sources that check for a newer version of a model at every use. */
+  public static SourceResolver current(
+      ContentRepository repository, Supplier<WarehouseSettings> settings) {
+    return new SourceResolver(
+        new ContentCache<>(
+            repository, ContentKind.MODEL, QuerySource::parse, InstantSource.system(), 0),
+        settings);
+  }
+
+  /** Like the other overload, for a caller that only inspects queries and never runs them. */
+  public static SourceResolver current(ContentRepository repository) {
+    return current(repository, WarehouseSettings::getDefaultInstance);
+  }
+
+  /**
+   * Loads the source of a query on a dashboard. The model's grants are not checked: they govern who
+   * builds on a model, not who views the result.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND; STATEMENT_NOT_SUPPORTED on a Trino cluster
+   */
+  public QuerySource load(String tenant, LoadedDashboard dashboard, StructuredQuery query) {
+    ObjectRef cluster = dashboard.spec().computeClusterRef();
+    requireDuckDb(cluster == null ? null : cluster.name());
+    if (query.table() != null) {
+      return QuerySource.ofTable(TableName.of(query.table(), dashboard.spec().namespace()));
+    }
+    String name = Objects.requireNonNull(query.model());
+    return findModel(tenant, dashboard.slug().namespace(), name)
+        .orElseThrow(() -> noModel(name))
+        .parsed();
+  }
+
+  /**
+   * Loads the source of a query that the caller wrote.
+   *
+   * @param namespace resolves an unqualified table name
+   * @param cluster null for the default cluster
+   * @throws WeirException RESOURCE_NOT_FOUND, also for a model that is not shared with the caller;
+   *     STATEMENT_NOT_SUPPORTED on a Trino cluster
+   */
+  public QuerySource loadReadable(
+      Caller caller, StructuredQuery query, String namespace, @Nullable String cluster) {
+    requireDuckDb(cluster);
+    if (query.table() != null) {
+      return QuerySource.ofTable(TableName.of(query.table(), namespace));
+    }
+    String name = Objects.requireNonNull(query.model());
+    return findModel(caller.tenant(), ApiGroup.DEFAULT_NAMESPACE, name)
+        .filter(model -> model.stored().summary().mayRead(caller))
+        .orElseThrow(() -> noModel(name))
+        .parsed();
+  }
+
+  /** Lists the existing models that a dashboard's charts use. */
+  public List<ContentSummary> listModels(String tenant, LoadedDashboard dashboard) {
+    return dashboard.spec().charts().stream()
+        .map(Chart::structuredQuery)
+        .filter(Objects::nonNull)
+        .map(StructuredQuery::model)
+        .filter(Objects::nonNull)
+        .distinct()
+        .flatMap(name -> findModel(tenant, dashboard.slug().namespace(), name).stream())
+        .map(model -> model.stored().summary())
+        .toList();
+  }
+
+  /** Finds a model in a resource namespace, or else by its slug. */
+  public Optional<ContentCache.Entry<QuerySource>> findModel(
+      String tenant, String namespace, String name) {
+    return models
+        .find(tenant, new Slug(namespace, name).text())
+        .or(() -> models.find(tenant, name));
+  }
+
+  /** Creates the error for a model that does not exist or is hidden from the caller. */
+  public static WeirException noModel(String name) {
+    return new WeirException(
+        ErrorCode.RESOURCE_NOT_FOUND,
+        "There is no model '" + name + "', or it is not shared with you.",
+        "Create or restore the model, ask its owner to share it, or choose another source.");
+  }
+
+  /**
+   * Refuses a Trino cluster, which would reject DuckDB's dialect or evaluate it differently.
+   *
+   * @param cluster null for the default cluster
+   */
+  public void requireDuckDb(@Nullable String cluster) {
+    WarehouseSettings current = settings.get();
+    String name = Objects.requireNonNullElse(cluster, current.getDefaultCluster());
+    if (current.getClustersList().stream()
+        .anyMatch(one -> one.getName().equals(name) && one.hasTrino())) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "Structured queries cannot run on the Trino cluster '" + name + "'.",
+          "Choose a DuckDB cluster, or write the chart's SQL in Trino's dialect.");
+    }
+  }
+}

@@ -1,0 +1,281 @@
+package dev.weir.content.query;
+
+import dev.weir.crds.model.JoinKey;
+import dev.weir.crds.model.MeasureRatio;
+import dev.weir.crds.model.ModelJoin;
+import dev.weir.crds.model.ModelMeasure;
+import dev.weir.crds.query.Aggregate;
+import dev.weir.crds.query.QueryFilter;
+import dev.weir.crds.query.QueryMeasure;
+import dev.weir.sql.SqlText;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the fields, measures and FROM clause of a source. It records the joined columns that were
+ * used, so {@link #from} and {@link #with} must be called last. Use one instance per statement.
+ */
+final class SourceSql {
+  private final QuerySource source;
+  private final LocalDate today;
+
+  /** The used columns by join position, and then by lower-case name. */
+  private final TreeMap<Integer, Map<String, String>> joined = new TreeMap<>();
+
+  private final Map<Integer, String> joinConditions = new HashMap<>();
+  private final Map<List<Integer>, SqlExpression> calculated = new HashMap<>();
+  private final Map<Integer, String> measures = new HashMap<>();
+
+  /** The number of joins that may be used. A join's keys may use only the joins before it. */
+  private int joinsVisible;
+
+  SourceSql(QuerySource source, LocalDate today) {
+    this.source = source;
+    this.today = today;
+    this.joinsVisible = source.joins().size();
+  }
+
+  SqlExpression field(String name) {
+    int column = source.indexOfColumn(name);
+    if (column >= 0) {
+      return calculatedColumn(column);
+    }
+    int join = source.indexOfJoinedField(name);
+    return join >= 0
+        ? joinedColumn(join, name.substring(name.indexOf('.') + 1))
+        : new SqlExpression(baseAlias() + "." + SqlText.name(name), true, false);
+  }
+
+  String baseAlias() {
+    return SqlText.name(source.table().name());
+  }
+
+  String condition(QueryFilter filter, String operand) {
+    return ConditionSql.of(filter, operand, today);
+  }
+
+  private SqlExpression calculatedColumn(int index) {
+    List<Integer> key = List.of(index, joinsVisible);
+    if (!calculated.containsKey(key)) {
+      calculated.put(
+          key,
+          SqlExpression.parse(
+              source.columns().get(index).expression(),
+              (name, member) -> resolveField(name, member, index)));
+    }
+    return calculated.get(key);
+  }
+
+  private @Nullable SqlExpression resolveField(String name, @Nullable String member, int owner) {
+    if (member != null) {
+      int join = source.indexOfJoin(name);
+      return join < 0 ? null : joinedColumn(join, member);
+    }
+    int column = source.indexOfColumn(name);
+    if (column >= owner) {
+      throw QueryErrors.invalid(
+          "The calculated column '" + name + "' is used before it is defined.",
+          "Use only columns of the tables and earlier calculated columns.");
+    }
+    return column < 0 ? null : calculatedColumn(column);
+  }
+
+  private SqlExpression joinedColumn(int index, String column) {
+    ModelJoin join = source.joins().get(index);
+    if (index >= joinsVisible) {
+      throw QueryErrors.invalid(
+          "A join key uses the join '" + join.name() + "' before it is defined.",
+          "Use only fields of the base table and of earlier joins.");
+    }
+    if (!joined.containsKey(index)) {
+      addJoin(index, join);
+    }
+    return new SqlExpression(useColumn(index, column), false, true);
+  }
+
+  private void addJoin(int index, ModelJoin join) {
+    joined.put(index, new LinkedHashMap<>());
+    int visible = joinsVisible;
+    joinsVisible = index;
+    List<String> keys = new ArrayList<>();
+    for (JoinKey key : join.keys()) {
+      keys.add(field(key.field()).sql() + " = " + useColumn(index, key.column()));
+    }
+    joinsVisible = visible;
+    joinConditions.put(index, String.join(" AND ", keys));
+  }
+
+  private String useColumn(int join, String column) {
+    joined.get(join).putIfAbsent(column.toLowerCase(Locale.ROOT), column);
+    return SqlText.name(source.joins().get(join).name() + "." + column);
+  }
+
+  /** Returns the aggregate expression of a measure, without its calculation. */
+  String measure(QueryMeasure measure) {
+    return measure.aggregate() != null
+        ? aggregate(measure.aggregate(), measure.field())
+        : modelMeasure(Objects.requireNonNull(measure.measure()), source.measures().size());
+  }
+
+  /** Returns whether the measure of a union of groups is the sum of their measures. */
+  boolean isAdditive(QueryMeasure measure) {
+    Aggregate aggregate =
+        measure.measure() == null
+            ? measure.aggregate()
+            : source.measures().get(source.indexOfMeasure(measure.measure())).aggregate();
+    return aggregate == Aggregate.COUNT || aggregate == Aggregate.SUM;
+  }
+
+  private String modelMeasure(String name, int visible) {
+    int index = source.indexOfMeasure(name);
+    if (index < 0 || index >= visible) {
+      String owner = source.model() == null ? "A table" : "The model '" + source.model() + "'";
+      throw QueryErrors.unknown(
+          owner + " has no " + (visible < source.measures().size() ? "earlier " : "") + "measure",
+          name,
+          source.measures().stream().limit(visible).map(ModelMeasure::name).toList());
+    }
+    if (!measures.containsKey(index)) {
+      measures.put(index, define(source.measures().get(index), index));
+    }
+    return measures.get(index);
+  }
+
+  private String define(ModelMeasure measure, int index) {
+    if (measure.aggregate() != null) {
+      String aggregate = aggregate(measure.aggregate(), measure.field());
+      return measure.filters().isEmpty()
+          ? aggregate
+          : measure.filters().stream()
+              .map(this::rowCondition)
+              .collect(Collectors.joining(" AND ", aggregate + " FILTER (WHERE ", ")"));
+    }
+    MeasureRatio ratio = measure.ratio();
+    String expression =
+        ratio == null
+            ? Objects.requireNonNull(measure.expression())
+            : "%s / nullif(%s, 0)"
+                .formatted(SqlText.name(ratio.numerator()), SqlText.name(ratio.denominator()));
+    SqlExpression.Resolver earlier =
+        (name, member) ->
+            new SqlExpression(
+                modelMeasure(member == null ? name : name + "." + member, index), true, false);
+    return SqlExpression.parse(expression, earlier).sql();
+  }
+
+  private String rowCondition(QueryFilter filter) {
+    if (filter.field() == null || filter.measure() != null) {
+      throw QueryErrors.invalid(
+          "The filters of a measure apply to fields.",
+          "Give each filter a 'field' and no 'measure'.");
+    }
+    return condition(filter, field(filter.field()).sql());
+  }
+
+  private String aggregate(Aggregate aggregate, @Nullable String field) {
+    if (field == null) {
+      if (aggregate != Aggregate.COUNT) {
+        throw QueryErrors.invalid(
+            "An aggregate has no field.", "Add 'field'. Only Count works without it.");
+      }
+      return "count(*)";
+    }
+    SqlExpression value = field(field);
+    if (value.fansOut() && !aggregate.ignoresDuplicates()) {
+      throw QueryErrors.invalid(
+          "The join would multiply this measure: '%s' comes from a joined table, so each of its values would count once for every matching row of %s."
+              .formatted(field, source.table().name()),
+          "Use CountDistinct, Min or Max, or measure the field in a model whose base table contains it.");
+    }
+    String call =
+        switch (aggregate) {
+          case COUNT -> "count(%s)";
+          case COUNT_DISTINCT -> "count(DISTINCT %s)";
+          case SUM -> "sum(%s)";
+          case AVERAGE -> "avg(%s)";
+          case MEDIAN -> "median(%s)";
+          case MIN -> "min(%s)";
+          case MAX -> "max(%s)";
+          case P25 -> "quantile_cont(%s, 0.25)";
+          case P75 -> "quantile_cont(%s, 0.75)";
+          case P90 -> "quantile_cont(%s, 0.9)";
+        };
+    return call.formatted(value.sql());
+  }
+
+  /** Returns the FROM clause with the joins that were used. The others cannot change the rows. */
+  String from() {
+    StringBuilder from = new StringBuilder("FROM " + source.table().sql() + " AS " + baseAlias());
+    joined
+        .keySet()
+        .forEach(
+            index ->
+                from.append("\nLEFT JOIN ")
+                    .append(joinName(index))
+                    .append(" ON ")
+                    .append(joinConditions.get(index)));
+    return from.toString();
+  }
+
+  /** Returns the WITH clause of the used joins and of further tables; empty if there are none. */
+  String with(Map<String, String> further) {
+    Map<String, String> all = new LinkedHashMap<>();
+    joined.keySet().forEach(index -> all.put(joinName(index), joinedTable(index)));
+    all.putAll(further);
+    return all.isEmpty()
+        ? ""
+        : all.entrySet().stream()
+            .map(table -> table.getKey() + " AS (\n" + table.getValue() + "\n)")
+            .collect(Collectors.joining(",\n", "WITH ", "\n"));
+  }
+
+  /** Lists the joins that were used. */
+  List<ModelJoin> usedJoins() {
+    return joined.keySet().stream().map(source.joins()::get).toList();
+  }
+
+  private String joinName(int index) {
+    return SqlText.name("_join_" + source.joins().get(index).name());
+  }
+
+  /**
+   * Reads a joined table, and fails on a duplicate key by casting the explanation to a number. A
+   * primary key does not replace this check, because a column mask can make its values equal.
+   */
+  private String joinedTable(int index) {
+    ModelJoin join = source.joins().get(index);
+    String alias = SqlText.name(join.name());
+    UnaryOperator<String> qualified = column -> alias + "." + SqlText.name(column);
+    List<String> keys = join.keys().stream().map(JoinKey::column).map(qualified).toList();
+    String failure =
+        "the key of the join %s in the model %s is not unique"
+            .formatted(join.name(), source.model());
+    return "SELECT "
+        + joined.get(index).values().stream()
+            .map(
+                column ->
+                    qualified.apply(column) + " AS " + SqlText.name(join.name() + "." + column))
+            .collect(Collectors.joining(", "))
+        + "\nFROM "
+        + source.tableOf(join).sql()
+        + " AS "
+        + alias
+        + "\nWHERE "
+        + keys.stream().map(key -> key + " IS NOT NULL").collect(Collectors.joining(" AND "))
+        + "\nQUALIFY CAST(CASE WHEN count(*) OVER (PARTITION BY "
+        + String.join(", ", keys)
+        + ") = 1 THEN '1' ELSE "
+        + SqlText.string(failure)
+        + " END AS INTEGER) = 1";
+  }
+}

@@ -1,0 +1,228 @@
+package dev.weir.content.query;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.crds.Patterns;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An expression of a model with its names resolved. The text is confined to one scalar expression,
+ * so it cannot end the statement, read another table or change the number of rows.
+ *
+ * @param sql the expression, safe to use as an operand
+ * @param readsBase whether its value comes from the base table; conditions do not count
+ * @param readsJoined whether its value comes from a joined table
+ */
+record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
+  private static final Set<String> FORBIDDEN_WORDS =
+      words(
+          "select values table pivot unpivot pivot_wider pivot_longer describe show summarize over");
+  private static final Set<String> FORBIDDEN_FUNCTIONS =
+      words("columns unnest unlist generate_subscripts regexp_split_to_table");
+  private static final Set<String> OPERAND_WORDS =
+      words("null true false end current_date current_time current_timestamp");
+  private static final Set<String> OPERATOR_WORDS =
+      words(
+          "case when then else not and or is in like ilike between distinct interval from as lambda");
+
+  /** Resolves the names in an expression. */
+  @FunctionalInterface
+  interface Resolver {
+    /**
+     * Returns the replacement of {@code name} or {@code name.member}; null to retain the text,
+     * which then refers to the base table.
+     */
+    @Nullable SqlExpression resolve(String name, @Nullable String member);
+  }
+
+  /** Returns whether an aggregate would see a value once for every base row that joins it. */
+  boolean fansOut() {
+    return readsJoined && !readsBase;
+  }
+
+  /**
+   * Checks an expression and replaces its names.
+   *
+   * @throws WeirException BAD_REQUEST unless the text is one expression
+   */
+  static SqlExpression parse(String text, Resolver resolver) {
+    List<Token> tokens = SqlLexer.tokenize(text);
+    requireSingleExpression(tokens);
+    return new Rewriter(tokens, resolver).rewrite();
+  }
+
+  private static void requireSingleExpression(List<Token> tokens) {
+    int depth = 0;
+    for (int i = 0; i < tokens.size(); i++) {
+      Token token = tokens.get(i);
+      depth += nesting(token);
+      if (depth < 0 || (depth == 0 && token.isSymbol(',')) || isForbidden(tokens, i)) {
+        throw notSingle(
+            token.kind() == Token.Kind.UNTERMINATED
+                ? "an unclosed quote or comment"
+                : "'" + token.text() + "'");
+      }
+    }
+    if (depth != 0 || tokens.isEmpty()) {
+      throw notSingle(tokens.isEmpty() ? "no SQL" : "an unclosed parenthesis");
+    }
+  }
+
+  private static boolean isForbidden(List<Token> tokens, int index) {
+    Token token = tokens.get(index);
+    boolean startsOperand = index == 0 || isSymbolIn(tokens.get(index - 1), "(,.");
+    boolean called = index + 1 < tokens.size() && tokens.get(index + 1).isSymbol('(');
+    return switch (token.kind()) {
+      case UNTERMINATED, PARAMETER -> true;
+      case SYMBOL -> isSymbolIn(token, ";#") || (startsOperand && token.isSymbol('*'));
+      case QUOTED_NAME -> called;
+      case WORD ->
+          FORBIDDEN_WORDS.contains(lower(token))
+              || (called && FORBIDDEN_FUNCTIONS.contains(lower(token)))
+              || (startsOperand && (token.isWord("from") || token.isWord("with")));
+      default -> false;
+    };
+  }
+
+  private static WeirException notSingle(String found) {
+    return QueryErrors.invalid(
+        "The expression contains " + found + ".",
+        "Write one expression, without subqueries, window functions, parameters or '*'. Put a column name that is a keyword in double quotes.");
+  }
+
+  private static int nesting(Token token) {
+    if (isSymbolIn(token, "([{")) {
+      return 1;
+    }
+    return isSymbolIn(token, ")]}") ? -1 : 0;
+  }
+
+  private static boolean isSymbolIn(Token token, String symbols) {
+    return token.kind() == Token.Kind.SYMBOL && symbols.contains(token.text());
+  }
+
+  private static String lower(Token token) {
+    return token.text().toLowerCase(Locale.ROOT);
+  }
+
+  private static Set<String> words(String text) {
+    return Set.of(text.split(" "));
+  }
+
+  /** Copies the tokens of one expression, replacing the names that are in operand position. */
+  private static final class Rewriter {
+    private final List<Token> tokens;
+    private final Resolver resolver;
+    private final StringBuilder sql = new StringBuilder();
+
+    /** For each open CASE, whether the current token is in a condition. */
+    private final Deque<Boolean> cases = new ArrayDeque<>();
+
+    /** The nesting depth of each {@code if(} whose first argument is still open. */
+    private final Deque<Integer> conditions = new ArrayDeque<>();
+
+    private int depth;
+    private boolean afterOperand;
+    private boolean readsBase;
+    private boolean readsJoined;
+
+    Rewriter(List<Token> tokens, Resolver resolver) {
+      this.tokens = tokens;
+      this.resolver = resolver;
+    }
+
+    SqlExpression rewrite() {
+      int index = 0;
+      while (index < tokens.size()) {
+        if (index > 0 && tokens.get(index - 1).end() < tokens.get(index).start()) {
+          sql.append(' ');
+        }
+        index += isReference(index) ? copyReference(index) : copy(index);
+        if (sql.length() > Patterns.SQL_MAX) {
+          throw QueryErrors.invalid(
+              "The expression expands to more than " + Patterns.SQL_MAX + " characters.",
+              "Use fewer nested calculated columns or measures.");
+        }
+      }
+      // GROUP BY would read a bare number as a column position.
+      boolean constant = tokens.stream().noneMatch(Token::isName);
+      return new SqlExpression((constant ? "coalesce(" : "(") + sql + ")", readsBase, readsJoined);
+    }
+
+    private boolean isReference(int index) {
+      Token token = tokens.get(index);
+      if (!token.isName() || afterOperand || isKeyword(token)) {
+        return false;
+      }
+      boolean typeOrMember = isSymbolIn(at(index - 1), ".:") || at(index - 1).isWord("as");
+      boolean datePart = at(index - 2).isWord("extract") && at(index - 1).isSymbol('(');
+      boolean callOrLiteral =
+          at(index + 1).isSymbol('(') || at(index + 1).kind() == Token.Kind.STRING;
+      return !typeOrMember && !datePart && !callOrLiteral;
+    }
+
+    private static boolean isKeyword(Token token) {
+      return OPERAND_WORDS.contains(lower(token)) || OPERATOR_WORDS.contains(lower(token));
+    }
+
+    private int copyReference(int index) {
+      String name = tokens.get(index).value();
+      boolean qualified = at(index + 1).isSymbol('.') && at(index + 2).isName();
+      SqlExpression resolved = resolver.resolve(name, qualified ? at(index + 2).value() : null);
+      if (!cases.contains(true) && conditions.isEmpty()) {
+        readsBase |= resolved == null || resolved.readsBase();
+        readsJoined |= resolved != null && resolved.readsJoined();
+      }
+      sql.append(resolved == null ? text(tokens.get(index)) : resolved.sql());
+      afterOperand = true;
+      return resolved != null && qualified ? 3 : 1;
+    }
+
+    private int copy(int index) {
+      Token token = tokens.get(index);
+      trackConditions(token, at(index - 1));
+      sql.append(text(token));
+      afterOperand =
+          switch (token.kind()) {
+            case SYMBOL -> nesting(token) < 0;
+            case WORD -> OPERAND_WORDS.contains(lower(token));
+            default -> true;
+          };
+      return 1;
+    }
+
+    private void trackConditions(Token token, Token previous) {
+      depth += nesting(token);
+      if (token.isSymbol('(') && previous.isWord("if")) {
+        conditions.push(depth);
+      } else if (token.isSymbol(',') && Objects.equals(conditions.peek(), depth)) {
+        conditions.pop();
+      } else if (token.isWord("case")) {
+        cases.push(true);
+      } else if (token.isWord("end")) {
+        cases.poll();
+      } else if (token.isWord("when") || token.isWord("then") || token.isWord("else")) {
+        cases.poll();
+        cases.push(token.isWord("when"));
+      }
+    }
+
+    private Token at(int index) {
+      return index >= 0 && index < tokens.size()
+          ? tokens.get(index)
+          : new Token(Token.Kind.END, "", 0, 0);
+    }
+
+    private static String text(Token token) {
+      return token.kind() == Token.Kind.QUOTED_NAME ? SqlText.name(token.value()) : token.text();
+    }
+  }
+}

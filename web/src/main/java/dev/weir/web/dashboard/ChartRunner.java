@@ -1,0 +1,58 @@
+package dev.weir.web.dashboard;
+
+import dev.weir.content.dashboard.ChartQuery;
+import dev.weir.content.dashboard.PreparedChart;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryStats;
+import dev.weir.report.rows.RowCounter;
+import dev.weir.web.model.ModelFailures;
+import dev.weir.web.rows.EncodedRows;
+import dev.weir.web.rows.RowsEncoder;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+/** Runs the query of a chart and encodes its rows. */
+public final class ChartRunner {
+  private ChartRunner() {}
+
+  /**
+   * Runs a query.
+   *
+   * @param pivot whether the result must be complete, because a missing row would look like an
+   *     empty cell
+   * @throws WeirException RESULT_TOO_LARGE for such a result, or the query's failure
+   */
+  public static EncodedRows run(QueryGateway gateway, PreparedChart chart, boolean pivot) {
+    QueryRequest query =
+        pivot ? chart.request().withRowsMax(ChartQuery.PIVOT_CELLS_MAX) : chart.request();
+    QueryHandle result = explained(gateway, chart, () -> gateway.runForJson(query));
+    QueryStats stats = result.status().stats();
+    if (stats.truncated() && pivot) {
+      throw new WeirException(
+          ErrorCode.RESULT_TOO_LARGE,
+          String.format(
+              Locale.ROOT, "The pivot table has more than %,d cells.", ChartQuery.PIVOT_CELLS_MAX),
+          "Add a filter, use a coarser time grain, or limit a field to its top values.");
+    }
+    Long totalRows = stats.truncated() ? RowCounter.count(gateway, query) : null;
+    return RowsEncoder.encode(
+        result, Math.toIntExact(query.rowsMax()), totalRows, chart.listIgnoredCrossFilters(stats));
+  }
+
+  /** Runs a step, and explains the failure of a structured query in terms of its source. */
+  static <T> T explained(QueryGateway gateway, PreparedChart chart, Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (WeirException e) {
+      PreparedChart.Structured structured = chart.structured();
+      throw structured == null
+          ? e
+          : ModelFailures.explain(
+              gateway, chart.request(), structured.source(), structured.compiled(), e);
+    }
+  }
+}

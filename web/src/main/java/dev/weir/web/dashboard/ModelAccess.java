@@ -1,0 +1,43 @@
+package dev.weir.web.dashboard;
+
+import dev.weir.content.dashboard.DashboardLoader;
+import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.query.SourceResolver;
+import dev.weir.contracts.query.Caller;
+import dev.weir.crds.dashboard.Chart;
+import dev.weir.database.ContentSummary;
+
+/** Decides who may put a model on a dashboard. */
+final class ModelAccess {
+  private ModelAccess() {}
+
+  /**
+   * Checks that the caller may view a chart's model, or that the stored dashboard already uses it,
+   * so that editors of a dashboard can save it without access to its models.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND
+   */
+  static void require(
+      SourceResolver sources,
+      DashboardLoader dashboards,
+      Caller caller,
+      LoadedDashboard edited,
+      Chart chart) {
+    String name = chart.structuredQuery() == null ? null : chart.structuredQuery().model();
+    if (name == null) {
+      return;
+    }
+    ContentSummary model =
+        sources
+            .findModel(caller.tenant(), edited.slug().namespace(), name)
+            .orElseThrow(() -> SourceResolver.noModel(name))
+            .stored()
+            .summary();
+    if (!model.mayRead(caller)
+        && dashboards.findReadable(caller, edited.slug().text()).stream()
+            .flatMap(stored -> sources.listModels(caller.tenant(), stored).stream())
+            .noneMatch(used -> used.key().equals(model.key()))) {
+      throw SourceResolver.noModel(name);
+    }
+  }
+}

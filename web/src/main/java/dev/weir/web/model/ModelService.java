@@ -1,0 +1,246 @@
+package dev.weir.web.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.ContentCache;
+import dev.weir.content.ContentValidation;
+import dev.weir.content.Slug;
+import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.SourceResolver;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.crds.condition.Condition;
+import dev.weir.crds.condition.ConditionType;
+import dev.weir.crds.condition.Reason;
+import dev.weir.crds.model.Model;
+import dev.weir.crds.model.ModelSpec;
+import dev.weir.crds.model.ModelStatus;
+import dev.weir.crds.validation.Problem;
+import dev.weir.crds.validation.Problems;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentSummary;
+import dev.weir.database.StoredContent;
+import dev.weir.web.api.ModelResponse;
+import dev.weir.web.api.ModelSummary;
+import dev.weir.web.api.SourceFields;
+import dev.weir.web.api.UsedBy;
+import dev.weir.web.api.VersionResponse;
+import dev.weir.web.catalog.CatalogService;
+import dev.weir.web.content.ContentStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** Lists, reads, stores and deletes models. Thread-safe. */
+public final class ModelService {
+  private final QueryGateway gateway;
+  private final CatalogService catalog;
+  private final String publicUrl;
+  private final SourceResolver sources;
+  private final ContentCache<LoadedDashboard> dashboards;
+  private final ContentStore<Model, QuerySource> store;
+
+  /**
+   * Creates the service.
+   *
+   * @param publicUrl base URL of the web UI, without a trailing slash
+   */
+  public ModelService(
+      QueryGateway gateway,
+      CatalogService catalog,
+      String publicUrl,
+      SourceResolver sources,
+      ContentCache<LoadedDashboard> dashboards,
+      ContentStore.Dependencies dependencies) {
+    this.gateway = gateway;
+    this.catalog = catalog;
+    this.publicUrl = publicUrl;
+    this.sources = sources;
+    this.dashboards = dashboards;
+    this.store =
+        new ContentStore<>(
+            ContentKind.MODEL, Model.class, this::validate, sources.models(), dependencies);
+  }
+
+  /** Lists the models that the caller may view, sorted by title. */
+  public List<ModelSummary> list(Caller caller) {
+    return store.list(caller).stream()
+        .map(
+            model ->
+                new ModelSummary(
+                    model.key().slug(),
+                    model.title(),
+                    model.relations(),
+                    model.updatedEpochMillis(),
+                    model.owner()))
+        .toList();
+  }
+
+  /**
+   * Returns a model after checking it against its tables.
+   *
+   * @param readData whether to also verify that join keys are unique. Reconcilers do not, because
+   *     their polls would keep a compute cluster from suspending
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
+   */
+  public ModelResponse read(Caller caller, String slug, boolean readData) {
+    StoredContent stored = store.readWithoutVisit(caller, slug);
+    return toResponse(
+        caller,
+        stored,
+        new ModelChecks(gateway, catalog, caller, QuerySource.parse(stored)).run(readData));
+  }
+
+  /**
+   * Validates and stores a model. On failure the stored version is unchanged.
+   *
+   * @param version the expected current version; empty to overwrite any version
+   * @throws WeirException INVALID_RESOURCE listing the problems, TABLE_NOT_FOUND if every problem
+   *     is a missing table, PERMISSION_DENIED, COMMIT_CONFLICT
+   */
+  public ModelResponse put(Caller caller, String slug, String json, OptionalLong version) {
+    return toResponse(caller, store.put(caller, Slug.parse(slug), json, version), List.of());
+  }
+
+  /** Performs a dry run of {@link #put}. */
+  public void check(Caller caller, String slug, String json) {
+    store.check(caller, Slug.parse(slug), json);
+  }
+
+  /**
+   * Deletes a model.
+   *
+   * @param force whether to delete it although dashboards use it
+   * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED, IN_USE
+   */
+  public void delete(Caller caller, String slug, boolean force) {
+    if (!force) {
+      requireUnused(caller, store.readWithoutVisit(caller, slug).key());
+    }
+    store.delete(caller, Slug.parse(slug));
+  }
+
+  /**
+   * Checks that an object is not a model that a dashboard uses.
+   *
+   * @throws WeirException IN_USE, naming the dashboards that the caller may view
+   */
+  public void requireUnused(Caller caller, ContentKey key) {
+    List<ContentSummary> users = key.kind() == ContentKind.MODEL ? listDashboards(key) : List.of();
+    List<String> names =
+        users.stream()
+            .filter(user -> user.mayRead(caller))
+            .map(user -> "'" + user.title() + "'")
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (names.size() < users.size()) {
+      names.add(users.size() - names.size() + " not shared with you");
+    }
+    if (!users.isEmpty()) {
+      throw new WeirException(
+          ErrorCode.IN_USE,
+          "The model '" + key.slug() + "' is used by dashboards: " + String.join(", ", names) + ".",
+          "Change or remove their charts first.");
+    }
+  }
+
+  /** Adds a stored model's current problems to the status of another copy of its resource. */
+  public void addProblems(Caller caller, Slug slug, ObjectNode document) {
+    store
+        .find(caller, slug)
+        .map(
+            stored ->
+                new ModelChecks(gateway, catalog, caller, QuerySource.parse(stored)).run(false))
+        .filter(problems -> !problems.isEmpty())
+        .ifPresent(problems -> markBroken(document, Problems.text(problems)));
+  }
+
+  /** Lists a model's saved versions, newest first. */
+  public List<VersionResponse> listVersions(Caller caller, String slug) {
+    return store.listVersions(caller, Slug.parse(slug));
+  }
+
+  /** Returns a saved version of the resource. */
+  public JsonNode readVersion(Caller caller, String slug, long version) {
+    return store.readVersion(caller, Slug.parse(slug), version);
+  }
+
+  /** Lists the fields and measures of a model. */
+  public SourceFields listFields(Caller caller, String slug) {
+    return new FieldLister(gateway, catalog)
+        .list(caller, QuerySource.parse(store.readWithoutVisit(caller, slug)));
+  }
+
+  private ContentValidation validate(Caller caller, Slug slug, Model model) {
+    ModelSpec spec = model.getSpec();
+    sources.requireDuckDb(null);
+    ModelChecks checks =
+        new ModelChecks(
+            gateway, catalog, caller, QuerySource.ofModel(slug.text(), spec, List.of()));
+    List<Problem> problems = checks.run(true);
+    ModelStatus status =
+        new ModelStatus(
+            List.of(),
+            null,
+            spec.measures().size(),
+            checks.joins(),
+            publicUrl + "/models/" + slug.text(),
+            null);
+    return new ContentValidation(
+        spec.title(),
+        null,
+        spec.measures().size(),
+        checks.relations(),
+        problems,
+        JsonMappers.LENIENT.valueToTree(status),
+        ContentValidation.sharing(spec.visibility(), spec.grants()));
+  }
+
+  private List<ContentSummary> listDashboards(ContentKey model) {
+    return dashboards.list(model.tenant()).stream()
+        .filter(
+            summary ->
+                dashboards.find(model.tenant(), summary.key().slug()).stream()
+                    .flatMap(
+                        dashboard ->
+                            sources.listModels(model.tenant(), dashboard.parsed()).stream())
+                    .anyMatch(used -> used.key().equals(model)))
+        .toList();
+  }
+
+  private ModelResponse toResponse(Caller caller, StoredContent stored, List<Problem> problems) {
+    ObjectNode document = store.document(stored);
+    if (!problems.isEmpty()) {
+      markBroken(document, Problems.text(problems));
+    }
+    return new ModelResponse(
+        stored.key().slug(),
+        document,
+        stored.version(),
+        stored.summary().owner(),
+        store.isEditable(caller, stored, document),
+        problems.stream().map(Problem::text).toList(),
+        listDashboards(stored.key()).stream()
+            .filter(user -> user.mayRead(caller))
+            .map(user -> new UsedBy(ContentKind.DASHBOARD, user.key().slug(), user.title()))
+            .toList());
+  }
+
+  /** Replaces the stored status, which describes the tables at the time of the last change. */
+  private static void markBroken(ObjectNode document, String message) {
+    ObjectNode status = document.withObjectProperty("status").put("lastError", message);
+    for (JsonNode condition : status.path("conditions")) {
+      if (!condition.path("type").asText().equals(ConditionType.ACCEPTED.text())) {
+        ((ObjectNode) condition)
+            .put("status", Condition.FALSE)
+            .put("reason", Reason.QUERY_INVALID.text())
+            .put("message", message);
+      }
+    }
+  }
+}

@@ -1,0 +1,50 @@
+import { call } from './client.ts';
+import type { components } from './schema.ts';
+
+type Schemas = components['schemas'];
+
+export type StructuredQuery = Schemas['StructuredQuery'];
+export type QueryDimension = Schemas['QueryDimension'];
+export type QueryMeasure = NonNullable<StructuredQuery['measures']>[number];
+export type QueryFilter = NonNullable<StructuredQuery['filters']>[number];
+export type QuerySort = NonNullable<StructuredQuery['sort']>[number];
+export type StructuredQueryRequest = Schemas['StructuredQueryRequest'];
+export type CompiledChart = Schemas['CompiledChart'];
+export type CompiledQuery = CompiledChart;
+export type SourceField = Schemas['SourceField'];
+export type SourceMeasure = Schemas['SourceMeasure'];
+export type SourceFields = Schemas['SourceFields'];
+export type Mark = Schemas['Mark'];
+export type ChartMark = Schemas['ChartMark'];
+export type DrillRequest = Schemas['DrillRequest'];
+export type DrillResponse = Schemas['DrillResponse'];
+export type ModelResource = Schemas['Model'];
+export type ModelSpec = Schemas['ModelSpec'];
+export type ModelSummary = Schemas['ModelSummary'];
+export type ModelResponse = Schemas['ModelResponse'];
+
+export const structuredApi = {
+  data: (body: StructuredQueryRequest, signal?: AbortSignal) =>
+    call('POST /structured-queries/data', { body, signal }),
+  compile: (body: StructuredQueryRequest, signal?: AbortSignal) =>
+    call('POST /structured-queries/compile', { body, signal }),
+  fields: (body: StructuredQueryRequest, signal?: AbortSignal) =>
+    call('POST /structured-queries/fields', { body, signal }),
+  values: (body: Schemas['FieldValuesRequest'], signal?: AbortSignal) =>
+    call('POST /structured-queries/values', { body, signal }),
+  chartFields: (slug: string, chart: string, signal?: AbortSignal) =>
+    call('GET /dashboards/{slug}/charts/{chart}/fields', { path: { slug, chart }, signal }),
+  drill: (slug: string, chart: string, body: DrillRequest, signal?: AbortSignal) =>
+    call('POST /dashboards/{slug}/charts/{chart}/drill', { path: { slug, chart }, body, signal }),
+  drillData: (slug: string, chart: string, body: DrillRequest, signal?: AbortSignal) =>
+    call('POST /dashboards/{slug}/charts/{chart}/drill/data', { path: { slug, chart }, body, signal }),
+};
+
+export const modelApi = {
+  list: () => call('GET /models', {}),
+  load: (slug: string) => call('GET /models/{slug}', { path: { slug } }),
+  save: (slug: string, body: ModelResource, version?: number) =>
+    call('PUT /models/{slug}', { path: { slug }, body, version }),
+  check: (slug: string, body: ModelResource) => call('POST /models/{slug}/check', { path: { slug }, body }),
+  fields: (slug: string) => call('GET /models/{slug}/fields', { path: { slug } }),
+};
