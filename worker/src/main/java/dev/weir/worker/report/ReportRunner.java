@@ -3,8 +3,6 @@ package dev.weir.worker.report;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.weir.content.dashboard.LoadedDashboard;
-import dev.weir.content.query.SourceResolver;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
@@ -199,16 +197,17 @@ public final class ReportRunner implements JobHandler {
     if (content == null) {
       return List.of();
     }
+    ContentKey key = content.key();
+    List<String> slugs =
+        key.kind() == ContentKind.DASHBOARD
+            ? dependencies.reader().listModels(key.tenant(), key.slug())
+            : List.of();
     Stream<ContentSummary> models =
-        contents
-            .find(content.key())
-            .filter(stored -> stored.key().kind() == ContentKind.DASHBOARD)
-            .stream()
+        slugs.stream()
             .flatMap(
-                stored ->
-                    SourceResolver.current(contents)
-                        .listModels(stored.key().tenant(), LoadedDashboard.parse(stored))
-                        .stream());
+                slug ->
+                    contents.find(new ContentKey(key.tenant(), ContentKind.MODEL, slug)).stream())
+            .map(StoredContent::summary);
     return Stream.concat(Stream.of(content), models).toList();
   }
 

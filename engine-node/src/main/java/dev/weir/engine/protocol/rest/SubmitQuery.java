@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMillis statement timeout; null for the cluster's limit
  * @param rowsMax row count at which the result is truncated; null for the server's limit
  * @param cache false to neither read nor populate the result cache; defaults to true
- * @param origin CONSOLE, CLI or REST; defaults to REST
+ * @param origin CONSOLE, CLI, REST, or PREVIEW to omit the query from the history list; defaults to
+ *     REST
  * @param async true to run as a background job that survives server restarts, may run for up to a
  *     day and retains its result for a week; defaults to false
  * @param session a random ID that the client generates, which scopes temporary tables; required for
@@ -34,7 +35,7 @@ public record SubmitQuery(
     @Nullable Long timeoutMillis,
     @Nullable Long rowsMax,
     @Nullable Boolean cache,
-    @Schema(enumeration = {"CONSOLE", "CLI", "REST"}) @Nullable String origin,
+    @Schema(enumeration = {"CONSOLE", "CLI", "REST", "PREVIEW"}) @Nullable String origin,
     @Nullable Boolean async,
     @Nullable String session,
     @Nullable String transaction) {}

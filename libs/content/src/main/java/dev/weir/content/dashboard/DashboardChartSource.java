@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +41,36 @@ public final class DashboardChartSource implements ChartSource {
   @Override
   public ReportCharts load(
       Caller caller, String slug, Map<String, String> filters, ZonedDateTime asOf) {
+    return load(caller, slug, filters, asOf, DashboardView::chart);
+  }
+
+  @Override
+  public ReportCharts loadForFile(
+      Caller caller, String slug, Map<String, String> filters, ZonedDateTime asOf) {
+    return load(caller, slug, filters, asOf, DashboardView::chartForFile);
+  }
+
+  @Override
+  public List<String> listModels(String tenant, String slug) {
+    return loader.find(tenant, slug).stream()
+        .flatMap(dashboard -> compiler.sources().listModels(tenant, dashboard).stream())
+        .map(model -> model.key().slug())
+        .toList();
+  }
+
+  private ReportCharts load(
+      Caller caller,
+      String slug,
+      Map<String, String> filters,
+      ZonedDateTime asOf,
+      BiFunction<DashboardView, String, PreparedChart> prepare) {
     LoadedDashboard dashboard = loader.load(caller, slug).parsed();
     Map<String, FilterValue> requested = new LinkedHashMap<>();
     filters.forEach(
         (name, text) ->
             requested.put(
                 name, FilterText.parse(dashboard.filter(name, ErrorCode.BAD_REQUEST), text)));
-    return charts(caller, dashboard, requested, List.of(), asOf);
+    return charts(caller, dashboard, requested, List.of(), asOf, prepare);
   }
 
   /**
@@ -60,6 +84,16 @@ public final class DashboardChartSource implements ChartSource {
       Map<String, FilterValue> requested,
       List<ChartMark> crossFilters,
       ZonedDateTime asOf) {
+    return charts(caller, dashboard, requested, crossFilters, asOf, DashboardView::chart);
+  }
+
+  private ReportCharts charts(
+      Caller caller,
+      LoadedDashboard dashboard,
+      Map<String, FilterValue> requested,
+      List<ChartMark> crossFilters,
+      ZonedDateTime asOf,
+      BiFunction<DashboardView, String, PreparedChart> prepare) {
     requested.keySet().forEach(name -> dashboard.filter(name, ErrorCode.BAD_REQUEST));
     String instant = asOf.toInstant().toString();
     Map<String, FilterValue> values = new LinkedHashMap<>();
@@ -96,7 +130,7 @@ public final class DashboardChartSource implements ChartSource {
       ObjectNode json = JSON.valueToTree(chart);
       charts.add(json);
       if (chart.type() != ChartType.TEXT) {
-        PreparedChart prepared = view.chart(chart.name());
+        PreparedChart prepared = prepare.apply(view, chart.name());
         queries.put(chart.name(), prepared.request().withRowsMax(ChartQuery.rowsToRender(chart)));
         if (prepared.structured() != null) {
           json.set("formats", JSON.valueToTree(prepared.structured().compiled().formats()));

@@ -31,6 +31,11 @@ public final class DashboardLoader {
     return found;
   }
 
+  /** Finds a dashboard without checking access. */
+  Optional<LoadedDashboard> find(String tenant, String slug) {
+    return cache.find(tenant, slug).map(ContentCache.Entry::parsed);
+  }
+
   /** Finds a dashboard that the caller may view. */
   public Optional<LoadedDashboard> findReadable(Caller caller, String slug) {
     return cache

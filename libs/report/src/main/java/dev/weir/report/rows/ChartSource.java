@@ -3,6 +3,7 @@ package dev.weir.report.rows;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Map;
 
 /** Loads the charts of a dashboard or notebook for a report. Thread-safe. */
@@ -20,4 +21,15 @@ public interface ChartSource {
    *     filter or parameter or an invalid value
    */
   ReportCharts load(Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf);
+
+  /** Like {@link #load}, for a CSV or Excel file, whose cells must label totals and "Other". */
+  default ReportCharts loadForFile(
+      Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf) {
+    return load(caller, slug, values, asOf);
+  }
+
+  /** Lists the slugs of the models that the charts use. Checks no privileges. */
+  default List<String> listModels(String tenant, String slug) {
+    return List.of();
+  }
 }

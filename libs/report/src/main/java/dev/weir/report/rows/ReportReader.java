@@ -94,7 +94,7 @@ public final class ReportReader {
     ReportSpec spec = report.getSpec();
     ZonedDateTime time = asOf.atZone(zone(spec));
     ReportCharts charts = charts(report, caller, time);
-    if (spec.format() != ReportFormat.CSV && spec.format() != ReportFormat.EXCEL) {
+    if (!isFile(spec)) {
       return read(charts, time);
     }
     int jsonRowsMax = charts.flow() && charts.queries().size() == 1 ? messageRows(spec) : 0;
@@ -104,11 +104,20 @@ public final class ReportReader {
         (request, result) -> ResultRows.forFile(gateway, request, result, jsonRowsMax));
   }
 
+  /** Lists the slugs of the models that a dashboard uses. Checks no privileges. */
+  public List<String> listModels(String tenant, String dashboard) {
+    return dashboards.listModels(tenant, dashboard);
+  }
+
   /** Returns the time zone of the report's schedule, or UTC if it has no schedule. */
   public static ZoneId zone(ReportSpec spec) {
     return spec.schedule() == null
         ? ZoneOffset.UTC
         : CronSchedule.zone(spec.schedule().timeZone()).normalized();
+  }
+
+  private static boolean isFile(ReportSpec spec) {
+    return spec.format() == ReportFormat.CSV || spec.format() == ReportFormat.EXCEL;
   }
 
   private static int messageRows(ReportSpec spec) {
