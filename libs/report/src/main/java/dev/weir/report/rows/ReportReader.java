@@ -249,8 +249,11 @@ public final class ReportReader {
     ReportContent content = report.getSpec().content();
     ObjectRef dashboard = content.dashboardRef();
     ObjectRef shown = dashboard == null ? Objects.requireNonNull(content.notebookRef()) : dashboard;
-    return (dashboard == null ? notebooks : dashboards)
-        .load(caller, slug(report, shown.name()), content.filters(), asOf);
+    ChartSource source = dashboard == null ? notebooks : dashboards;
+    String slug = slug(report, shown.name());
+    return isFile(report.getSpec())
+        ? source.loadForFile(caller, slug, content.filters(), asOf)
+        : source.load(caller, slug, content.filters(), asOf);
   }
 
   /** Gives the charts the report's title, and attributes the cost of their queries to it. */
