@@ -108,6 +108,12 @@ export interface ChartDataRequest {
   asOf?: string | null;
   refresh?: boolean | null;
   rowsMax?: number | null;
+  crossFilters?: ChartMark[] | null;
+}
+
+export interface ChartMark {
+  chart: string;
+  mark: Mark;
 }
 
 export interface ChartValueRange {
@@ -163,6 +169,8 @@ export interface ColumnDescription {
   tags?: string[] | null;
 }
 
+export type ColumnFormats = Record<string, ValueFormat>;
+
 export interface ColumnProfileResponse {
   column: string;
   type: string;
@@ -192,6 +200,12 @@ export interface CommentResponse {
   writtenEpochMillis: number;
   resolvedBy?: string | null;
   deletable: boolean;
+}
+
+export interface CompiledChart {
+  sql?: string | null;
+  formats: ColumnFormats;
+  problem?: string | null;
 }
 
 export interface ComponentStatus {
@@ -325,6 +339,7 @@ export interface Dashboard {
 export interface DashboardPdfRequest {
   filters?: Record<string, FilterValue> | null;
   asOf?: string | null;
+  crossFilters?: ChartMark[] | null;
 }
 
 export interface DashboardResponse {
@@ -334,6 +349,7 @@ export interface DashboardResponse {
   version: number;
   owner: string;
   editable: boolean;
+  compiled?: Record<string, CompiledChart> | null;
 }
 
 export interface DashboardSpec {
@@ -592,6 +608,24 @@ export interface DirectoryUser {
   hasEmail: boolean;
 }
 
+export interface DrillRequest {
+  view?: ChartDataRequest | null;
+  steps?: DrillStep[] | null;
+  rows?: boolean | null;
+}
+
+export interface DrillResponse {
+  query: StructuredQuery;
+  sql: string;
+  formats: ColumnFormats;
+  omittedFilters: string[];
+}
+
+export interface DrillStep {
+  mark: Mark;
+  by?: QueryDimension | null;
+}
+
 export interface DynamicTableInfo {
   state: DynamicTableState;
   query: string;
@@ -630,6 +664,15 @@ export interface ExportedFile {
   bytes: number;
   rows: number;
   expiresEpochMillis: number;
+}
+
+export interface FieldValuesRequest {
+  query: StructuredQuery;
+  namespace?: string | null;
+  cluster?: string | null;
+  field: string;
+  search?: string | null;
+  limit?: number | null;
 }
 
 export interface FileColumn {
@@ -830,6 +873,11 @@ export interface LineageStep {
   sql?: string | null;
 }
 
+export interface Mark {
+  values?: Record<string, unknown> | null;
+  other?: string[] | null;
+}
+
 export interface Model {
   spec: ModelSpec;
   status?: {
@@ -871,6 +919,16 @@ export interface Model {
   kind: "Model";
 }
 
+export interface ModelResponse {
+  slug: string;
+  resource: Model;
+  version: number;
+  owner: string;
+  editable: boolean;
+  problems: string[];
+  usedBy: UsedBy[];
+}
+
 export interface ModelSpec {
   columns?: {
     description?: string;
@@ -880,7 +938,8 @@ export interface ModelSpec {
   description?: string;
   grants?: {
     privileges: ("Select" | "Update")[];
-    role: string;
+    role?: string;
+    user?: string;
   }[];
   joins?: {
     keys: {
@@ -922,9 +981,18 @@ export interface ModelSpec {
   namespace?: string;
   table: string;
   title: string;
+  visibility?: "Everyone" | "Private";
   warehouseRef: {
     name: string;
   };
+}
+
+export interface ModelSummary {
+  slug: string;
+  title: string;
+  tables: string[];
+  updatedEpochMillis: number;
+  owner: string;
 }
 
 export interface NewInvitationResponse {
@@ -1189,6 +1257,19 @@ export interface PinnedTable {
 export interface PriceRequest {
   cpuHour: number;
   currency: string;
+}
+
+export interface QueryDimension {
+  binWidth?: number;
+  field: string;
+  grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+  name?: string;
+  top?: {
+    ascending?: boolean;
+    by?: string;
+    count: number;
+    other?: boolean;
+  };
 }
 
 export interface QueryStage {
@@ -1481,6 +1562,7 @@ export interface RowsResponse {
   stats: QueryStats;
   queryId: string;
   freshness: Freshness;
+  ignoredCrossFilters?: string[] | null;
 }
 
 export interface SavedQueryRequest {
@@ -1568,6 +1650,26 @@ export interface SnapshotEntry {
   current: boolean;
 }
 
+export interface SourceField {
+  name: string;
+  type: string;
+  description?: string | null;
+  joined: boolean;
+  calculated: boolean;
+}
+
+export interface SourceFields {
+  fields: SourceField[];
+  measures: SourceMeasure[];
+}
+
+export interface SourceMeasure {
+  name: string;
+  title?: string | null;
+  description?: string | null;
+  format?: ValueFormat | null;
+}
+
 export interface StandaloneStatement {
   sql: string;
   parameters: string[];
@@ -1605,6 +1707,61 @@ export interface StreamOverview {
   error?: string | null;
 }
 
+export interface StructuredQuery {
+  dimensions?: {
+    binWidth?: number;
+    field: string;
+    grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+    name?: string;
+    top?: {
+      ascending?: boolean;
+      by?: string;
+      count: number;
+      other?: boolean;
+    };
+  }[];
+  filters?: {
+    binWidth?: number;
+    field?: string;
+    grain?: "Day" | "Hour" | "HourOfDay" | "Month" | "MonthOfYear" | "Quarter" | "Week" | "Weekday" | "Year";
+    max?: string;
+    measure?: string;
+    min?: string;
+    operator: "Contains" | "DateRange" | "EndsWith" | "GreaterThan" | "In" | "IsNotNull" | "IsNull" | "LessThan" | "NotContains" | "NotIn" | "Range" | "StartsWith";
+    values?: string[];
+    withNull?: boolean;
+  }[];
+  limit?: number;
+  measures?: {
+    aggregate?: "Average" | "Count" | "CountDistinct" | "Max" | "Median" | "Min" | "P25" | "P75" | "P90" | "Sum";
+    calculation?: "Change" | "PercentChange" | "PreviousPeriod" | "RunningTotal" | "Share";
+    field?: string;
+    measure?: string;
+    name?: string;
+    periods?: number;
+    within?: string[];
+  }[];
+  model?: string;
+  sort?: {
+    by: string;
+    descending?: boolean;
+    total?: string;
+  }[];
+  table?: string;
+  totals?: {
+    columns?: string[];
+    subtotals?: boolean;
+  };
+  ungrouped?: boolean;
+}
+
+export interface StructuredQueryRequest {
+  query: StructuredQuery;
+  namespace?: string | null;
+  cluster?: string | null;
+  rowsMax?: number | null;
+}
+
 export interface SubmitQuery {
   sql: string;
   parameters?: (string | number | boolean | null)[] | null;
@@ -1614,7 +1771,7 @@ export interface SubmitQuery {
   timeoutMillis?: number | null;
   rowsMax?: number | null;
   cache?: boolean | null;
-  origin?: "CONSOLE" | "CLI" | "REST" | null;
+  origin?: "CONSOLE" | "CLI" | "REST" | "PREVIEW" | null;
   async?: boolean | null;
   session?: string | null;
   transaction?: string | null;
@@ -1821,6 +1978,13 @@ export interface ValueBin {
   count: number;
 }
 
+export interface ValueFormat {
+  compact?: boolean;
+  decimals?: number;
+  kind?: "Bytes" | "Date" | "Duration" | "Identifier" | "Money" | "Number" | "Percent";
+  unit?: string;
+}
+
 export interface VersionResponse {
   version: number;
   savedBy: string;
@@ -1911,6 +2075,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: JobResponse;
+  };
+  'DELETE /models/{slug}': {
+    path: { slug: string };
+    query: { force?: boolean };
+    body: undefined;
+    response: undefined;
   };
   'DELETE /notebooks/{slug}': {
     path: { slug: string };
@@ -2116,6 +2286,12 @@ export interface Operations {
     body: undefined;
     response: DashboardResponse;
   };
+  'GET /dashboards/{slug}/charts/{chart}/fields': {
+    path: { chart: string; slug: string };
+    query: undefined;
+    body: undefined;
+    response: SourceFields;
+  };
   'GET /dashboards/{slug}/filters/{filter}/options': {
     path: { filter: string; slug: string };
     query: { limit?: number; q?: string };
@@ -2181,6 +2357,36 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: JobResponse;
+  };
+  'GET /models': {
+    path: undefined;
+    query: undefined;
+    body: undefined;
+    response: ModelSummary[];
+  };
+  'GET /models/{slug}': {
+    path: { slug: string };
+    query: undefined;
+    body: undefined;
+    response: ModelResponse;
+  };
+  'GET /models/{slug}/fields': {
+    path: { slug: string };
+    query: undefined;
+    body: undefined;
+    response: SourceFields;
+  };
+  'GET /models/{slug}/versions': {
+    path: { slug: string };
+    query: undefined;
+    body: undefined;
+    response: VersionResponse[];
+  };
+  'GET /models/{slug}/versions/{version}': {
+    path: { slug: string; version: number };
+    query: undefined;
+    body: undefined;
+    response: Model;
   };
   'GET /notebooks': {
     path: undefined;
@@ -2452,6 +2658,18 @@ export interface Operations {
     body: ChartDataRequest;
     response: RowsResponse;
   };
+  'POST /dashboards/{slug}/charts/{chart}/drill': {
+    path: { chart: string; slug: string };
+    query: undefined;
+    body: DrillRequest;
+    response: DrillResponse;
+  };
+  'POST /dashboards/{slug}/charts/{chart}/drill/data': {
+    path: { chart: string; slug: string };
+    query: undefined;
+    body: DrillRequest;
+    response: RowsResponse;
+  };
   'POST /dashboards/{slug}/charts/{chart}/excel': {
     path: { chart: string; slug: string };
     query: undefined;
@@ -2505,6 +2723,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: JobResponse;
+  };
+  'POST /models/{slug}/check': {
+    path: { slug: string };
+    query: undefined;
+    body: Model;
+    response: undefined;
   };
   'POST /notebooks/{slug}/cells/{cell}/run': {
     path: { cell: string; slug: string };
@@ -2614,6 +2838,30 @@ export interface Operations {
     body: SessionRequest;
     response: SessionResponse;
   };
+  'POST /structured-queries/compile': {
+    path: undefined;
+    query: undefined;
+    body: StructuredQueryRequest;
+    response: CompiledChart;
+  };
+  'POST /structured-queries/data': {
+    path: undefined;
+    query: undefined;
+    body: StructuredQueryRequest;
+    response: RowsResponse;
+  };
+  'POST /structured-queries/fields': {
+    path: undefined;
+    query: undefined;
+    body: StructuredQueryRequest;
+    response: SourceFields;
+  };
+  'POST /structured-queries/values': {
+    path: undefined;
+    query: undefined;
+    body: FieldValuesRequest;
+    response: FilterOptions;
+  };
   'POST /tables/{table}/rows': {
     path: { table: string };
     query: { channel?: string; offset?: number; operation?: "upsert" | "delete"; wait?: "visible"; timeoutMillis?: number };
@@ -2685,6 +2933,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: undefined;
+  };
+  'PUT /models/{slug}': {
+    path: { slug: string };
+    query: undefined;
+    body: Model;
+    response: ModelResponse;
   };
   'PUT /notebooks/{slug}': {
     path: { slug: string };
