@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import { findRecipients } from '../../api/sharing.ts';
+import { searchDirectory } from '../../api/directory.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Mail, Users } from '../../ui/icons.ts';
 import type { MailList } from './spec.ts';
@@ -23,7 +23,7 @@ export function RecipientSearch({ users, required, onAdd }: RecipientSearchProps
   const text = typed.trim();
   const found = useQuery({
     queryKey: ['recipient-search', text],
-    queryFn: ({ signal }) => findRecipients(text, signal),
+    queryFn: ({ signal }) => searchDirectory(text, signal),
     enabled: text !== '',
     placeholderData: keepPreviousData,
   });
