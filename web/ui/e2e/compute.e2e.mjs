@@ -184,20 +184,37 @@ describe('compute and cost', () => {
   });
 
   test('profiles columns, and shows a dashboard in the lineage graph', async () => {
-    const page = await open('/catalog/default/flights/profile');
-    const [{ origins, top, flights }] = await runSql(
+    const table = `profiled_${Date.now()}`;
+    const page = await open(null);
+    await runSql(
       page,
-      'SELECT count(*) AS origins, arg_max(origin, n) AS top, max(n) AS flights FROM (SELECT origin, count(*) AS n FROM flights GROUP BY 1)',
+      `CREATE TABLE ${table} AS SELECT round(sqrt(range), 1) AS score, CASE WHEN range % 4 > 0 THEN '<b>' || floor(sqrt(range % 9))::INTEGER END AS tag, DATE '2026-01-01' + (range % 200)::INTEGER AS day FROM range(2000)`,
     );
-    const origin = page.getByRole('region', { name: 'Profile of origin' });
-    const first = await origin.getByRole('listitem').first().innerText();
-    assert.deepEqual(first.split('\n').slice(0, 2), [top, flights.toLocaleString('en-GB')]);
-    await origin.getByRole('definition').getByText(String(origins), { exact: true }).waitFor();
-    await page.getByRole('list', { name: 'Histogram of delay' }).waitFor();
-    await page.waitForFunction(() => !document.querySelector('.column-profiles [aria-busy="true"]'));
-    await inspect(page, 'catalog-profile');
+    try {
+      const values = await runSql(
+        page,
+        `SELECT tag, count(*) AS n FROM ${table} WHERE tag NOTNULL GROUP BY 1 ORDER BY 2 DESC`,
+      );
+      await page.goto(`${url}/catalog/default/${table}/profile`);
+      await page.getByRole('list', { name: 'Histogram of day' }).waitFor();
+      const tag = page.getByRole('region', { name: 'Profile of tag' });
+      assert.deepEqual(
+        (await tag.getByRole('listitem').allInnerTexts()).map((text) => text.split('\n').slice(0, 2)),
+        values.map((row) => [row.tag, String(row.n)]),
+      );
+      assert.deepEqual(await tag.getByRole('definition').allInnerTexts(), [
+        '2,000',
+        '500 (25.0%)',
+        '3',
+        '<b>0',
+        '<b>2',
+      ]);
+      await inspect(page, 'catalog-profile');
+    } finally {
+      await runSql(page, `DROP TABLE ${table}`);
+    }
 
-    await page.getByRole('tab', { name: 'Lineage' }).click();
+    await page.goto(`${url}/catalog/default/flights/lineage`);
     const graph = page.getByRole('region', { name: 'Lineage graph' });
     const dashboard = graph.getByRole('link', { name: 'On-time performance (dashboard)' }).first();
     await dashboard.waitFor();

@@ -1,6 +1,7 @@
 import type { Activity } from '../../api/activity.ts';
 import { bytes, dateTime, duration, exact } from '../../ui/format.ts';
 import { Warnings } from '../../ui/Warnings.tsx';
+import { cpuText } from '../usage/cost.ts';
 import { PAGE_ROWS } from './activityQuery.ts';
 
 interface ActivityTotalsProps {
@@ -17,8 +18,8 @@ export function ActivityTotals({ activity, offset, onPage }: ActivityTotalsProps
     [exact(totals.failedQueries), 'failed'],
     [exact(totals.cacheHits), 'from the cache'],
     [duration(totals.totalMicros / 1000), 'duration'],
-    [duration(totals.cpuMicros / 1000), 'CPU'],
-    [bytes(totals.bytesRead), 'read'],
+    [cpuText(totals.cpuMicros / 1e6), 'CPU'],
+    [bytes(totals.bytesRead), 'read by successful queries'],
   ];
   const cut =
     since == null

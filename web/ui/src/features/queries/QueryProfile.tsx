@@ -31,6 +31,8 @@ export const isMeasured = ({ state, statementKind }: QueryStatus) =>
 /** Shows the timings, I/O statistics and tables of a query. */
 export function QueryProfile({ query, cluster, onClose, brief = false }: QueryProfileProps) {
   const { stats } = query;
+  // Trino also reports CPU time and bytes while a query runs.
+  const measured = isMeasured(query) || stats.cpuMicros > 0;
   const times = [
     { name: 'Queue', micros: stats.queuedMicros },
     { name: 'Plan', micros: stats.planMicros },
@@ -56,10 +58,11 @@ export function QueryProfile({ query, cluster, onClose, brief = false }: QueryPr
         <div>
           <b>{millis(stats.totalMicros)}</b>
           {isFinal(query.state) ? 'total' : 'so far'}
-          {isMeasured(query) && `, ${millis(stats.cpuMicros)} CPU`}
+          {measured && `, ${millis(stats.cpuMicros)} CPU`}
         </div>
         <div>
-          <b>{isMeasured(query) || stats.bytesRead > 0 ? bytes(stats.bytesRead) : 'Not measured'}</b>read
+          <b>{measured ? bytes(stats.bytesRead) : 'Not measured'}</b>
+          {measured ? 'read' : 'CPU time and bytes read'}
           {stats.bytesFetched > 0 && `, ${bytes(stats.bytesFetched)} fetched`}
         </div>
         <div>
@@ -121,7 +124,7 @@ export function QueryProfile({ query, cluster, onClose, brief = false }: QueryPr
         <dt>Submitted</dt>
         <dd>{dateTime(query.submittedEpochMillis)}</dd>
         <dt>ID</dt>
-        <dd className="row">
+        <dd className="row profile-id">
           <span className="mono ell">{query.id}</span>
           <CopyButton text={query.id} label="Copy query ID" />
         </dd>

@@ -35,7 +35,9 @@ public record SchemaLeaf(String path, JsonNode one, JsonNode other) {
           "https://a.example.com",
           "https://b.example.com",
           "a@example.com",
-          "b@example.com");
+          "b@example.com",
+          "EUR",
+          "USD");
 
   /** Returns every leaf of a schema. */
   public static List<SchemaLeaf> all(JsonNode schema) {
