@@ -45,6 +45,14 @@ async function send(page, method, path, data) {
   return response.status() === 204 ? undefined : response.json().catch(() => undefined);
 }
 
+const putDashboard = (page, name, sql, more = {}) =>
+  send(page, 'PUT', `/dashboards/${name}`, {
+    apiVersion: 'weir.dev/v1alpha1',
+    kind: 'Dashboard',
+    metadata: { name },
+    spec: { title: `Spending ${name}`, warehouseRef: { name: 'local' }, charts: [{ name: 'sum', type: 'Table', sql }], ...more },
+  });
+
 describe('compute and cost', () => {
   const open = browserForTests();
 
@@ -53,22 +61,12 @@ describe('compute and cost', () => {
     const slug = user.replace('_', '-');
     const page = await open('/');
     await runSql(page, `CREATE USER ${user}`);
+    await runSql(page, `CREATE ROLE ${user}`);
     const { token } = await send(page, 'POST', '/tokens', { user });
     const theirs = await open(null, { signedIn: false });
     await send(theirs, 'POST', '/session', { token });
     try {
-      await send(page, 'PUT', `/dashboards/${slug}`, {
-        apiVersion: 'weir.dev/v1alpha1',
-        kind: 'Dashboard',
-        metadata: { name: slug },
-        spec: {
-          title: `Spending ${slug}`,
-          warehouseRef: { name: 'local' },
-          charts: [
-            { name: 'sum', type: 'Table', sql: `SELECT sum(hash(range)) AS ${user} FROM range(3000000)` },
-          ],
-        },
-      });
+      await putDashboard(page, slug, `SELECT sum(hash(range)) AS ${user} FROM range(3000000)`);
       // One more than a page, all but the first from the result cache.
       for (let i = 0; i < 101; i++) await send(theirs, 'POST', `/dashboards/${slug}/charts/sum/data`, {});
       await assert.rejects(runSql(theirs, 'SELECT no_such_column'));
@@ -120,11 +118,20 @@ describe('compute and cost', () => {
       assert.deepEqual(await theirs.locator('tbody td:first-child').allInnerTexts(), [user]);
       assert.equal((await send(theirs, 'GET', '/activity?user=admin')).totals.queries, 0);
       assert.deepEqual((await send(theirs, 'GET', '/compute')).clusters[0].nodes, []);
+
+      // The lineage of a table names a private dashboard only to users who may view it.
+      await runSql(page, `GRANT ROLE ${user} TO USER ${user}`);
+      await runSql(page, `GRANT SELECT ON flights TO ROLE ${user}`);
+      await putDashboard(page, slug, 'SELECT count(*) AS n FROM flights', { visibility: 'Private' });
+      const lists = async (viewer) =>
+        (await send(viewer, 'GET', '/catalog/default/flights/lineage')).consumers.some((each) => each.slug === slug);
+      assert.deepEqual([await lists(page), await lists(theirs)], [true, false]);
       assert.deepEqual([...page.problems, ...theirs.problems], []);
     } finally {
       await send(page, 'DELETE', '/usage/price');
       await page.request.delete(`${url}/api/v1/dashboards/${slug}`, { headers: { 'X-Weir-Request': '1' } });
       await runSql(page, `DROP USER ${user}`);
+      await runSql(page, `DROP ROLE ${user}`);
     }
   });
 
