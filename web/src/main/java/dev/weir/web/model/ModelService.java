@@ -85,12 +85,13 @@ public final class ModelService {
   /**
    * Returns a model after checking it against its tables.
    *
-   * @param readData whether to also verify that join keys are unique. Reconcilers do not, because
-   *     their polls would keep a compute cluster from suspending
+   * @param readData whether to also verify that join keys are unique, and to record a visit.
+   *     Reconcilers do not, because their polls would keep a compute cluster from suspending
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public ModelResponse read(Caller caller, String slug, boolean readData) {
-    StoredContent stored = store.readWithoutVisit(caller, slug);
+    StoredContent stored =
+        readData ? store.read(caller, slug) : store.readWithoutVisit(caller, slug);
     return toResponse(
         caller,
         stored,

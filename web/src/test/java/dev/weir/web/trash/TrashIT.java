@@ -16,10 +16,12 @@ import dev.weir.web.api.AttentionItem;
 import dev.weir.web.api.CommentRequest;
 import dev.weir.web.api.CommentResponse;
 import dev.weir.web.api.GuestRequest;
+import dev.weir.web.api.HitKind;
 import dev.weir.web.api.NotebookResponse;
 import dev.weir.web.api.RestoredObject;
 import dev.weir.web.api.SavedQueryRequest;
 import dev.weir.web.api.SavedQueryResponse;
+import dev.weir.web.api.SearchHit;
 import dev.weir.web.api.SharingGrant;
 import dev.weir.web.api.SharingRequest;
 import dev.weir.web.api.TrashItem;
@@ -47,6 +49,21 @@ class TrashIT {
        "spec": {"title": "Daily", "warehouseRef": {"name": "local"}, "after": ["default.flights"],
         "content": {"sql": "SELECT count(*) AS n FROM flights"},
         "recipients": [{"mail": {"to": ["ada@example.test"]}}]}}
+      """;
+
+  private static final String MODEL =
+      """
+      {"apiVersion": "weir.dev/v1alpha1", "kind": "Model", "metadata": {"name": "trips"},
+       "spec": {"title": "Trips", "warehouseRef": {"name": "local"}, "table": "flights",
+        "visibility": "Private",
+        "measures": [{"name": "departures", "title": "Takeoffs", "aggregate": "Count"}]}}
+      """;
+  private static final String DASHBOARD_OF_MODEL =
+      """
+      {"apiVersion": "weir.dev/v1alpha1", "kind": "Dashboard", "metadata": {"name": "board"},
+       "spec": {"title": "Board", "warehouseRef": {"name": "local"},
+        "charts": [{"name": "total", "type": "Table",
+         "structuredQuery": {"model": "trips", "measures": [{"measure": "departures"}]}}]}}
       """;
 
   private final TestingWebWarehouse warehouse = new TestingWebWarehouse();
@@ -152,6 +169,37 @@ class TrashIT {
     assertThat(node.home().read(ada).attention())
         .extracting(AttentionItem::link)
         .containsExactly("/reports/daily");
+  }
+
+  @Test
+  void shouldFindAModelOnlyWhileItIsSharedAndNotInTheTrash() {
+    // Given a dashboard that works for a user who cannot find its private model
+    node.models().put(ada, "trips", MODEL, OptionalLong.of(0));
+    node.dashboards().service().put(ada, "board", DASHBOARD_OF_MODEL, OptionalLong.of(0));
+    Runnable chart = () -> node.dashboards().charts().read(bob, "board", "total", null);
+    chart.run();
+    assertThat(node.search().search(bob, "takeoffs", 10)).isEmpty();
+
+    // When
+    node.sharing().put(ada, "model", "trips", new SharingRequest(Visibility.EVERYONE, List.of()));
+
+    // Then only users who can see its table find it
+    assertThat(node.search().search(bob, "takeoffs", 10))
+        .extracting(SearchHit::kind)
+        .containsExactly(HitKind.MODEL);
+    assertThat(node.search().search(eve, "takeoffs", 10)).isEmpty();
+    assertThatThrownBy(() -> trash(ada, ContentKind.MODEL, "trips")).hasMessageContaining("Board");
+
+    // When the dashboard is restored without its model
+    TrashItem dashboard = trash(ada, ContentKind.DASHBOARD, "board");
+    TrashItem model = trash(ada, ContentKind.MODEL, "trips");
+    node.trash().restore(ada, dashboard.id());
+
+    // Then
+    assertThat(node.search().search(bob, "takeoffs", 10)).isEmpty();
+    assertThatThrownBy(chart::run).hasMessageContainingAll("model", "trips");
+    node.trash().restore(ada, model.id());
+    chart.run();
   }
 
   @Test
