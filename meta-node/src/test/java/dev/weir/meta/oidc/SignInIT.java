@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.BeginSignInResponse;
+import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
 import dev.weir.contracts.meta.v1.ChangeRoleRequest;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
@@ -204,6 +205,21 @@ class SignInIT {
     assertFails(UNAVAILABLE, () -> weir.authenticate(accessToken));
     provider.setAvailable(true);
     assertThat(weir.authenticate(accessToken).principal()).isEqualTo("joe");
+  }
+
+  @Test
+  void shouldRefuseADisabledUser() {
+    provider.putUser("off", Map.of("preferred_username", "olaf", "groups", List.of("analysts")));
+    String session = weir.signIn("off");
+    ChangePrincipalRequest.Builder change =
+        ChangePrincipalRequest.newBuilder().setTenant(TENANT).setName("olaf");
+
+    weir.meta.changePrincipal(change.setDisabled(true).build());
+
+    assertFails(UNAUTHENTICATED, () -> weir.authenticate(session));
+    assertFails(UNAUTHENTICATED, () -> weir.signIn("off")).contains("disabled");
+    weir.meta.changePrincipal(change.setDisabled(false).build());
+    assertThat(weir.authenticate(weir.signIn("off")).roles()).containsExactly("analysts");
   }
 
   private static String createToken(String user, String parent) {

@@ -115,6 +115,17 @@ class RemoteGatewayIT {
   }
 
   @Test
+  void shouldRefuseWritesOfAnAdministratorsView() {
+    Caller view = TestingLocal.ADMIN.viewedBy("boss");
+    Origin console = Origin.of(Origin.Kind.CONSOLE);
+
+    assertThat(remote.run(QueryRequest.of(view, "SHOW TABLES", console)).status().principal())
+        .isEqualTo("boss");
+    assertThatThrownBy(() -> remote.run(QueryRequest.of(view, "DELETE FROM people", console)))
+        .hasMessageContaining("Nothing can be changed");
+  }
+
+  @Test
   void shouldReturnIdenticalBytes() throws IOException {
     for (String sql :
         List.of(
