@@ -81,7 +81,7 @@ export function AuditPage() {
           )}
           <p className="mut" role="status">
             {log.hasNextPage ? 'The newest ' : ''}
-            {counted(entries.length, 'matching record')}. Queries that only read are listed under{' '}
+            {counted(entries.length, 'matching record')}. Queries are listed under{' '}
             <Link
               href={`/activity/queries${filters.user ? `?user=${encodeURIComponent(filters.user)}` : ''}`}
             >

@@ -2,6 +2,7 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.config.CredentialKeyFile;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.component.ComponentAddresses;
@@ -134,7 +135,12 @@ class WarehouseIT {
 
       // Then
       List<HasMetadata> desired = GoldenState.initialObjects(golden, warehouse);
+      // Connections and Streams share this Secret, so it is no object of the Warehouse alone.
+      String shared = warehouse.getMetadata().getName() + "-connections";
+      assertThat(client.secrets().inNamespace(namespace).withName(shared).require().getData())
+          .containsOnlyKeys(CredentialKeyFile.NAME);
       assertThat(versions(namespace).keySet())
+          .filteredOn(object -> !object.equals("Secret/" + shared))
           .containsExactlyInAnyOrderElementsOf(
               desired.stream()
                   .map(object -> object.getKind() + "/" + object.getMetadata().getName())

@@ -54,25 +54,25 @@ class StoredCredentialsIT {
       String complete = request("127.0.0.1", postgres.port(), credentials);
       assertThat(
               admin.fail(
-                  "PUT /connections/vault",
+                  "PUT /connections/lockbox",
                   complete.replace(TestingLogicalPostgres.USER, "nobody")))
           .contains("rejected the user name");
-      assertThat(admin.call("POST /connections/vault/check", complete).path("tables").asInt())
+      assertThat(admin.call("POST /connections/lockbox/check", complete).path("tables").asInt())
           .isEqualTo(1);
-      assertThat(admin.call("GET /connections").findValuesAsText("name")).doesNotContain("vault");
+      assertThat(admin.call("GET /connections").findValuesAsText("name")).doesNotContain("lockbox");
 
-      admin.call("PUT /connections/vault", complete);
-      admin.call("PUT /connections/vault", request("127.0.0.1", postgres.port(), ""));
+      admin.call("PUT /connections/lockbox", complete);
+      admin.call("PUT /connections/lockbox", request("127.0.0.1", postgres.port(), ""));
       postgres.run("CREATE TABLE later AS SELECT 8 AS id");
-      admin.call("POST /connections/vault/test");
+      admin.call("POST /connections/lockbox/test");
 
-      assertThat(admin.api().rows("FROM vault.public.items, vault.public.later"))
+      assertThat(admin.api().rows("FROM lockbox.public.items, lockbox.public.later"))
           .hasToString("[[7,8]]");
-      assertThat(admin.fail("PUT /connections/vault", request("localhost", postgres.port(), "")))
+      assertThat(admin.fail("PUT /connections/lockbox", request("localhost", postgres.port(), "")))
           .contains("no stored credentials for this type, host");
       assertThat(
               admin.fail(
-                  "PUT /connections/vault",
+                  "PUT /connections/lockbox",
                   complete.replace(
                       "'requireTls'", "'properties': {'socketFactory': 'x'}, 'requireTls'")))
           .contains("is not allowed");
@@ -84,8 +84,8 @@ class StoredCredentialsIT {
                   + "')");
       assertThatNothingRevealsTheCredentials();
       assertThatARestoreNeedsTheKey();
-      admin.call("DELETE /connections/vault");
-      assertThat(admin.call("GET /catalog").toString()).doesNotContain("vault");
+      admin.call("DELETE /connections/lockbox");
+      assertThat(admin.call("GET /catalog").toString()).doesNotContain("lockbox");
     }
   }
 
@@ -94,12 +94,12 @@ class StoredCredentialsIT {
     for (String path : List.of("connections", "queries?limit=50", "audit")) {
       texts.add(admin.call("GET /" + path).toString());
     }
-    texts.add(Files.readString(node.folder().objects().resolve("connections/vault.json")));
+    texts.add(Files.readString(node.folder().objects().resolve("connections/lockbox.json")));
     assertThat(texts)
         .allSatisfy(
             text ->
                 assertThat(text)
-                    .contains("vault")
+                    .contains("lockbox")
                     .doesNotContain(TestingLogicalPostgres.PASSWORD, TestingLogicalPostgres.USER));
   }
 
@@ -109,8 +109,8 @@ class StoredCredentialsIT {
     assertThat(Files.getPosixFilePermissions(key))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     Files.writeString(key, CredentialKeyFile.generate());
-    assertThat(admin.fail("POST /connections/vault/test", "")).contains("cannot be decrypted");
+    assertThat(admin.fail("POST /connections/lockbox/test", "")).contains("cannot be decrypted");
     Files.writeString(key.resolveSibling(CredentialKeyFile.NAME + ".restored"), original);
-    admin.call("POST /connections/vault/test");
+    admin.call("POST /connections/lockbox/test");
   }
 }
