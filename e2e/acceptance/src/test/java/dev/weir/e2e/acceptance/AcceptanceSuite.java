@@ -443,6 +443,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(146)
+  void shouldServeAChartOnAModel() throws Exception {
+    ModelCharts.applyAndQuery(this);
+  }
+
+  @Test
   @Order(147)
   void shouldLoadANewFileThroughAStream() throws Exception {
     BucketStreams.loadNewFile(this);
