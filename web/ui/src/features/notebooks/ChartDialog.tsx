@@ -8,6 +8,7 @@ import { ColumnsPanel } from '../builder/ColumnsPanel.tsx';
 import { KindPicker } from '../builder/KindPicker.tsx';
 import { appearanceOf, kindOf, shapeOf, suggestKind } from '../builder/kinds.ts';
 import { OptionsPanel } from '../builder/OptionsPanel.tsx';
+import { applicableDisplay } from '../charts/display.ts';
 import { ResultChart } from './ResultChart.tsx';
 import { runCell, useResult } from './results.ts';
 
@@ -42,7 +43,7 @@ export function ChartDialog({
   const shape = shapeOf(columns ?? []);
   const change = (part: Partial<ChartSpec>) => {
     setChosen(true);
-    setChart((old) => ({ ...old, ...part }) as CellChart);
+    setChart((old) => ({ ...old, ...part, display: applicableDisplay({ ...old, ...part }) }) as CellChart);
   };
 
   const missing = !result.data && !result.isFetching && !result.error;
@@ -95,7 +96,7 @@ export function ChartDialog({
             onChoose={(kind) => change(appearanceOf(kind, shape))}
           />
           <ColumnsPanel chart={named} columns={columns ?? []} onChange={change} />
-          <OptionsPanel chart={named} columns={columns ?? []} filters={[]} onChange={change} />
+          <OptionsPanel chart={named} columns={columns ?? []} rows={result.data?.rows} filters={[]} onChange={change} />
         </div>
         <div className="chart-preview">
           {result.data && <ResultChart spec={named} result={result.data} notebook={spec} />}

@@ -154,6 +154,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(141)
+  void shouldValidateAndRenderDisplayOptions() throws Exception {
+    ChartOptions.verify(admin);
+  }
+
+  @Test
   @Order(40)
   void shouldRenderAThumbnail() throws Exception {
     String path = "/api/v1/dashboards/sales/thumbnail";

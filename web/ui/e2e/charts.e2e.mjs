@@ -1,0 +1,202 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, describe, test } from 'node:test';
+import { allRendered, browserForTests, eventually, screenshot, token, url } from './browser.mjs';
+
+const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
+const slug = `chart-options-${Date.now()}`;
+
+async function api(path, method, body) {
+  const headers = { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' };
+  const response = await fetch(`${url}/api/v1/${path}`, { method, headers, body: JSON.stringify(body) });
+  return { status: response.status, text: await response.text() };
+}
+
+const AIRPORTS = ['ATL', 'DFW', 'ORD'];
+const flights = (dimensions, measures, more) => ({
+  table: 'flights',
+  dimensions,
+  measures,
+  filters: [{ field: 'origin', operator: 'In', values: AIRPORTS }],
+  ...more,
+});
+const month = { field: 'date', name: 'month', grain: 'Month' };
+const count = { aggregate: 'Count', name: 'flights' };
+const delay = { aggregate: 'Average', field: 'delay', name: 'delay' };
+const regions = (name, values, display) => ({
+  name,
+  type: 'RegionMap',
+  sql: `SELECT place, 7 * length(place) AS visits FROM unnest([${values.map((value) => `'${value}'`)}]) t(place)`,
+  encoding: { x: 'place', value: 'visits' },
+  display,
+});
+
+const CHARTS = [
+  {
+    name: 'pivot',
+    type: 'PivotTable',
+    structuredQuery: flights(
+      [{ field: 'origin' }, { field: 'destination', top: { count: 2 } }, { ...month, grain: 'Quarter' }],
+      [count, delay],
+      { totals: { columns: ['month'] } },
+    ),
+    encoding: { x: 'month', y: ['origin', 'destination'], value: 'flights', values: ['delay'] },
+    display: { measures: [{ column: 'delay', title: 'Delay', format: { decimals: 2 } }] },
+  },
+  {
+    name: 'mixed',
+    type: 'Bar',
+    structuredQuery: flights([month], [count, delay]),
+    encoding: { x: 'month', y: ['flights', 'delay'] },
+    display: {
+      labels: true,
+      xAxis: { title: 'Month' },
+      yAxis: { title: 'Flights' },
+      secondaryAxis: { title: 'Delay in minutes', min: 0, max: 10 },
+      measures: [{ column: 'delay', mark: 'Line', axis: 'Secondary' }],
+    },
+  },
+  {
+    name: 'shares',
+    type: 'Bar',
+    stacked: true,
+    structuredQuery: flights([month, { field: 'origin', top: { count: 2 } }], [count]),
+    encoding: { x: 'month', series: 'origin', y: ['flights'] },
+    display: { percent: true, labels: true },
+  },
+  {
+    name: 'trend',
+    type: 'Line',
+    structuredQuery: flights(
+      [month, { field: 'origin' }],
+      [count, { ...count, name: 'previous', calculation: 'PreviousPeriod' }],
+    ),
+    encoding: { x: 'month', series: 'origin', y: ['flights'], values: ['previous'] },
+  },
+  regions('states', ['Georgia', 'Texas', 'California', 'AK', 'US-HI', 'New York', 'Atlantis'], {
+    labels: true,
+  }),
+  regions('provinces', ['Bavaria', 'Berlin', 'Sachsen', 'DE-NW']),
+];
+
+const dashboard = (charts) => ({
+  apiVersion: 'weir.dev/v1alpha1',
+  kind: 'Dashboard',
+  metadata: { name: slug },
+  spec: {
+    warehouseRef: { name: 'local' },
+    title: 'Chart options',
+    charts,
+    layout: charts.map(({ name }, i) => ({
+      chart: name,
+      x: (i % 2) * 6,
+      y: Math.floor(i / 2) * 20,
+      w: 6,
+      h: 20,
+    })),
+  },
+});
+
+/** Asserts that axe finds no serious violation within `selector`, in either theme. */
+async function checkThemes(page, selector, name) {
+  await page.evaluate(AXE);
+  for (const colorScheme of ['light', 'dark']) {
+    await page.emulateMedia({ colorScheme });
+    await page.locator(`html.${colorScheme}`).waitFor();
+    const { violations } = await page.evaluate(
+      (context) => window.axe.run(context, { resultTypes: ['violations'] }),
+      selector,
+    );
+    await screenshot(page, `${name}-${colorScheme}`);
+    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+    assert.deepEqual(
+      serious.map(({ id, nodes }) => `${id}: ${nodes[0].html}`),
+      [],
+    );
+  }
+}
+
+describe('chart options', () => {
+  const open = browserForTests();
+  before(async () => {
+    const { status, text } = await api(`dashboards/${slug}`, 'PUT', dashboard(CHARTS));
+    assert.equal(status, 200, text);
+  });
+  after(() => api(`dashboards/${slug}`, 'DELETE'));
+
+  test('a dashboard shows totals from SQL, a second axis and maps of states', async () => {
+    const page = await open(null, { height: 1320 });
+    const maps = [];
+    page.on('request', (request) =>
+      maps.push(...(/assets\/(\w+)-.*\.json$/.exec(request.url())?.slice(1) ?? [])),
+    );
+    await page.goto(`${url}/d/${slug}`);
+    await allRendered(page);
+    const card = (name) => page.locator(`[data-chart="${name}"]`);
+    assert.deepEqual(maps.sort(), ['DE', 'US', 'index']);
+    assert.match(await card('states').getByRole('note').innerText(), /United States.* has no Atlantis/);
+    assert.match(await card('mixed').getByRole('note').innerText(), /secondary axis ends at 10 and cuts off/);
+
+    const sql = `SELECT format('{:,}', count(*)), format('{:.2f}', avg(delay)) FROM flights
+      WHERE origin IN ${JSON.stringify(AIRPORTS).replaceAll('"', "'")} GROUP BY ROLLUP (origin) ORDER BY origin NULLS LAST`;
+    const { id } = JSON.parse((await api('queries', 'POST', { sql })).text);
+    await api(`queries/${id}?wait=30`, 'GET');
+    const { rows: expected } = JSON.parse((await api(`queries/${id}/rows`, 'GET')).text);
+    const totals = () =>
+      card('pivot')
+        .locator('tbody tr.total')
+        .evaluateAll((rows) => rows.map((row) => [...row.cells].slice(-2).map((cell) => cell.textContent)));
+    assert.deepEqual(await totals(), expected);
+    await card('pivot').getByRole('button', { name: 'DFW', expanded: true }).press('Enter');
+    await card('pivot').getByRole('button', { name: 'DFW', expanded: false }).waitFor();
+    assert.equal(await card('pivot').getByRole('rowheader', { name: 'Other' }).count(), 2);
+    assert.deepEqual(await totals(), expected);
+
+    const csv = (await api(`dashboards/${slug}/charts/pivot/csv`, 'POST', {})).text;
+    assert.match(csv, /^origin,destination,month,flights,delay\r\n/);
+    assert.match(csv, /\nTotal,Total,Total,/);
+
+    await card('shares').getByRole('img').focus();
+    for (const key of ['ArrowRight', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
+    await card('shares')
+      .getByText(/^Jan 2001, Other, flights: [\d,]+$/)
+      .waitFor();
+    await checkThemes(page, '.dashboard-body', 'charts');
+    assert.deepEqual(page.problems, []);
+  });
+
+  test('the builder sets the options, and drops those that another chart type lacks', async () => {
+    const { structuredQuery, encoding } = CHARTS[1];
+    const chart = encodeURIComponent(JSON.stringify({ type: 'Bar', structuredQuery, encoding }));
+    const page = await open(`/explore#chart=${chart}`, { height: 1100 });
+    await page.locator('.builder-preview .chart[data-drawn="true"]').waitFor();
+    const options = page.getByRole('group', { name: 'Appearance' });
+    await options.getByLabel('Data labels').check();
+    await options.getByText('Series', { exact: true }).click();
+    const series = options.getByRole('group', { name: 'delay' });
+    await series.getByLabel('Show as').selectOption('Line');
+    await series.getByLabel(/^Axis/).selectOption('Secondary');
+    await series.getByLabel(/^Color/).selectOption('Green');
+    await options.getByText('Axes', { exact: true }).click();
+    await options.getByRole('group', { name: 'Secondary axis' }).getByLabel('Maximum').fill('5');
+    const notices = page.locator('.builder-preview').getByRole('note');
+    await notices.getByText(/secondary axis ends at 5/).waitFor();
+    await checkThemes(page, '.builder-side', 'chart-options');
+
+    await page.getByRole('button', { name: 'Pie', exact: true }).click();
+    await options.getByText('Colors', { exact: true }).click();
+    await options.getByLabel(/^Feb 2001/).selectOption('Magenta');
+    await eventually(
+      () => notices.allInnerTexts(),
+      (texts) => !texts.join().includes('axis'),
+    );
+    assert.deepEqual(page.problems, []);
+
+    const refused = await api(
+      `dashboards/${slug}/check`,
+      'POST',
+      dashboard([{ ...CHARTS[1], type: 'Histogram' }]),
+    );
+    assert.match(refused.text, /display\.measures\[0\]\.mark: applies only to/);
+  });
+});
