@@ -23,8 +23,8 @@ describe('a dashboard built in the browser', () => {
     await page.getByRole('link', { name: 'Create chart' }).click();
     await rendered(page);
     await screenshot(page, 'builder-light');
-    await button(page, 'Save to dashboard').click();
-    await page.getByLabel('Title', { exact: true }).fill(title);
+    await button(page, 'Save chart').click();
+    await page.getByRole('dialog').getByLabel('Title').fill(title);
     await button(page, 'Save').click();
     await page.waitForURL(`${url}/d/${slug}`);
     await allRendered(page);
@@ -36,9 +36,9 @@ describe('a dashboard built in the browser', () => {
     await allRendered(page);
     await page.getByRole('link', { name: 'Edit' }).click();
     await button(page, 'Chart').click();
-    await page.getByRole('combobox', { name: 'Table' }).selectOption('flights');
+    await page.getByRole('combobox', { name: 'Source' }).selectOption('default.flights');
     await rendered(page);
-    await page.getByRole('combobox', { name: 'Group 1' }).selectOption('origin');
+    await page.getByRole('combobox', { name: 'Dimension 1' }).selectOption('origin');
     await button(page, 'Ranking').click();
     await page.getByRole('cell', { name: 'ORD' }).waitFor();
     await rendered(page);

@@ -36,6 +36,8 @@ const CatalogPage = page(() => import('../features/catalog/CatalogPage.tsx').the
 const AdminPages = page(() => import('../features/admin/AdminPages.tsx').then((m) => m.AdminPages));
 const SettingsPage = page(() => import('../features/admin/SettingsPage.tsx').then((m) => m.SettingsPage));
 const InvitePage = page(() => import('../features/session/InvitePage.tsx').then((m) => m.InvitePage));
+const ModelsPage = page(() => import('../features/models/ModelsPage.tsx').then((m) => m.ModelsPage));
+const ModelPage = page(() => import('../features/models/ModelPage.tsx').then((m) => m.ModelPage));
 const ActivityPage = page(() => import('../features/activity/ActivityPage.tsx').then((m) => m.ActivityPage));
 const ComputePage = page(() => import('../features/compute/ComputePage.tsx').then((m) => m.ComputePage));
 const UsagePage = page(() => import('../features/usage/UsagePage.tsx').then((m) => m.UsagePage));
@@ -57,6 +59,11 @@ function Pages() {
           <DashboardEditor key="new" />
         </Route>
         <Route path="/explore" component={ExplorePage} />
+        <Route path="/models" component={ModelsPage} />
+        <Route path="/models/:slug">{({ slug }) => <ModelPage key={slug} slug={slug} />}</Route>
+        <Route path="/new-model">
+          <ModelPage key="new" />
+        </Route>
         <Route path="/dashboards">
           <Redirect to="/d" replace />
         </Route>

@@ -2,83 +2,82 @@ import { useQuery } from '@tanstack/react-query';
 import { loadCatalog } from '../../api/index.ts';
 import type { FilterSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
+import { useHotkeys } from '../../ui/hotkeys.ts';
+import { Redo2, Undo2 } from '../../ui/icons.ts';
 import { ColumnsPanel } from './ColumnsPanel.tsx';
-import { defaultSql, type TableChoice } from './defaults.ts';
 import { KindPicker } from './KindPicker.tsx';
 import { OptionsPanel } from './OptionsPanel.tsx';
 import { Details, Preview } from './Preview.tsx';
 import { QueryPanel } from './QueryPanel.tsx';
+import { SourcePanel } from './SourcePanel.tsx';
 import type { Builder } from './useBuilder.ts';
 import '../dashboards/dashboards.css';
 import './builder.css';
 
-/** The chart builder: settings on the left, a live preview on the right. */
+/** The chart builder: settings on the left; the chart type, a live preview, its rows and its SQL on the right. */
 export function ChartBuilder({ builder, filters }: { builder: Builder; filters: FilterSpec[] }) {
-  const { chart, question: query, rows } = builder;
+  const { chart, query, rows, hasQuery, change } = builder;
   const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
+  const columns = (rows.data?.columns ?? []).filter((column) => column.name !== '_grouping');
+  const choosesChannels = builder.isSql || chart.type === 'Scatter' || chart.type === 'PointMap';
   return (
     <div className="builder">
       <div className="builder-side scroll">
-        <TableSelect builder={builder} tables={builder.tables} />
-        {builder.error && <ErrorNote error={builder.error} />}
-        {chart.sql && (
-          <KindPicker isAvailable={builder.isAvailable} kind={builder.kind} onChoose={builder.choose} />
-        )}
-        {query && <QueryPanel query={query} fields={builder.fields} onChange={builder.ask} />}
-        {builder.byHand && (
-          <ColumnsPanel chart={chart} columns={rows.data?.columns ?? []} onChange={builder.change} />
-        )}
-        {chart.sql && (
+        <SourcePanel builder={builder} catalog={catalog.data} />
+        {catalog.error && <ErrorNote error={catalog.error} />}
+        {query && <QueryPanel builder={builder} query={query} />}
+        {choosesChannels && <ColumnsPanel chart={chart} columns={columns} onChange={change} />}
+        {hasQuery && (
           <OptionsPanel
             chart={chart}
-            columns={rows.data?.columns ?? []}
+            columns={columns}
+            rows={rows.data?.rows}
             filters={filters}
-            onChange={builder.change}
+            onChange={change}
           />
         )}
       </div>
       <div className="builder-main">
+        <KindPicker
+          isAvailable={(kind) => hasQuery && builder.kinds.includes(kind)}
+          kind={hasQuery ? builder.kind : undefined}
+          onChoose={builder.chooseKind}
+        />
         <Preview builder={builder} />
-        {chart.sql && <Details builder={builder} catalog={catalog.data} />}
+        {(query || builder.isSql) && <Details builder={builder} catalog={catalog.data} />}
       </div>
     </div>
   );
 }
 
-const CUSTOM_SQL = ' ';
-
-function TableSelect({ builder, tables }: { builder: Builder; tables: TableChoice[] }) {
-  const { question: query, byHand } = builder;
-  const namespaces = [...new Set(tables.map((table) => table.namespace))];
+/** The undo and redo buttons of the builder's header, with their shortcuts. */
+export function UndoButtons({ builder: { undo, redo } }: { builder: Builder }) {
+  useHotkeys([
+    { keys: 'ctrl+z', description: 'Undo', run: () => undo?.() },
+    { keys: 'ctrl+y', description: 'Redo', run: () => redo?.() },
+  ]);
   return (
-    <fieldset>
-      <legend>Source</legend>
-      <select
-        className="field"
-        aria-label="Table"
-        value={byHand ? CUSTOM_SQL : (query?.table ?? '')}
-        onChange={(event) => {
-          if (event.target.value === CUSTOM_SQL)
-            builder.writeSql(builder.chart.sql || defaultSql(tables[0]?.table ?? ''));
-          else void builder.chooseTable(event.target.value);
-        }}
+    <>
+      <button
+        type="button"
+        className="btn ghost icon"
+        aria-label="Undo"
+        title="Undo (Ctrl Z)"
+        disabled={!undo}
+        onClick={undo}
       >
-        <option value="" disabled>
-          Choose a table
-        </option>
-        {namespaces.map((namespace) => (
-          <optgroup key={namespace} label={namespace}>
-            {tables
-              .filter((table) => table.namespace === namespace)
-              .map((table) => (
-                <option key={table.table} value={table.table}>
-                  {table.name}
-                </option>
-              ))}
-          </optgroup>
-        ))}
-        <option value={CUSTOM_SQL}>Custom SQL</option>
-      </select>
-    </fieldset>
+        <Undo2 size={16} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="btn ghost icon"
+        aria-label="Redo"
+        title="Redo (Ctrl Y)"
+        disabled={!redo}
+        onClick={redo}
+      >
+        <Redo2 size={16} aria-hidden="true" />
+      </button>
+    </>
   );
 }

@@ -1,6 +1,7 @@
 import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { useHotkeys } from '../../ui/hotkeys.ts';
-import { ChartBuilder } from './ChartBuilder.tsx';
+import { ChartBuilder, UndoButtons } from './ChartBuilder.tsx';
+import { draftOf } from './draft.ts';
 import { useBuilder } from './useBuilder.ts';
 
 interface ChartEditorProps {
@@ -13,8 +14,9 @@ interface ChartEditorProps {
 
 /** Opens one chart of a dashboard in the chart builder, replacing the dashboard editor. */
 export function ChartEditor({ chart, isNew, spec, onDone, onCancel }: ChartEditorProps) {
-  const builder = useBuilder(chart, spec.namespace, isNew);
-  const done = () => onDone(builder.chart);
+  const builder = useBuilder(() => draftOf(chart, isNew), spec.namespace);
+  // Opening a chart converts the SQL of an earlier builder, but only a change stores the conversion.
+  const done = () => builder.hasQuery && (builder.undo || isNew ? onDone(builder.chart) : onCancel());
   useHotkeys([{ keys: 'ctrl+s', description: 'Apply changes', run: done, inInputs: true }]);
   return (
     <>
@@ -25,10 +27,11 @@ export function ChartEditor({ chart, isNew, spec, onDone, onCancel }: ChartEdito
           <h1>{isNew ? 'New chart' : chart.title || chart.name}</h1>
         </div>
         <span className="grow" />
+        <UndoButtons builder={builder} />
         <button type="button" className="btn" onClick={onCancel}>
           Cancel
         </button>
-        <button type="button" className="btn primary" disabled={!builder.chart.sql} onClick={done}>
+        <button type="button" className="btn primary" disabled={!builder.hasQuery} onClick={done}>
           {isNew ? 'Add to dashboard' : 'Done'}
         </button>
       </header>

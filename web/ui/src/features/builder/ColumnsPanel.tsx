@@ -16,8 +16,8 @@ const CHANNEL_LABELS: Partial<Record<ChartSpec['type'], Partial<Record<keyof Enc
   Treemap: { x: 'Category', value: 'Size', series: 'Group by' },
   Sankey: { x: 'Source', y: 'Target', value: 'Width' },
   PointMap: { x: 'Longitude', y: 'Latitude', size: 'Size', value: 'Color', series: 'Group', label: 'Label' },
-  RegionMap: { x: 'Country', value: 'Color' },
-  PivotTable: { x: 'Columns', y: 'Rows', value: 'Values', values: 'More values' },
+  RegionMap: { x: 'Region', value: 'Color' },
+  PivotTable: { y: 'Rows', x: 'Columns', columns: 'Nested columns', value: 'Values', values: 'More values' },
   Table: {},
 };
 const DEFAULT_CHANNEL_LABELS: Partial<Record<keyof Encoding, string>> = {
@@ -26,9 +26,12 @@ const DEFAULT_CHANNEL_LABELS: Partial<Record<keyof Encoding, string>> = {
   series: 'Split by',
   compare: 'Compare with',
 };
+/** The channels whose value is a list of columns. */
+const LISTS: (keyof Encoding)[] = ['y', 'values', 'columns'];
+const SINGLE_Y: ChartSpec['type'][] = ['HeatMap', 'Histogram', 'BigNumber', 'Sankey', 'PointMap'];
 
 /** The largest `limit` that the Dashboard resource accepts. */
-const LIMIT_MAX = 100_000;
+export const LIMIT_MAX = 100_000;
 
 interface ColumnsPanelProps {
   chart: ChartSpec;
@@ -36,7 +39,7 @@ interface ColumnsPanelProps {
   onChange: (part: Partial<ChartSpec>) => void;
 }
 
-/** Maps the result columns of a custom SQL query to encoding channels. */
+/** Maps the result columns of a query to encoding channels. */
 export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
   const channels = Object.entries(CHANNEL_LABELS[chart.type] ?? DEFAULT_CHANNEL_LABELS) as [
     keyof Encoding,
@@ -50,21 +53,15 @@ export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
     // not shown, so drop it when the user edits the encoding.
     if (chart.type !== 'PivotTable') delete (rest as Encoding).values;
     onChange({
-      encoding:
-        names.length > 0
-          ? { ...rest, [channel]: channel === 'y' || channel === 'values' ? names : names[0] }
-          : rest,
+      encoding: names.length > 0 ? { ...rest, [channel]: LISTS.includes(channel) ? names : names[0] } : rest,
     });
   };
   return (
     <fieldset>
-      <legend>Columns</legend>
+      <legend>Encoding</legend>
       {channels.map(([channel, title]) => {
         const value = encoding[channel];
-        const several =
-          channel === 'values' ||
-          (channel === 'y' &&
-            !['HeatMap', 'Histogram', 'BigNumber', 'Sankey', 'PointMap'].includes(chart.type));
+        const several = LISTS.includes(channel) && !(channel === 'y' && SINGLE_Y.includes(chart.type));
         const chosen = Array.isArray(value) ? value : value ? [value] : [];
         // A channel that takes several columns gets one extra, empty selector for adding the next.
         const slots = several ? [...chosen, ''] : [chosen[0] ?? ''];
@@ -86,21 +83,23 @@ export function ColumnsPanel({ chart, columns, onChange }: ColumnsPanelProps) {
           </label>
         ));
       })}
-      <label className="slot">
-        <span className="sm t2">Limit</span>
-        <input
-          className="field grow"
-          type="number"
-          min={1}
-          max={LIMIT_MAX}
-          placeholder="all"
-          value={chart.limit ?? ''}
-          onChange={(event) => {
-            const limit = Math.min(Math.floor(Number(event.target.value)), LIMIT_MAX);
-            onChange({ limit: limit >= 1 ? limit : undefined } as Partial<ChartSpec>);
-          }}
-        />
-      </label>
+      {!chart.structuredQuery && (
+        <label className="slot">
+          <span className="sm t2">Limit</span>
+          <input
+            className="field grow"
+            type="number"
+            min={1}
+            max={LIMIT_MAX}
+            placeholder="all"
+            value={chart.limit ?? ''}
+            onChange={(event) => {
+              const limit = Math.min(Math.floor(Number(event.target.value)), LIMIT_MAX);
+              onChange({ limit: limit >= 1 ? limit : undefined } as Partial<ChartSpec>);
+            }}
+          />
+        </label>
+      )}
     </fieldset>
   );
 }

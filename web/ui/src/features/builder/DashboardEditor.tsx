@@ -11,6 +11,7 @@ import { tabOf } from '../dashboard-model/layout.ts';
 import {
   addChart,
   changeChart,
+  dropUnused,
   emptySpec,
   moveToTab,
   removeChart,
@@ -100,7 +101,7 @@ function DraftEditor({ user, stored, spec: initialSpec }: DraftEditorProps) {
     const shared = old?.query && sqlOfChart(spec, old) === chart.sql;
     const { sql, ...rest } = chart;
     const next = shared && old.query ? { ...rest, query: old.query } : sql ? { ...rest, sql } : rest;
-    change(isNew ? addChart(spec, next, shownTab) : changeChart(spec, chart.name, next));
+    change(isNew ? addChart(spec, next, shownTab) : dropUnused(changeChart(spec, chart.name, next)));
     setOpen(null);
   };
 
@@ -109,7 +110,7 @@ function DraftEditor({ user, stored, spec: initialSpec }: DraftEditorProps) {
     return (
       <ChartEditor
         key={open.chart.name}
-        chart={{ ...rest, sql: sqlOfChart(spec, open.chart) }}
+        chart={{ ...rest, sql: sqlOfChart(spec, open.chart) || undefined }}
         isNew={open.isNew}
         spec={spec}
         onDone={(chart) => applyChart(chart, open.isNew)}
@@ -122,7 +123,7 @@ function DraftEditor({ user, stored, spec: initialSpec }: DraftEditorProps) {
       <EditorHeader
         draft={draft}
         stored={stored}
-        onAddChart={() => setOpen({ chart: { name: 'chart', type: 'Table', sql: '' }, isNew: true })}
+        onAddChart={() => setOpen({ chart: { name: 'chart', type: 'Table' }, isNew: true })}
         onAddText={() => setOpen({ chart: { name: 'text', type: 'Text', text: '' }, isNew: true })}
         onClose={() => navigate(slug ? `/d/${encodeURIComponent(slug)}` : '/d')}
       />
@@ -148,7 +149,7 @@ function DraftEditor({ user, stored, spec: initialSpec }: DraftEditorProps) {
             <button
               type="button"
               className="btn primary"
-              onClick={() => setOpen({ chart: { name: 'chart', type: 'Table', sql: '' }, isNew: true })}
+              onClick={() => setOpen({ chart: { name: 'chart', type: 'Table' }, isNew: true })}
             >
               Add the first chart
             </button>

@@ -6,11 +6,13 @@ import { Loading } from '../../ui/Loading.tsx';
 import { Markdown } from '../../ui/Markdown.tsx';
 import { Menu } from '../../ui/Menu.tsx';
 import { ChartView } from '../charts/ChartView.tsx';
+import type { ResultData } from '../charts/data.ts';
 import { tabOf } from '../dashboard-model/layout.ts';
 import { sqlOfChart } from '../dashboard-model/spec.ts';
 import { useChartData } from '../dashboards/useChartData.ts';
+import { isSame } from '../resources/changes.ts';
 import type { CardActions } from './EditGrid.tsx';
-import { useRows } from './useBuilder.ts';
+import { useChartRows, useCompiled } from './useChartRows.ts';
 
 interface EditCardProps extends CardActions {
   slug: string;
@@ -88,6 +90,8 @@ interface CardContentProps {
   chart: ChartSpec;
 }
 
+const queryOf = (spec: DashboardSpec, chart: ChartSpec) => chart.structuredQuery ?? sqlOfChart(spec, chart);
+
 /** The content of a card. Memoized so that moving one card does not re-render the other charts. */
 const CardContent = memo(
   function CardContent({ slug, spec, stored, chart }: CardContentProps) {
@@ -99,11 +103,11 @@ const CardContent = memo(
       );
     }
     const before = stored?.charts.find((old) => old.name === chart.name);
-    // If the SQL is unchanged, reuse the rows that the dashboard page has already loaded.
-    return before && stored && sqlOfChart(stored, before) === sqlOfChart(spec, chart) ? (
-      <StoredRows slug={slug} chart={chart} />
+    // If the query is unchanged, reuse the rows that the dashboard page has already loaded.
+    return before && stored && isSame(queryOf(stored, before), queryOf(spec, chart)) ? (
+      <StoredRows slug={slug} chart={chart} namespace={spec.namespace} />
     ) : (
-      <NewRows sql={sqlOfChart(spec, chart)} namespace={spec.namespace} chart={chart} />
+      <NewRows chart={{ ...chart, sql: sqlOfChart(spec, chart) }} namespace={spec.namespace} />
     );
   },
   (old, now) =>
@@ -114,35 +118,30 @@ const CardContent = memo(
 
 const UNFILTERED = { choices: {}, asOf: null, refresh: 0, everySeconds: 0 };
 
-function StoredRows({ slug, chart }: { slug: string; chart: ChartSpec }) {
-  const rows = useChartData(chart, { slug, ...UNFILTERED });
-  return <ChartResult chart={chart} data={rows.data?.data} error={rows.error} />;
+interface RowsProps {
+  chart: ChartSpec;
+  namespace: string | undefined;
 }
 
-function NewRows({
-  sql,
-  namespace,
-  chart,
-}: {
-  sql: string;
-  namespace: string | undefined;
-  chart: ChartSpec;
-}) {
-  const rows = useRows(sql, namespace, chart);
-  return <ChartResult chart={chart} data={rows.data} error={rows.error} />;
+function StoredRows({ slug, ...props }: RowsProps & { slug: string }) {
+  const rows = useChartData(props.chart, { slug, ...UNFILTERED });
+  return <ChartResult {...props} data={rows.data?.data} error={rows.error} />;
+}
+
+function NewRows(props: RowsProps) {
+  const rows = useChartRows(props.chart, props.namespace);
+  return <ChartResult {...props} data={rows.data} error={rows.error} />;
 }
 
 function ChartResult({
   chart,
+  namespace,
   data,
   error,
-}: {
-  chart: ChartSpec;
-  data: Parameters<typeof ChartView>[0]['data'] | undefined;
-  error: unknown;
-}) {
+}: RowsProps & { data: ResultData | undefined; error: unknown }) {
+  const formats = useCompiled(chart.structuredQuery, namespace).data?.formats;
   if (error) return <ErrorNote error={error} />;
   if (!data) return <Loading label="Running the query" />;
   if (data.rows.length === 0) return <p className="note mut">No rows</p>;
-  return <ChartView spec={chart} data={data} />;
+  return <ChartView spec={{ ...chart, formats }} data={data} />;
 }

@@ -1,26 +1,61 @@
-import { useMutation, useQuery } from '@tanstack/react-query';
-import { useEffect, useRef, useState } from 'react';
-import { useLocation, useSearchParams } from 'wouter';
-import { loadDashboard } from '../../api/index.ts';
-import type { ChartSpec } from '../../api/types.ts';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useEffect, useId, useState } from 'react';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ChevronDown } from '../../ui/icons.ts';
+import { Loading } from '../../ui/Loading.tsx';
 import { Popover } from '../../ui/Popover.tsx';
-import { dashboardKey } from '../dashboard-model/keys.ts';
-import { useAddToDashboard, useDashboards } from '../dashboard-model/save.ts';
-import { useSession } from '../session/session.ts';
-import { ChartBuilder } from './ChartBuilder.tsx';
+import { exploreUrl } from '../dashboard-model/exploreUrl.ts';
+import { ChartBuilder, UndoButtons } from './ChartBuilder.tsx';
+import { type Draft, draftOf } from './draft.ts';
+import { loadStart } from './exploreStart.ts';
+import { SaveChartForm } from './SaveChartForm.tsx';
 import { useBuilder } from './useBuilder.ts';
 
-/** Builds a chart from a table (`?table=`) or a query (`?sql=`) before it is saved to a dashboard. */
+/** Browsers limit how often a page may replace its URL. */
+const URL_MILLIS = 500;
+
+/** Builds a chart from the table, model, SQL or chart in the URL, before it is saved. */
 export function ExplorePage() {
-  const [search] = useSearchParams();
-  const table = search.get('table');
-  const builder = useBuilder({ name: 'chart', type: 'Table', sql: search.get('sql') ?? '' }, undefined, true);
-  useInitialTable(builder, table);
+  const client = useQueryClient();
+  const [parameters] = useState(() => new URLSearchParams(location.search || location.hash.slice(1)));
+  const start = useQuery({
+    queryKey: ['explore-start', useId()],
+    queryFn: () => loadStart(client, parameters),
+    structuralSharing: false,
+    staleTime: Number.POSITIVE_INFINITY,
+    gcTime: 0,
+    retry: false,
+  });
   useEffect(() => {
     document.title = 'New chart · Weir';
   }, []);
+  if (start.isPending) return <Loading label="Loading the chart" />;
+  return (
+    <Explorer
+      start={start.data ?? draftOf({ name: 'chart', type: 'Table' }, true)}
+      error={start.error}
+      namespace={parameters.get('namespace') ?? undefined}
+    />
+  );
+}
+
+interface ExplorerProps {
+  start: Draft;
+  /** The reason why the chart in the URL could not be opened. */
+  error: Error | null;
+  namespace: string | undefined;
+}
+
+function Explorer({ start, error, namespace }: ExplorerProps) {
+  const builder = useBuilder(() => start, namespace);
+  const { chart, hasQuery } = builder;
+  // The URL follows the user's changes, so that a reload or a shared link shows the same chart.
+  const url = hasQuery && (builder.undo || builder.redo) ? exploreUrl(chart, namespace) : null;
+  useEffect(() => {
+    if (!url) return;
+    const timer = setTimeout(() => history.replaceState(history.state, '', url), URL_MILLIS);
+    return () => clearTimeout(timer);
+  }, [url]);
   return (
     <>
       <header className="page-head">
@@ -28,104 +63,24 @@ export function ExplorePage() {
           <h1>New chart</h1>
         </div>
         <span className="grow" />
+        <UndoButtons builder={builder} />
         <Popover
-          title="Save to a dashboard"
+          title="Save the chart"
           align="right"
-          width={300}
+          width={320}
           buttonClass="btn primary"
           button={
             <>
-              Save to dashboard
+              Save chart
               <ChevronDown size={14} aria-hidden="true" />
             </>
           }
         >
-          {() => <SaveForm chart={builder.chart} />}
+          {() => <SaveChartForm builder={builder} />}
         </Popover>
       </header>
+      {error && !hasQuery && <ErrorNote error={error} />}
       <ChartBuilder builder={builder} filters={[]} />
     </>
-  );
-}
-
-/** Selects the table from the URL once, as soon as the catalog has loaded. */
-function useInitialTable(builder: ReturnType<typeof useBuilder>, table: string | null) {
-  const started = useRef(false);
-  const { tables, chooseTable } = builder;
-  useEffect(() => {
-    if (started.current || !table || tables.length === 0) return;
-    started.current = true;
-    void chooseTable(table);
-  }, [table, tables, chooseTable]);
-}
-
-const NEW = '';
-
-function SaveForm({ chart }: { chart: ChartSpec }) {
-  const dashboards = useDashboards();
-  const [, navigate] = useLocation();
-  const add = useAddToDashboard();
-  const [slug, setSlug] = useState(NEW);
-  const [title, setTitle] = useState(chart.title ?? 'New dashboard');
-  const save = useMutation({
-    mutationFn: () => add(chart, slug === NEW ? { title } : { slug }),
-    onSuccess: (saved) => navigate(`/d/${encodeURIComponent(saved)}`),
-  });
-  const session = useSession();
-  const own = (dashboards.data ?? []).filter(
-    ({ owner }) => session.data?.admin || owner === session.data?.principal,
-  );
-  const target = useQuery({
-    queryKey: dashboardKey(slug),
-    queryFn: () => loadDashboard(slug),
-    enabled: slug !== NEW,
-  });
-  const managed = slug !== NEW && target.data?.editable === false;
-  return (
-    <form
-      className="save-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        save.mutate();
-      }}
-    >
-      <label>
-        <span className="sm t2">Dashboard</span>
-        <select className="field" value={slug} onChange={(event) => setSlug(event.target.value)}>
-          <option value={NEW}>New dashboard</option>
-          {own.map((dashboard) => (
-            <option key={dashboard.slug} value={dashboard.slug}>
-              {dashboard.title}
-            </option>
-          ))}
-        </select>
-      </label>
-      {slug === NEW && (
-        <label>
-          <span className="sm t2">Title</span>
-          <input
-            className="field"
-            required
-            maxLength={200}
-            value={title}
-            onChange={(event) => setTitle(event.target.value)}
-          />
-        </label>
-      )}
-      {managed && (
-        <p className="sm warn">
-          This dashboard is managed by a file, Git or kubectl and cannot be edited here. Choose another.
-        </p>
-      )}
-      {save.error && <ErrorNote error={save.error} />}
-      <button
-        type="submit"
-        className="btn primary"
-        data-autofocus
-        disabled={save.isPending || !chart.sql || managed}
-      >
-        Save
-      </button>
-    </form>
   );
 }

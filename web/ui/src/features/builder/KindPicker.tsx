@@ -27,6 +27,8 @@ const ICONS: Record<string, typeof Hash> = {
   Area: ChartArea,
   Bar: ChartColumn,
   'Stacked bar': ChartColumnStacked,
+  '100% bar': ChartColumnStacked,
+  'Bar and line': ChartLine,
   Ranking: ChartBar,
   Pie: ChartPie,
   Histogram: ChartNoAxesColumn,

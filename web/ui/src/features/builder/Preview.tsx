@@ -1,4 +1,4 @@
-import { lazy, Suspense, useRef, useState } from 'react';
+import { lazy, Suspense, useMemo, useRef, useState } from 'react';
 import { WeirError } from '../../api/client.ts';
 import type { Catalog, ChartSpec } from '../../api/types.ts';
 import { LOADING_DELAY_MILLIS, useAfter } from '../../ui/Delayed.tsx';
@@ -6,9 +6,10 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { duration, exact } from '../../ui/format.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { Sql } from '../../ui/Sql.tsx';
-import { Tabs } from '../../ui/Tabs.tsx';
 import { ChartView } from '../charts/ChartView.tsx';
 import type { EditorHandle } from '../editor/Editor.tsx';
+import { TITLE_MAX } from './outputs.ts';
+import { asSql } from './sqlChart.ts';
 import type { Builder } from './useBuilder.ts';
 
 const Editor = lazy(() => import('../editor/Editor.tsx').then((m) => ({ default: m.Editor })));
@@ -26,10 +27,10 @@ export function Preview({ builder }: { builder: Builder }) {
           aria-label="Chart title"
           placeholder="Title"
           value={chart.title ?? ''}
-          maxLength={200}
+          maxLength={TITLE_MAX}
           onChange={(event) => change({ title: event.target.value })}
         />
-        {rows.data && (
+        {rows.data && builder.hasQuery && (
           <span className="sm mut tn">
             {exact(rows.data.rows.length)} {rows.data.rows.length === 1 ? 'row' : 'rows'} in{' '}
             {duration(rows.data.status.stats.totalMicros / 1000)}
@@ -37,7 +38,7 @@ export function Preview({ builder }: { builder: Builder }) {
         )}
       </div>
       <div className="card-body">
-        <ChartResult chart={chart} rows={rows} />
+        <ChartResult builder={builder} />
       </div>
       {busy && rows.data && (
         <div className="thin-bar" role="status" aria-label="Refreshing">
@@ -48,77 +49,78 @@ export function Preview({ builder }: { builder: Builder }) {
   );
 }
 
-function ChartResult({ chart, rows }: { chart: ChartSpec; rows: Builder['rows'] }) {
+function ChartResult({ builder: { chart, rows, compiled, hasQuery, isSql } }: { builder: Builder }) {
+  const formats = compiled.data?.formats;
+  const latest = useMemo(() => ({ ...chart, formats }), [chart, formats]);
+  // The previous rows stay while a query runs. Only the previous chart can draw them.
+  const [shown, setShown] = useState(latest);
+  if (!rows.isPlaceholderData && shown !== latest) setShown(latest);
+  if (!hasQuery)
+    return <p className="note mut">{isSql ? 'Write a query below.' : 'Choose a table or model to begin.'}</p>;
   if (rows.error) return <ErrorNote error={rows.error} />;
-  if (!rows.data) {
-    return chart.sql ? (
-      <Loading label="Running the query" />
-    ) : (
-      <p className="note mut">Choose a table to begin.</p>
-    );
-  }
+  if (!rows.data) return <Loading label="Running the query" />;
   if (rows.data.rows.length === 0) return <p className="note mut">The query returned no rows.</p>;
-  return <ChartView spec={{ ...chart, name: chart.name || 'chart' }} data={rows.data} />;
+  return <ChartView spec={shown} data={rows.data} />;
 }
-
-type DetailsTab = 'rows' | 'sql';
 
 interface DetailsProps {
   builder: Builder;
   catalog: Catalog | undefined;
 }
 
-/** Shows the rows and the SQL of the chart. The user can switch to editing the SQL. */
+/** Shows the rows and the SQL of the chart side by side. The user can switch to editing the SQL. */
 export function Details({ builder, catalog }: DetailsProps) {
-  const [tab, setTab] = useState<DetailsTab>(builder.byHand ? 'sql' : 'rows');
-  const { rows } = builder;
+  const { rows, compiled, isSql } = builder;
+  const formats = compiled.data?.formats;
+  const table = useMemo(() => ({ ...ROWS, formats }), [formats]);
+  const converted = compiled.isPlaceholderData ? null : asSql(builder.chart, compiled.data);
   return (
-    <section className="card builder-details" aria-label="Rows and SQL">
-      <Tabs
-        label="Chart data"
-        panel="behind"
-        selected={tab}
-        onSelect={setTab}
-        tabs={[
-          { name: 'rows', title: 'Rows' },
-          { name: 'sql', title: 'SQL' },
-        ]}
-      />
-      <div id="behind" role="tabpanel" aria-label={tab} className="card-body">
-        {tab === 'sql' ? (
-          <Statement builder={builder} catalog={catalog} />
-        ) : (
-          rows.data && <ChartView spec={ROWS} data={rows.data} />
-        )}
-      </div>
-    </section>
+    <div className="builder-details">
+      <section className="card" aria-label="Result rows">
+        <div className="card-head">
+          <h2>Rows</h2>
+        </div>
+        <div className="card-body">{rows.data && <ChartView spec={table} data={rows.data} />}</div>
+      </section>
+      <section className="card" aria-label="SQL">
+        <div className="card-head">
+          <h2 className="grow">SQL</h2>
+          {!isSql && (
+            <button
+              type="button"
+              className="btn small"
+              title="Replaces the controls by this SQL. Relative dates become fixed dates, and the SQL no longer follows the model."
+              disabled={!converted}
+              onClick={() => converted && builder.switchToSql(converted)}
+            >
+              Convert to SQL
+            </button>
+          )}
+        </div>
+        <div className="card-body">
+          {isSql && <SqlEditor key={builder.jumps} builder={builder} catalog={catalog} />}
+          {!isSql && compiled.data?.sql && <Sql text={compiled.data.sql} label="SQL of this chart" />}
+        </div>
+      </section>
+    </div>
   );
 }
 
-function Statement({ builder, catalog }: DetailsProps) {
+function SqlEditor({ builder, catalog }: DetailsProps) {
   const handle = useRef<EditorHandle>(null);
-  const sql = builder.chart.sql ?? '';
-  if (!builder.byHand) {
-    return (
-      <div className="statement scroll">
-        <button type="button" className="btn small" onClick={() => builder.writeSql(sql)}>
-          Edit SQL
-        </button>
-        <Sql text={sql} label="SQL of this chart" />
-      </div>
-    );
-  }
   const { error } = builder.rows;
-  const locatedError =
-    error instanceof WeirError && error.line !== null ? { ...error, message: error.message } : null;
+  const located = useMemo(
+    () => (error instanceof WeirError && error.line !== null ? { ...error, message: error.message } : null),
+    [error],
+  );
   return (
     <Suspense fallback={<Loading label="Loading the editor" />}>
       <Editor
-        initial={sql}
+        initial={builder.chart.sql ?? ''}
         catalog={catalog}
-        error={locatedError}
+        error={located}
         handle={handle}
-        change={builder.writeSql}
+        change={(sql) => builder.change({ sql })}
         run={() => void builder.rows.refetch()}
         cancel={() => {}}
       />

@@ -1,292 +1,87 @@
-import { typeKind } from '../../ui/format.ts';
-import { Clock, Hash, Plus, ToggleLeft, Type, X } from '../../ui/icons.ts';
-import {
-  AGGREGATES,
-  type Aggregate,
-  type BuilderQuery,
-  CYCLES,
-  GRAINS,
-  type Grain,
-  type Group,
-  type Measure,
-  type Order,
-} from './builderQuery.ts';
-import { groupFor, type KnownField, numbersOf } from './defaults.ts';
-
-const AGGREGATE_LABELS: Record<Aggregate, string> = {
-  count: 'Row count',
-  distinct: 'Distinct count',
-  sum: 'Sum',
-  mean: 'Mean',
-  median: 'Median',
-  min: 'Minimum',
-  max: 'Maximum',
-  p25: 'First quartile',
-  p75: 'Third quartile',
-  p90: 'P90',
-};
-const ORDERS: Record<Order, string> = {
-  groups: 'by group',
-  largest: 'largest first',
-  newest: 'newest first',
-};
-const LIMITS = [5, 10, 15, 20, 50, 100, 1000];
-const GROUPS_MAX = 3;
-const MEASURES_MAX = 8;
+import type { StructuredQuery } from '../../api/structured.ts';
+import { Checkbox, Select } from '../structured-query/controls.tsx';
+import { FilterList } from '../structured-query/FilterList.tsx';
+import { patched } from '../structured-query/patch.ts';
+import { DimensionsPanel } from './DimensionsPanel.tsx';
+import { groupedQuery, ungroupedQuery } from './defaults.ts';
+import { MeasuresPanel } from './MeasuresPanel.tsx';
+import { plainMeasures } from './outputs.ts';
+import { SortPanel } from './SortPanel.tsx';
+import type { Builder } from './useBuilder.ts';
 
 interface QueryPanelProps {
-  query: BuilderQuery;
-  fields: KnownField[];
-  onChange: (query: BuilderQuery) => void;
+  builder: Builder;
+  query: StructuredQuery;
 }
 
-/** Edits the measures, groups, order and limit of a builder query. */
-export function QueryPanel({ query, fields, onChange }: QueryPanelProps) {
-  const { groups, measures, order, limit } = query;
-  const numbers = numbersOf(fields);
-  const setGroups = (next: Group[]) => onChange({ ...query, groups: next });
-  const setMeasures = (next: Measure[]) => onChange({ ...query, measures: next });
-  const add = (field: KnownField) => {
-    if (typeKind(field.type) === 'number' && !field.key)
-      setMeasures([...measures.filter((m) => m.column), { aggregate: 'mean', column: field.name }]);
-    else setGroups([...groups, groupFor(field)].slice(-GROUPS_MAX));
+/** Edits a structured query. */
+export function QueryPanel({ builder, query }: QueryPanelProps) {
+  const { chart, source, namespace, setQuery } = builder;
+  const panel = { query, source, onChange: (next: StructuredQuery) => setQuery(next) };
+  const valuesOf = (field: string) => {
+    const filters = chart.structuredQuery?.filters?.filter(
+      (filter) => filter.field && filter.field !== field,
+    );
+    return { query: { table: query.table, model: query.model, filters }, field, namespace };
   };
   return (
     <>
-      <fieldset>
-        <legend>Measures</legend>
-        {measures.map((measure, i) => (
-          <div key={i} className="slot">
-            <select
-              className="field"
-              aria-label={`Measure ${i + 1}`}
-              value={measure.aggregate}
-              onChange={(event) => {
-                const aggregate = event.target.value as Aggregate;
-                const column = measure.column ?? (aggregate === 'distinct' ? fields : numbers)[0]?.name;
-                const next = { aggregate, ...(aggregate !== 'count' && column && { column }) };
-                setMeasures(measures.map((m, at) => (at === i ? next : m)));
-              }}
-            >
-              {AGGREGATES.filter((a) => a === 'count' || a === 'distinct' || numbers.length > 0).map((a) => (
-                <option key={a} value={a}>
-                  {AGGREGATE_LABELS[a]}
-                </option>
-              ))}
-            </select>
-            {measure.aggregate !== 'count' && (
-              <ColumnSelect
-                label={`Column of measure ${i + 1}`}
-                value={measure.column ?? ''}
-                fields={measure.aggregate === 'distinct' ? fields : numbers}
-                onChange={(column) =>
-                  setMeasures(measures.map((m, at) => (at === i ? { ...measure, column } : m)))
-                }
-              />
-            )}
-            {measures.length > 1 && (
-              <Remove
-                noun={`measure ${i + 1}`}
-                onClick={() => setMeasures(measures.filter((_, at) => at !== i))}
-              />
-            )}
-          </div>
-        ))}
-        {measures.length < MEASURES_MAX && (
-          <AddButton
-            noun="measure"
-            onClick={() =>
-              setMeasures([
-                ...measures,
-                numbers[0]
-                  ? {
-                      aggregate: 'mean',
-                      column: (numbers.find((f) => !measures.some((m) => m.column === f.name)) ?? numbers[0])
-                        .name,
-                    }
-                  : { aggregate: 'count' },
-              ])
-            }
-          />
-        )}
-      </fieldset>
-      <fieldset>
-        <legend>Group by</legend>
-        {groups.map((group, i) => (
-          <div key={i} className="slot">
-            <ColumnSelect
-              label={`Group ${i + 1}`}
-              value={group.column}
-              fields={fields}
-              onChange={(column) => {
-                const field = fields.find((f) => f.name === column);
-                if (field) setGroups(groups.map((g, at) => (at === i ? groupFor(field) : g)));
-              }}
-            />
-            <Granularity
-              group={group}
-              field={fields.find((f) => f.name === group.column)}
-              onChange={(next) => setGroups(groups.map((g, at) => (at === i ? next : g)))}
-            />
-            <Remove noun={`group ${i + 1}`} onClick={() => setGroups(groups.filter((_, at) => at !== i))} />
-          </div>
-        ))}
-        {groups.length < GROUPS_MAX && (
-          <AddButton
-            noun="group"
-            onClick={() => {
-              const free = fields.filter((f) => !f.key && !groups.some((g) => g.column === f.name));
-              // Prefer a non-numeric column as the default group.
-              const field = free.find((f) => typeKind(f.type) !== 'number') ?? free[0] ?? fields[0];
-              if (field) setGroups([...groups, groupFor(field)]);
-            }}
-          />
-        )}
-      </fieldset>
-      {groups.length > 0 && (
-        <fieldset>
-          <legend>Rows</legend>
-          <div className="slot">
-            <select
-              className="field"
-              aria-label="Order"
-              value={order}
-              onChange={(event) => onChange({ ...query, order: event.target.value as Order })}
-            >
-              {(Object.keys(ORDERS) as Order[]).map((name) => (
-                <option key={name} value={name}>
-                  {ORDERS[name]}
-                </option>
-              ))}
-            </select>
-            <select
-              className="field"
-              aria-label="Row limit"
-              value={limit ?? ''}
-              onChange={(event) => onChange({ ...query, limit: Number(event.target.value) || null })}
-            >
-              <option value="">all</option>
-              {[...new Set([...LIMITS, ...(limit ? [limit] : [])])].map((n) => (
-                <option key={n} value={n}>
-                  first {n}
-                </option>
-              ))}
-            </select>
-          </div>
-        </fieldset>
+      {!query.ungrouped && <MeasuresPanel {...panel} />}
+      {chart.type === 'PivotTable' ? (
+        <>
+          <DimensionsPanel {...panel} axis="Rows" />
+          <DimensionsPanel {...panel} axis="Columns" />
+        </>
+      ) : (
+        <DimensionsPanel {...panel} />
       )}
+      <Totals builder={builder} query={query} />
       <fieldset>
-        <legend>Columns of {query.table}</legend>
-        <div className="columns">
-          {fields.map((field) => (
-            <button
-              key={field.name}
-              type="button"
-              title={`${field.type.toLowerCase()}: add this column to the chart`}
-              onClick={() => add(field)}
-            >
-              <TypeIcon type={field.type} />
-              <span className="ell grow">{field.name}</span>
-              <Plus size={12} aria-hidden="true" />
-            </button>
-          ))}
-        </div>
+        <legend>Filters</legend>
+        <FilterList
+          key={query.table ?? query.model}
+          filters={query.filters ?? []}
+          fields={source.fields}
+          measures={plainMeasures(query)}
+          valuesOf={valuesOf}
+          onChange={(filters) => setQuery({ ...query, filters })}
+        />
       </fieldset>
+      <SortPanel builder={builder} query={query} />
     </>
   );
 }
 
-function TypeIcon({ type }: { type: string }) {
-  const Icon = { number: Hash, time: Clock, boolean: ToggleLeft, text: Type, other: Type }[typeKind(type)];
-  return <Icon size={12} aria-hidden="true" />;
-}
-
-interface ColumnSelectProps {
-  label: string;
-  value: string;
-  fields: KnownField[];
-  onChange: (column: string) => void;
-}
-
-const ColumnSelect = ({ label, value, fields, onChange }: ColumnSelectProps) => (
-  <select
-    className="field grow"
-    aria-label={label}
-    value={value}
-    onChange={(event) => onChange(event.target.value)}
-  >
-    {fields.map((field) => (
-      <option key={field.name}>{field.name}</option>
-    ))}
-  </select>
-);
-
-interface GranularityProps {
-  group: Group;
-  field: KnownField | undefined;
-  onChange: (group: Group) => void;
-}
-
-/** Selects the time grain of a temporal group, or the bin width of a numeric group. */
-function Granularity({ group, field, onChange }: GranularityProps) {
-  const { column } = group;
-  const kind = typeKind(field?.type ?? '');
-  if (kind === 'time') {
-    return (
-      <select
-        className="field"
-        aria-label={`Time grain of ${column}`}
-        value={group.grain ?? ''}
-        onChange={(event) =>
-          onChange({ column, ...(event.target.value && { grain: event.target.value as Grain }) })
-        }
-      >
-        {[...GRAINS, ...CYCLES].map((grain) => (
-          <option key={grain} value={grain}>
-            {(CYCLES as readonly string[]).includes(grain) ? grain : `each ${grain}`}
-          </option>
-        ))}
-        <option value="">exact value</option>
-      </select>
-    );
-  }
-  if (kind !== 'number') return null;
-  const suggested = field ? groupFor(field).step : undefined;
-  const base = group.step ?? suggested ?? 10;
+/** Switches between aggregated and individual rows. */
+export function GroupingToggle({ builder: { source, setQuery }, query }: QueryPanelProps) {
   return (
-    <select
-      className="field"
-      aria-label={`Bin width of ${column}`}
-      value={group.step ?? ''}
-      onChange={(event) =>
-        onChange({ column, ...(event.target.value && { step: Number(event.target.value) }) })
-      }
+    <Checkbox
+      checked={query.ungrouped ?? false}
+      onChange={(on) => setQuery(on ? ungroupedQuery(query, source.fields) : groupedQuery(query, source))}
     >
-      <option value="">each value</option>
-      {[base / 10, base / 5, base / 2, base, base * 2, base * 5, base * 10].map((step) => (
-        <option key={step} value={step}>
-          bins of {Number(step.toPrecision(3))}
-        </option>
-      ))}
-    </select>
+      Individual rows, without grouping
+    </Checkbox>
   );
 }
 
-const Remove = ({ noun, onClick }: { noun: string; onClick: () => void }) => (
-  <button
-    type="button"
-    className="btn ghost small icon"
-    aria-label={`Remove ${noun}`}
-    title="Remove"
-    onClick={onClick}
-  >
-    <X size={14} aria-hidden="true" />
-  </button>
-);
-
-const AddButton = ({ noun, onClick }: { noun: string; onClick: () => void }) => (
-  <button type="button" className="btn ghost small" onClick={onClick}>
-    <Plus size={14} aria-hidden="true" />
-    Add a {noun}
-  </button>
-);
+function Totals({ builder, query }: QueryPanelProps) {
+  const { type, structuredQuery: valid } = builder.chart;
+  const isPivot = type === 'PivotTable';
+  if (!isPivot && (type !== 'Table' || !query.dimensions?.length || !query.measures?.length)) return null;
+  const choose = (choice: string) => {
+    const totals = patched(query.totals ?? {}, { subtotals: choice !== 'totals' });
+    if (isPivot) builder.setQuery({ ...query, totals }, { hidesTotals: choice === 'none' });
+    else builder.setQuery(patched(query, { totals: choice === 'none' ? undefined : totals }));
+  };
+  return (
+    <div className="slot">
+      <span className="sm t2">Totals</span>
+      <Select
+        label="Totals"
+        value={!valid?.totals ? 'none' : valid.totals.subtotals === false ? 'totals' : 'all'}
+        options={{ all: 'Subtotals and totals', totals: 'Totals only', none: 'None' }}
+        onChange={choose}
+      />
+    </div>
+  );
+}

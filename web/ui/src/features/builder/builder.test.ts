@@ -3,98 +3,7 @@ import type { ChartSpec, DashboardSpec } from '../../api/types.ts';
 import { addChart, changesBetween, moveToTab, removeFilter, resourceOf } from '../dashboard-model/spec.ts';
 import { nameFrom, uniqueName } from '../resources/names.ts';
 import { fromYaml, toYaml } from '../resources/yaml.ts';
-import { type BuilderQuery, columnNames, parseBuilderQuery, sqlOf, titleOf } from './builderQuery.ts';
-import { columnsOf, defaultQuery } from './defaults.ts';
-import { layoutAfterKey } from './gridLayout.ts';
-import { appearanceOf, shapeOf, suggestKind } from './kinds.ts';
-
-const fields = [
-  { name: 'id', type: 'BIGINT', key: true },
-  { name: 'date', type: 'TIMESTAMP', min: '2001-01-01T00:01', max: '2001-07-01T00:00' },
-  { name: 'delay', type: 'BIGINT', min: '-60', max: '1688' },
-  { name: 'Full name', type: 'VARCHAR' },
-];
-const query: BuilderQuery = {
-  table: 'flights',
-  groups: [{ column: 'date', grain: 'month' }, { column: 'Full name' }],
-  measures: [{ aggregate: 'count' }, { aggregate: 'p90', column: 'delay' }],
-  order: 'groups',
-  limit: null,
-};
-
-describe('builder queries', () => {
-  it('should be generated as plain SQL', () => {
-    expect(sqlOf({ ...query, order: 'largest', limit: 20 })).toBe(`SELECT
-  date_trunc('month', date) AS month,
-  "Full name",
-  count(*) AS number_of_rows,
-  quantile_cont(delay, 0.9) AS p90_delay
-FROM flights
-GROUP BY 1, 2
-ORDER BY 3 DESC, 1, 2
-LIMIT 20`);
-  });
-
-  it.each<BuilderQuery>([
-    query,
-    { ...query, table: 'sales."odd table"', order: 'newest' },
-    { ...query, groups: [], measures: [{ aggregate: 'distinct', column: 'a "b" AS c' }] },
-    { ...query, groups: [{ column: 'delay', step: 0.5 }], order: 'largest', limit: 5 },
-    {
-      ...query,
-      groups: [
-        { column: 'date', grain: 'weekday' },
-        { column: 'date', grain: 'hour of day' },
-      ],
-    },
-  ])('should be found again in their SQL', (item) => {
-    expect(parseBuilderQuery(sqlOf(item))).toEqual(
-      item.groups.length === 0 ? { ...item, order: 'groups' } : item,
-    );
-  });
-
-  it('should not be parsed from custom SQL', () => {
-    for (const sql of [
-      'SELECT 1',
-      'SELECT\n  origin\nFROM flights\nWHERE delay > 5',
-      'SELECT\n  a + b\nFROM t',
-      '',
-    ])
-      expect(parseBuilderQuery(sql)).toBeNull();
-  });
-
-  it('should give each column a unique name', () => {
-    const twice = { ...query, groups: [{ column: 'month' }, { column: 'date', grain: 'month' as const }] };
-    expect(columnNames(twice).slice(0, 2)).toEqual(['month', 'month_2']);
-    expect(titleOf(query)).toBe('Flights, p90 of delay by month and Full name');
-  });
-});
-
-describe('the kind of a chart', () => {
-  const kind = (item: BuilderQuery) =>
-    suggestKind(shapeOf(columnsOf(item, fields), columnNames(item).slice(0, item.groups.length))).name;
-
-  it('should follow from the columns', () => {
-    expect(kind(defaultQuery('flights', fields))).toBe('Line');
-    expect(kind({ ...query, groups: [] })).toBe('Scatter');
-    expect(kind({ ...query, groups: [{ column: 'Full name' }] })).toBe('Ranking');
-    expect(kind({ ...query, groups: [{ column: 'delay', step: 10 }] })).toBe('Histogram');
-    expect(defaultQuery('flights', fields).groups).toEqual([{ column: 'date', grain: 'week' }]);
-  });
-
-  it('should put time on the x axis, regardless of the group order', () => {
-    const columns = [
-      { name: 'who', type: 'VARCHAR', nullable: true },
-      { name: 'day', type: 'DATE', nullable: true },
-      { name: 'n', type: 'BIGINT', nullable: true },
-    ];
-    const shape = shapeOf(columns);
-    expect(appearanceOf(suggestKind(shape), shape)).toMatchObject({
-      type: 'Line',
-      encoding: { x: 'day', y: ['n'], series: 'who' },
-    });
-  });
-});
+import { compacted, layoutAfterKey } from './gridLayout.ts';
 
 const chart = (name: string, more: Partial<ChartSpec> = {}): ChartSpec => ({
   name,
@@ -112,6 +21,17 @@ describe('a draft', () => {
       ['a-2', 6, 0],
       ['be-c', 0, 17],
     ]);
+  });
+
+  it('should have no gap above an added chart, as in the editor', () => {
+    const start = { ...spec, charts: [chart('c')], layout: [{ chart: 'c', x: 0, y: 0, w: 6, h: 17 }] };
+    const added = (['Text', 'BigNumber'] as const).reduce<DashboardSpec>(
+      (old, type) => addChart(old, chart('x', { title: type, type }), ''),
+      start,
+    );
+    const withoutText = { ...added, charts: added.charts.filter(({ type }) => type !== 'Text') };
+    expect(compacted(withoutText).layout?.find((item) => item.chart === 'bignumber')?.y).toBe(17);
+    expect(compacted(start)).toBe(start);
   });
 
   it('should derive valid resource names', () => {

@@ -1,118 +1,89 @@
-import type { Catalog, ResultColumn, TableInfo } from '../../api/types.ts';
-import { isIdentifier, toTime, typeKind } from '../../ui/format.ts';
-import { quoteIdentifier, tableName } from '../../ui/sql.ts';
-import {
-  type BuilderQuery,
-  columnNames,
-  type Field,
-  type Grain,
-  type Group,
-  groupBy,
-} from './builderQuery.ts';
-import { isCoordinate } from './kinds.ts';
+import type { QueryDimension, StructuredQuery } from '../../api/structured.ts';
+import { toTime, typeKind } from '../../ui/format.ts';
+import type { Field } from '../structured-query/fields.ts';
+import { isCoordinate, LATITUDE, LONGITUDE } from './geography.ts';
+import type { Grain } from './outputs.ts';
+import { withOutputs } from './queryEdits.ts';
+import type { SourceFields } from './source.ts';
 
-const DAY = 86_400_000;
+const DAY_MILLIS = 86_400_000;
 /**
  * The default time grain for data that spans up to the given number of days. The limits give a chart about a
  * hundred points.
  */
 const GRAIN_BY_DAYS: [number, Grain][] = [
-  [3, 'hour'],
-  [120, 'day'],
-  [800, 'week'],
-  [4000, 'month'],
+  [3, 'Hour'],
+  [120, 'Day'],
+  [800, 'Week'],
+  [4000, 'Month'],
 ];
+/** The approximate number of bins for a numeric range. */
+const BINS = 20;
+/** The number of columns with which a table of individual rows starts. */
+const COLUMNS_SHOWN = 8;
 
-/** A table column with its statistics. */
-export interface KnownField extends Field {
-  key?: boolean;
-  min?: string | null;
-  max?: string | null;
+function grainFor({ min, max }: Field): Grain {
+  const [from, to] = [toTime(min), toTime(max)];
+  if (from === null || to === null) return 'Month';
+  return GRAIN_BY_DAYS.find(([most]) => (to - from) / DAY_MILLIS <= most)?.[1] ?? 'Year';
 }
 
-/** Returns a group for a column, with a grain or bin width that suits its value range. */
-export function groupFor(field: KnownField): Group {
-  const [min, max] = [field.min, field.max];
-  if (isCoordinate(field.name)) return { column: field.name };
-  if (typeKind(field.type) === 'time') {
-    const from = min == null ? null : toTime(min);
-    const to = max == null ? null : toTime(max);
-    if (from === null || to === null) return groupBy(field);
-    const days = (to - from) / DAY;
-    return { column: field.name, grain: GRAIN_BY_DAYS.find(([most]) => days <= most)?.[1] ?? 'year' };
-  }
-  return groupBy(field, min != null && max != null ? { min: Number(min), max: Number(max) } : undefined);
+/** Returns a round bin width for a numeric field; undefined if its values need no bins. */
+export function binWidthFor({ name, min, max }: Field): number | undefined {
+  const range = min != null && max != null ? Number(max) - Number(min) : 0;
+  if (isCoordinate(name) || !Number.isFinite(range) || range <= BINS * 2) return undefined;
+  const rough = range / BINS;
+  const power = 10 ** Math.floor(Math.log10(rough));
+  return Number((([1, 2, 5, 10].find((factor) => factor * power >= rough) ?? 10) * power).toPrecision(1));
 }
 
-/** Returns the default query for a table: the row count over time, or else by category. */
-export function defaultQuery(table: string, fields: KnownField[]): BuilderQuery {
-  const free = fields.filter((field) => !field.key);
-  const time = free.find((field) => typeKind(field.type) === 'time');
-  const category = free.find((field) => ['text', 'boolean'].includes(typeKind(field.type)));
-  const field = time ?? category;
-  return {
-    table,
-    groups: field ? [groupFor(field)] : [],
-    measures: [{ aggregate: 'count' }],
-    order: time || !field ? 'groups' : 'largest',
-    limit: time || !field ? null : LIMIT,
-  };
+/** Returns a dimension for a field, with a grain or bin width that suits its value range. */
+export function dimensionFor(field: Field): QueryDimension {
+  const kind = typeKind(field.type);
+  if (kind === 'time') return { field: field.name, grain: grainFor(field) };
+  const binWidth = kind === 'number' ? binWidthFor(field) : undefined;
+  return { field: field.name, ...(binWidth && { binWidth }) };
 }
 
-/** Returns the numeric columns, with keys and identifiers last. */
-export function numbersOf(fields: KnownField[]): KnownField[] {
-  const numbers = fields.filter((field) => typeKind(field.type) === 'number');
-  const names = (field: KnownField) => field.key || isIdentifier(field.name, field.type, []);
-  return [...numbers.filter((field) => !names(field)), ...numbers.filter(names)];
-}
+const isCategory = (field: Field) => !field.key && ['text', 'boolean'].includes(typeKind(field.type));
 
-/** The default number of groups in a ranking. */
-export const LIMIT = 15;
+/** Returns the query of individual rows with the given fields. */
+const rowsQuery = (query: StructuredQuery, fields: Field[]): StructuredQuery => ({
+  ...withOutputs(
+    query,
+    fields.map(({ name }) => ({ field: name })),
+    [],
+  ),
+  ungrouped: true,
+});
 
-export interface TableChoice {
-  /** The table name in SQL syntax. */
-  table: string;
-  namespace: string;
-  name: string;
-  fields: KnownField[];
-}
+export const ungroupedQuery = (query: StructuredQuery, fields: Field[]) =>
+  rowsQuery(query, fields.slice(0, COLUMNS_SHOWN));
 
-/** Every table and view of the catalog. */
-export const tablesOf = (catalog: Catalog | undefined): TableChoice[] =>
-  (catalog?.namespaces ?? []).flatMap((namespace) =>
-    namespace.tables.map((table) => ({
-      table: tableName(namespace.name, table.name),
-      namespace: namespace.name,
-      name: table.name,
-      fields: table.columns,
-    })),
+/** Returns the query of one labeled point per row; null if the source has no coordinates. */
+export function pointsQuery(query: StructuredQuery, fields: Field[]): StructuredQuery | null {
+  const [latitude, longitude] = [LATITUDE, LONGITUDE].map((pattern) =>
+    fields.find((field) => pattern.test(field.name) && typeKind(field.type) === 'number'),
   );
-
-/** Returns the columns of a table with their value bounds. */
-export const fieldsOf = (info: TableInfo): KnownField[] => info.columns;
-
-function groupType({ grain, step }: Group, field: Field | undefined): string {
-  if (step !== undefined) return 'DOUBLE';
-  if (grain === 'hour of day') return 'BIGINT';
-  if (grain === 'weekday' || grain === 'month of year') return 'VARCHAR';
-  return grain ? 'TIMESTAMP' : (field?.type ?? 'VARCHAR');
+  const label = fields.find((field) => typeKind(field.type) === 'text');
+  return latitude && longitude ? rowsQuery(query, [latitude, longitude, ...(label ? [label] : [])]) : null;
 }
 
-/** Predicts the result columns of a builder query without running it. */
-export function columnsOf(query: BuilderQuery, fields: Field[]): ResultColumn[] {
-  const names = columnNames(query);
-  const types = [
-    ...query.groups.map((group) =>
-      groupType(
-        group,
-        fields.find((field) => field.name === group.column),
-      ),
-    ),
-    ...query.measures.map(() => 'DOUBLE'),
-  ];
-  return names.map((name, i) => ({ name, type: types[i] ?? '', nullable: true }));
+const timeField = (fields: Field[]) =>
+  fields.find((field) => !field.key && !field.joined && typeKind(field.type) === 'time');
+
+/** Returns the first named measure, or the row count, over time or else by category. */
+export function groupedQuery(
+  query: StructuredQuery,
+  { fields, measures: [named] }: SourceFields,
+): StructuredQuery {
+  const field = timeField(fields) ?? fields.find(isCategory);
+  return withOutputs(query, field ? [dimensionFor(field)] : [], [
+    named ? { measure: named.name } : { aggregate: 'Count' },
+  ]);
 }
 
-/** Returns the initial text of a custom SQL query. */
-export const defaultSql = (table: string) =>
-  `SELECT *\nFROM ${table || quoteIdentifier('table')}\nLIMIT 1000`;
+/** Returns the query with which a new chart starts. */
+export const defaultQuery = (query: StructuredQuery, source: SourceFields): StructuredQuery =>
+  (query.table && !timeField(source.fields) && pointsQuery(query, source.fields)) ||
+  groupedQuery(query, source);

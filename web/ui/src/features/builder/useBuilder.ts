@@ -1,133 +1,115 @@
-import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useDeferredValue, useEffect, useState } from 'react';
-import { loadCatalog, loadTable } from '../../api/index.ts';
-import { countRows, runStatement, type StatementResult } from '../../api/run.ts';
-import type { ChartSpec, ResultColumn } from '../../api/types.ts';
-import type { ResultData } from '../charts/data.ts';
-import { rowsToRender } from '../charts/rowsToRender.ts';
-import { type BuilderQuery, parseBuilderQuery } from './builderQuery.ts';
-import { defaultQuery, type KnownField, tablesOf } from './defaults.ts';
-import { appearanceOf, type ChartKind, kindOf, shapeOf, suggestKind } from './kinds.ts';
-import { builderQueryOf, measuredColumn, queryForKind, queryShape, withQuery } from './queryChart.ts';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useEffect, useMemo } from 'react';
+import type { StructuredQuery } from '../../api/structured.ts';
+import type { ChartSpec } from '../../api/types.ts';
+import { patched } from '../structured-query/patch.ts';
+import { useDebounced } from '../structured-query/useDebounced.ts';
+import { defaultQuery } from './defaults.ts';
+import { availableKinds, chartOf, type Draft, withKind, withQuery, withSource } from './draft.ts';
+import { appearanceOf, type ChartKind, KINDS, kindOf, shapeOf, suggestKind } from './kinds.ts';
+import { addMeasure } from './queryEdits.ts';
+import { NO_FIELDS, sourceRequest } from './source.ts';
+import { useChartRows, useCompiled } from './useChartRows.ts';
+import { useHistory } from './useHistory.ts';
 
 /** Debounce delay for typed SQL. Changes made with the builder's controls run immediately. */
 const TYPING_MILLIS = 500;
+/** The properties that are typed, so that consecutive changes form one undo step. */
+const TYPED = ['title', 'subtitle', 'sql'];
 
-/** Runs a chart's SQL whenever it changes. The previous rows remain until the new rows arrive. */
-export function useRows(sql: string, namespace: string | undefined, chart: ChartSpec) {
-  const rowsMax = rowsToRender(chart);
-  return useQuery<StatementResult & ResultData>({
-    queryKey: ['rows', namespace, sql, rowsMax],
-    queryFn: async ({ signal }) => {
-      const request = { sql, rowsMax, ...(namespace && { namespace }) };
-      const response = await runStatement(request, signal);
-      const { truncated } = response.status.stats;
-      return { ...response, truncated, totalRows: truncated ? await countRows(request, signal) : null };
-    },
-    enabled: sql.trim() !== '',
-    placeholderData: (old) => old,
-    staleTime: 60_000,
-    retry: false,
-  });
+function withChanges(draft: Draft, changes: Partial<ChartSpec>): Draft {
+  const chart = patched(draft.chart, changes);
+  const kind = kindOf(chart);
+  return { ...draft, chart, chosen: kind && kind !== kindOf(draft.chart) ? kind : draft.chosen };
 }
 
-function useDebounced(text: string, millis: number): string {
-  const [debounced, setDebounced] = useState(text);
-  useEffect(() => {
-    const timer = setTimeout(() => setDebounced(text), millis);
-    return () => clearTimeout(timer);
-  }, [text, millis]);
-  return debounced;
-}
-
-/** Returns all tables and the columns of `table`, with value bounds once these have loaded. */
-export function useFields(table: string | undefined) {
-  const catalog = useQuery({ queryKey: ['catalog'], queryFn: loadCatalog });
-  const tables = tablesOf(catalog.data);
-  const choice = tables.find((t) => t.table === table);
-  const info = useQuery({
-    queryKey: ['table', choice?.namespace, choice?.name],
-    queryFn: () => loadTable(choice?.namespace ?? '', choice?.name ?? ''),
-    enabled: choice !== undefined,
-  });
-  const fields: KnownField[] = info.data?.columns ?? choice?.fields ?? [];
-  return { tables, fields, error: catalog.error };
-}
-
-/**
- * Returns the state of the chart builder. The user edits a structured builder query if the chart's SQL can be
- * parsed as one, and raw SQL otherwise.
- */
-export function useBuilder(initial: ChartSpec, namespace: string | undefined, isNew: boolean) {
-  const [chart, setChart] = useState(initial);
-  const [chosen, setChosen] = useState<ChartKind | null>(() => (isNew ? null : (kindOf(initial) ?? null)));
-  const sql = chart.sql ?? '';
-  const [isCustomSql, setCustomSql] = useState(() => sql !== '' && parseBuilderQuery(sql) === null);
-  const query = isCustomSql ? null : builderQueryOf(chart);
-  const { tables, fields, error } = useFields(query?.table);
-  const debounced = useDebounced(sql, isCustomSql ? TYPING_MILLIS : 0);
+/** Returns the state of the chart builder, which edits either a structured query or SQL. */
+export function useBuilder(initial: () => Draft, namespace: string | undefined) {
   const client = useQueryClient();
-  const rows = useRows(useDeferredValue(debounced), namespace, chart);
-  const columns: ResultColumn[] = rows.data?.columns ?? [];
-  const shape = query ? queryShape(query, fields) : shapeOf(columns);
+  const { value: draft, change: edit, amend, ...history } = useHistory(initial);
+  const chart = useMemo(() => chartOf(draft), [draft]);
+  const { structuredQuery: query, sql } = draft.chart;
+  const isSql = sql !== undefined && !query;
+  const found = useQuery({ ...sourceRequest(client, query ?? {}, namespace), enabled: query !== undefined });
+  const source = found.data ?? NO_FIELDS;
+  const settledSql = useDebounced(sql ?? '', TYPING_MILLIS);
+  const rows = useChartRows({ ...chart, sql: isSql ? settledSql || sql : undefined }, namespace);
+  const compiled = useCompiled(chart.structuredQuery, namespace);
+  const columns = rows.data?.columns;
+  const shape = shapeOf(columns ?? []);
 
-  const setQuery = (next: BuilderQuery, kind: ChartKind | null = chosen) =>
-    setChart((old) => withQuery(old, next, fields, kind));
-  const change = (part: Partial<ChartSpec>) => setChart((old) => ({ ...old, ...part }));
-
-  // For custom SQL, derive the encoding from the result: initially, and when an encoded column disappears.
-  const encodingJson = JSON.stringify(chart.encoding ?? {});
+  // For SQL, derive the encoding from the result: initially, and when an encoded column disappears.
+  const isCurrent = isSql && !rows.isPlaceholderData && settledSql === sql;
+  const used = Object.values(chart.encoding ?? {}).flat();
+  const isEncoded =
+    (used.length > 0 || !!draft.chosen) && used.every((name) => columns?.some((c) => c.name === name));
   useEffect(() => {
-    if (!isCustomSql || rows.isPlaceholderData || columns.length === 0) return;
-    const { x, y = [], value, values = [] } = JSON.parse(encodingJson) as NonNullable<ChartSpec['encoding']>;
-    const used = [x, ...y, value, ...values].filter((name): name is string => !!name);
-    const allPresent = used.every((name) => columns.some((column) => column.name === name));
-    if (allPresent && (used.length > 0 || chosen)) return;
+    if (!isCurrent || !columns || isEncoded) return;
     const now = shapeOf(columns);
-    setChart((old) => ({ ...old, ...appearanceOf(chosen?.fits(now) ? chosen : suggestKind(now), now) }));
-  }, [isCustomSql, rows.isPlaceholderData, columns, encodingJson, chosen]);
+    amend((old) => {
+      const kind = old.chosen?.fits(now) ? old.chosen : suggestKind(now);
+      return { ...old, chart: { ...old.chart, ...appearanceOf(kind, now, old.chart.display) } };
+    });
+  }, [isCurrent, columns, isEncoded, amend]);
+
+  const loadSource = (reference: StructuredQuery) =>
+    client.fetchQuery(sourceRequest(client, reference, namespace));
+  const switching = useMutation({ mutationFn: (run: () => Promise<void>) => run() });
 
   return {
+    ...history,
+    /** The valid chart, for the preview and for saving. */
     chart,
-    change,
-    question: query,
-    ask: setQuery,
-    shape,
+    hasQuery: query !== undefined || !!sql?.trim(),
+    /** The structured query as edited, with its incomplete filters. */
+    query,
+    isSql,
+    hidesTotals: draft.hidesTotals ?? false,
+    namespace,
+    source,
+    sourceError: switching.error ?? found.error,
     rows,
-    tables,
-    fields,
-    error,
+    compiled,
     kind: kindOf(chart),
-    /** Whether the result fits a kind, or the builder query can be adapted to fit it. */
-    isAvailable: (kind: ChartKind) =>
-      kind.fits(shape) ||
-      (!!kind.measures && !!query && query.groups.length > 0 && measuredColumn(query, fields) !== undefined),
-    choose: (kind: ChartKind) => {
-      setChosen(kind);
-      if (query) setQuery(queryForKind(kind, query, fields), kind);
-      else change(appearanceOf(kind, shape));
-    },
-    /** Starts over with the default chart of a table. */
-    chooseTable: async (table: string) => {
-      const choice = tables.find((t) => t.table === table);
-      if (!choice) return;
-      // If the value bounds cannot be loaded, choose the default chart from the column types alone.
-      const fresh: KnownField[] = await client
-        .fetchQuery({
-          queryKey: ['table', choice.namespace, choice.name],
-          queryFn: () => loadTable(choice.namespace, choice.name),
-        })
-        .then((found) => found.columns)
-        .catch(() => choice.fields);
-      setChosen(null);
-      setCustomSql(false);
-      setChart((old) => withQuery(old, defaultQuery(table, fresh), fresh, null));
-    },
-    writeSql: (text: string) => {
-      setCustomSql(true);
-      change({ sql: text });
-    },
-    byHand: isCustomSql,
+    kinds: query ? availableKinds(query, source) : KINDS.filter((kind) => kind.fits(shape)),
+    change: (changes: Partial<ChartSpec>) =>
+      edit(
+        (old) => withChanges(old, changes),
+        TYPED.find((property) => property in changes),
+      ),
+    /** Applies a query, together with other changes of the draft or its chart. */
+    setQuery: (
+      next: StructuredQuery,
+      more: Pick<Draft, 'hidesTotals'> = {},
+      changes: Partial<ChartSpec> = {},
+    ) => edit((old) => withQuery({ ...withChanges(old, changes), ...more }, next, source)),
+    chooseKind: (kind: ChartKind) =>
+      edit((old) =>
+        query
+          ? withKind(old, kind, source)
+          : { chart: { ...old.chart, ...appearanceOf(kind, shape, old.chart.display) }, chosen: kind },
+      ),
+    /** Starts over with the default chart of a table or model. */
+    chooseSource: (reference: StructuredQuery) =>
+      switching.mutate(async () => {
+        const fields = await loadSource(reference);
+        edit((old) => withSource(old, defaultQuery(reference, fields), fields));
+      }),
+    /** Moves the query to a model of the same table, and adds one of the model's measures. */
+    adoptModel: (model: string, measure: string | undefined) =>
+      switching.mutate(async () => {
+        const fields = await loadSource({ model });
+        edit((old) => {
+          const moved = patched(old.chart.structuredQuery ?? {}, { table: undefined, model });
+          return withQuery(old, measure && !moved.ungrouped ? addMeasure(moved, { measure }) : moved, fields);
+        });
+      }),
+    /** Replaces the structured query by SQL. */
+    switchToSql: (changes: Partial<ChartSpec>) =>
+      edit((old) => ({
+        chart: patched(chartOf(old), { ...changes, structuredQuery: undefined }),
+        chosen: old.chosen,
+      })),
   };
 }
 

@@ -3,6 +3,7 @@ import { Link } from 'wouter';
 import { ChartColumn } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
 import { tableName } from '../../ui/sql.ts';
+import { TableModels } from '../models/TableModels.tsx';
 import { useSession } from '../session/session.ts';
 import { ChooseFile } from '../upload/ChooseFile.tsx';
 import { CatalogTree } from './CatalogTree.tsx';
@@ -54,6 +55,7 @@ export function CatalogPage({ namespace, table, tab }: CatalogPageProps) {
           </Link>
         )}
         <ChooseFile onFile={setFile} />
+        {namespace && table && <TableModels namespace={namespace} table={table} />}
         {namespace && table && (
           <Link className="btn" href={`/explore?table=${encodeURIComponent(tableName(namespace, table))}`}>
             <ChartColumn size={14} aria-hidden="true" />

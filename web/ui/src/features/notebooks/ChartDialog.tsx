@@ -55,7 +55,7 @@ export function ChartDialog({
   useEffect(() => {
     if (chosen || !columns) return;
     const now = shapeOf(columns);
-    setChart((old) => ({ ...old, ...appearanceOf(suggestKind(now), now) }));
+    setChart((old) => ({ ...old, ...appearanceOf(suggestKind(now), now, old.display) }));
   }, [chosen, columns]);
 
   const named = { ...chart, name: 'chart' };
@@ -93,7 +93,7 @@ export function ChartDialog({
           <KindPicker
             isAvailable={(kind) => kind.fits(shape)}
             kind={kindOf(chart)}
-            onChoose={(kind) => change(appearanceOf(kind, shape))}
+            onChoose={(kind) => change(appearanceOf(kind, shape, chart.display))}
           />
           <ColumnsPanel chart={named} columns={columns ?? []} onChange={change} />
           <OptionsPanel chart={named} columns={columns ?? []} rows={result.data?.rows} filters={[]} onChange={change} />

@@ -45,10 +45,14 @@ export function ReportFacts({ report }: { report: ReportResponse }) {
         {condition && <dt>Alert</dt>}
         {condition && (
           <dd>
-            {condition.chart ? `“${condition.column}” in “${chartTitle(source.data, condition.chart)}”` : 'A value of this query'}{' '}
+            {condition.chart
+              ? `“${condition.column}” in “${chartTitle(source.data, condition.chart)}”`
+              : 'A value of this query'}{' '}
             {OPERATORS[condition.operator]} {condition.threshold}.{' '}
             <span className="mut">
-              {condition.onlyOnChange === false ? 'Sent on every run while this holds.' : 'Sent when this becomes true.'}
+              {condition.onlyOnChange === false
+                ? 'Sent on every run while this holds.'
+                : 'Sent when this becomes true.'}
             </span>
             {condition.sql && <Sql text={condition.sql.trim()} label="Query of the condition" />}
           </dd>
@@ -56,7 +60,11 @@ export function ReportFacts({ report }: { report: ReportResponse }) {
         <dt>Owner</dt>
         <dd>{report.owner}</dd>
         {status?.cost && <dt>Cost</dt>}
-        {status?.cost && (<dd><CostNote kind="report" slug={report.slug} cost={status.cost} /></dd>)}
+        {status?.cost && (
+          <dd>
+            <CostNote kind="report" slug={report.slug} cost={status.cost} />
+          </dd>
+        )}
         {spec.failuresTo && <dt>Failures to</dt>}
         {spec.failuresTo && <dd>{spec.failuresTo}</dd>}
       </dl>

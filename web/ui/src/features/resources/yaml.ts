@@ -1,8 +1,9 @@
 import { parseDocument, stringify } from 'yaml';
+import type { ModelResource } from '../../api/structured.ts';
 import type { Dashboard, Notebook, Report } from '../../api/types.ts';
 
-export type Resource = Dashboard | Notebook | Report;
-const LIST_FIELDS = { Dashboard: 'charts', Notebook: 'cells', Report: 'recipients' };
+export type Resource = Dashboard | Notebook | Report | ModelResource;
+const REQUIRED_FIELDS = { Dashboard: 'charts', Notebook: 'cells', Report: 'recipients', Model: 'table' };
 
 /**
  * Serializes a resource for `./weir apply` and kubectl. Uses YAML 1.1 so that the key `y` is quoted: kubectl
@@ -30,8 +31,9 @@ export function fromYaml<R extends Resource = Dashboard>(text: string, kind: R['
   if (first) throw new Error(first.message.split('\n')[0]);
   const value = document.toJS() as { kind?: string; metadata?: { name?: string }; spec?: object } | null;
   if (value?.kind !== kind) throw new Error(`The YAML is not a ${kind}: check its “kind” field.`);
-  const part = LIST_FIELDS[kind];
-  if (!Array.isArray((value.spec as Record<string, unknown>)?.[part]) || !value.metadata?.name) {
+  const part = REQUIRED_FIELDS[kind];
+  const field = (value.spec as Record<string, unknown>)?.[part];
+  if (!(kind === 'Model' ? field : Array.isArray(field)) || !value.metadata?.name) {
     throw new Error(`A ${kind} requires “metadata.name” and “spec.${part}”.`);
   }
   return value as R;

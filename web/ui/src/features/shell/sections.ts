@@ -8,6 +8,7 @@ import {
   NotebookPen,
   Terminal,
   Trash2,
+  Waypoints,
 } from '../../ui/icons.ts';
 
 /** A section in the sidebar. In `workbench` sections the sidebar is collapsed by default. */
@@ -26,6 +27,7 @@ export const SECTIONS: Section[] = [
   { path: '/reports', title: 'Reports', letter: 'r', icon: Mail, workbench: false },
   { path: '/sql', title: 'SQL console', letter: 's', icon: Terminal, workbench: true },
   { path: '/catalog', title: 'Catalog', letter: 'c', icon: Database, workbench: false },
+  { path: '/models', title: 'Models', letter: 'o', icon: Waypoints, workbench: false },
   { path: '/compute', title: 'Compute', letter: 'm', icon: Cpu, workbench: false },
   { path: '/activity/queries', title: 'Activity', letter: 'a', icon: Activity, workbench: false },
   { path: '/trash', title: 'Trash', letter: 't', icon: Trash2, workbench: false },
@@ -35,6 +37,7 @@ export const SECTIONS: Section[] = [
 const SECTION_ALIASES: Record<string, string> = {
   new: 'd',
   explore: 'd',
+  'new-model': 'models',
   connections: 'catalog',
   upload: 'catalog',
   usage: 'compute',

@@ -1,16 +1,25 @@
-import { typeKind } from '../../ui/format.ts';
+// Earlier versions of the builder stored their charts as SQL. This module recognizes that SQL and converts it.
+import type { QueryDimension, StructuredQuery } from '../../api/structured.ts';
 import { quoteIdentifier } from '../../ui/sql.ts';
+import type { Aggregate as StructuredAggregate } from '../structured-query/fields.ts';
+import { freeName } from '../structured-query/patch.ts';
+import { plainName, unquoted } from '../structured-query/tables.ts';
 
-/**
- * Ways to group by time. A grain is a calendar period, such as a month. A cycle is a position that repeats,
- * such as the weekday.
- */
-export const GRAINS = ['year', 'quarter', 'month', 'week', 'day', 'hour'] as const;
-export const CYCLES = ['hour of day', 'weekday', 'month of year'] as const;
-export type Grain = (typeof GRAINS)[number] | (typeof CYCLES)[number];
+const GRAINS = {
+  year: 'Year',
+  quarter: 'Quarter',
+  month: 'Month',
+  week: 'Week',
+  day: 'Day',
+  hour: 'Hour',
+  'hour of day': 'HourOfDay',
+  weekday: 'Weekday',
+  'month of year': 'MonthOfYear',
+} satisfies Record<string, QueryDimension['grain']>;
+type Grain = keyof typeof GRAINS;
 
 /** A column to group by. */
-export interface Group {
+interface Group {
   column: string;
   /** The time grain, for a date or timestamp column. */
   grain?: Grain;
@@ -18,32 +27,31 @@ export interface Group {
   step?: number;
 }
 
-export const AGGREGATES = [
-  'count',
-  'distinct',
-  'sum',
-  'mean',
-  'median',
-  'min',
-  'max',
-  'p25',
-  'p75',
-  'p90',
-] as const;
-export type Aggregate = (typeof AGGREGATES)[number];
+const AGGREGATES = {
+  count: 'Count',
+  distinct: 'CountDistinct',
+  sum: 'Sum',
+  mean: 'Average',
+  median: 'Median',
+  min: 'Min',
+  max: 'Max',
+  p25: 'P25',
+  p75: 'P75',
+  p90: 'P90',
+} satisfies Record<string, StructuredAggregate>;
+type Aggregate = keyof typeof AGGREGATES;
 
 /** An aggregate that is computed for each group. Only the row count has no column. */
-export interface Measure {
+interface Measure {
   aggregate: Aggregate;
   column?: string;
 }
 
 /** Sort orders: by group, by the first measure descending, or by group descending. */
 const ORDERS = ['groups', 'largest', 'newest'] as const;
-export type Order = (typeof ORDERS)[number];
+type Order = (typeof ORDERS)[number];
 
-/** An aggregate query on one table, as the builder edits it without SQL. */
-export interface BuilderQuery {
+interface LegacyQuery {
   /** The table name in SQL syntax: `flights` or `sales.orders`. */
   table: string;
   groups: Group[];
@@ -87,17 +95,13 @@ function groupSql({ column, grain, step }: Group): string {
 const measureSql = ({ aggregate, column }: Measure) => FUNCTIONS[aggregate](quoteIdentifier(column ?? ''));
 
 /** Returns the unique column names of the result: groups first, then measures. */
-export function columnNames({ groups, measures }: BuilderQuery): string[] {
+function columnNames({ groups, measures }: LegacyQuery): string[] {
   const wanted = [
     ...groups.map(({ column, grain }) => grain?.replaceAll(' ', '_') ?? column),
     ...measures.map(({ aggregate, column }) => (column ? `${aggregate}_${column}` : 'number_of_rows')),
   ];
   const names: string[] = [];
-  for (const name of wanted) {
-    let free = name;
-    for (let i = 2; names.some((n) => n.toLowerCase() === free.toLowerCase()); i++) free = `${name}_${i}`;
-    names.push(free);
-  }
+  for (const name of wanted) names.push(freeName(name, names));
   return names;
 }
 
@@ -112,8 +116,8 @@ const totalsJoin = (table: string, category: string, measure: string) =>
   `JOIN (SELECT ${category} AS ${CATEGORY}, ${measure} AS ${TOTAL} FROM ${table} GROUP BY 1)\n` +
   `  ON ${category} IS NOT DISTINCT FROM ${CATEGORY}`;
 
-/** Generates the SQL of a builder query. */
-export function sqlOf(query: BuilderQuery): string {
+/** Generates the SQL that the builder stored, to prove that parsing lost nothing. */
+function sqlOf(query: LegacyQuery): string {
   const { table, groups, measures, order, limit, category } = query;
   const names = columnNames(query);
   const terms = [...groups.map(groupSql), ...measures.map(measureSql)];
@@ -141,14 +145,14 @@ export function sqlOf(query: BuilderQuery): string {
 
 const NAME = /^(?:[A-Za-z_][A-Za-z0-9_]*|"(?:[^"]|"")+")$/;
 const AS = / AS (?:[A-Za-z_][A-Za-z0-9_]*|"(?:[^"]|"")+")$/;
-const unquoted = (name: string) => (name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name);
 
 function readGroup(term: string): Group | null {
   if (NAME.test(term)) return { column: unquoted(term) };
   const step = /^floor\((.+) \/ ([\d.]+)\) \* \2$/.exec(term);
   if (step) return { column: unquoted(step[1] ?? ''), step: Number(step[2]) };
   const period = /^date_trunc\('(\w+)', (.+)\)$/.exec(term);
-  if (period) return { column: unquoted(period[2] ?? ''), grain: period[1] as Grain };
+  if (period && (period[1] ?? '') in GRAINS)
+    return { column: unquoted(period[2] ?? ''), grain: period[1] as Grain };
   const cycle = /^(hour|dayname|monthname)\((.+)\)$/.exec(term);
   const grains: Record<string, Grain> = {
     hour: 'hour of day',
@@ -161,7 +165,7 @@ function readGroup(term: string): Group | null {
 
 function readMeasure(term: string): Measure | null {
   if (term === 'count(*)') return { aggregate: 'count' };
-  for (const aggregate of AGGREGATES) {
+  for (const aggregate of Object.keys(AGGREGATES) as Aggregate[]) {
     const [before = '', after = ''] = FUNCTIONS[aggregate]('\n').split('\n');
     if (aggregate !== 'count' && term.startsWith(before) && term.endsWith(after)) {
       return { aggregate, column: unquoted(term.slice(before.length, term.length - after.length)) };
@@ -170,15 +174,11 @@ function readMeasure(term: string): Measure | null {
   return null;
 }
 
-/**
- * Parses SQL that `sqlOf` generated back into a builder query; returns null for any other SQL. This lets the
- * builder reopen its charts although their YAML contains only plain SQL.
- */
-export function parseBuilderQuery(sql: string): BuilderQuery | null {
+function parseLegacyQuery(sql: string): LegacyQuery | null {
   const text = sql.trim();
   const parts = /^SELECT\n([\s\S]+?)\nFROM (.+)([\s\S]*)$/.exec(text);
   if (!parts) return null;
-  const query: BuilderQuery = {
+  const query: LegacyQuery = {
     table: parts[2] ?? '',
     groups: [],
     measures: [],
@@ -201,53 +201,44 @@ export function parseBuilderQuery(sql: string): BuilderQuery | null {
   );
 }
 
-export interface Field {
-  name: string;
-  type: string;
+function sortOf(
+  { groups, measures, order, category }: LegacyQuery,
+  names: string[],
+): StructuredQuery['sort'] {
+  const lead = names[category ?? 0] ?? '';
+  const measure = names[groups.length] ?? '';
+  if (groups.length === 0) return undefined;
+  if (order === 'newest') return [{ by: lead, descending: true }];
+  if (order === 'groups' || measures.length === 0) return category ? [{ by: lead }] : undefined;
+  return [
+    category === undefined
+      ? { by: measure, descending: true }
+      : { by: lead, total: measure, descending: true },
+  ];
 }
 
-/** The approximate number of bins for a numeric range. */
-const BINS = 20;
-
-/** Returns a group for a column, with a default grain or bin width for its type. */
-export function groupBy(field: Field, range?: { min: number; max: number }): Group {
-  const kind = typeKind(field.type);
-  if (kind === 'time') return { column: field.name, grain: 'month' };
-  if (kind !== 'number' || !range || range.max - range.min <= BINS * 2) return { column: field.name };
-  const rough = (range.max - range.min) / BINS;
-  const power = 10 ** Math.floor(Math.log10(rough));
-  const step = ([1, 2, 5, 10].find((f) => f * power >= rough) ?? 10) * power;
-  return { column: field.name, step: Number(step.toPrecision(1)) };
-}
-
-/** Describes a measure for use in a chart title. */
-export function measureLabel({ aggregate, column }: Measure): string {
-  const name = (column ?? '').replaceAll('_', ' ');
-  const labels: Record<Aggregate, string> = {
-    count: 'Rows',
-    distinct: `Distinct ${name}`,
-    sum: `Sum of ${name}`,
-    mean: `Mean ${name}`,
-    median: `Median ${name}`,
-    min: `Lowest ${name}`,
-    max: `Highest ${name}`,
-    p25: `First quartile of ${name}`,
-    p75: `Third quartile of ${name}`,
-    p90: `P90 of ${name}`,
+/** Converts SQL from an earlier builder to a structured query with the same result; null for any other SQL. */
+export function convertLegacySql(sql: string): StructuredQuery | null {
+  const query = parseLegacyQuery(sql);
+  const table = query && plainName(query.table);
+  if (!query || !table || query.measures.length === 0) return null;
+  const { groups, measures, limit } = query;
+  const names = columnNames(query);
+  const sort = sortOf(query, names);
+  return {
+    table,
+    dimensions: groups.map(({ column, grain, step }, i) => ({
+      field: column,
+      ...(names[i] !== column && { name: names[i] }),
+      ...(grain && { grain: GRAINS[grain] }),
+      ...(step !== undefined && { binWidth: step }),
+    })),
+    measures: measures.map(({ aggregate, column }, i) => ({
+      aggregate: AGGREGATES[aggregate],
+      ...(column && { field: column }),
+      name: names[groups.length + i],
+    })),
+    ...(sort && { sort }),
+    ...(limit !== null && { limit }),
   };
-  return labels[aggregate];
-}
-
-/** Generates a chart title for a builder query. */
-export function titleOf({ table, groups, measures }: BuilderQuery): string {
-  const counted = table.split('.').at(-1)?.replaceAll('"', '').replaceAll('_', ' ') ?? 'Rows';
-  // The five measures of a box plot are named by their common column.
-  const [first] = measures;
-  const sameColumn = first?.column && measures.length > 2 && measures.every((m) => m.column === first.column);
-  const subjects = sameColumn
-    ? [first.column?.replaceAll('_', ' ') ?? '']
-    : measures.map((m) => (m.aggregate === 'count' ? counted : measureLabel(m).toLowerCase()));
-  const by = groups.map(({ column, grain }) => grain ?? column.replaceAll('_', ' '));
-  const title = `${subjects.join(', ') || counted}${by.length > 0 ? ` by ${by.join(' and ')}` : ''}`;
-  return title.charAt(0).toUpperCase() + title.slice(1);
 }

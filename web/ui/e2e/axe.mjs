@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { screenshot } from './browser.mjs';
+
+const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
+const EVERYTHING = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+/** The dark theme changes only colors. */
+const COLORS = ['color-contrast', 'link-in-text-block'];
+const PHONE = { width: 320, height: 640 };
+
+async function seriousViolations(page, rules) {
+  const { violations } = await page.evaluate(
+    (runOnly) => window.axe.run(document, { runOnly, resultTypes: ['violations'] }),
+    rules,
+  );
+  return violations
+    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .flatMap(({ id, nodes }) =>
+      nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.failureSummary}`),
+    );
+}
+
+/** Asserts that a page in the light theme has no serious axe violation in either theme, and fits a phone. */
+export async function checkAccessibility(page, name) {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
+  await screenshot(page, `${name}-light`);
+  assert.deepEqual(await seriousViolations(page, EVERYTHING), [], name);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await screenshot(page, `${name}-dark`);
+  assert.deepEqual(await seriousViolations(page, COLORS), [], `${name}, dark`);
+  await page.emulateMedia({ colorScheme: 'light' });
+  const size = page.viewportSize();
+  await page.setViewportSize(PHONE);
+  await screenshot(page, `${name}-phone`);
+  const excess = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
+  assert.ok(excess <= 0, `${name} is ${excess} px too wide for a phone`);
+  await page.setViewportSize(size);
+}

@@ -1,0 +1,53 @@
+import type { QueryClient } from '@tanstack/react-query';
+import type { StructuredQuery } from '../../api/structured.ts';
+import type { ChartSpec } from '../../api/types.ts';
+import { plainName, qualified } from '../structured-query/tables.ts';
+import { defaultQuery } from './defaults.ts';
+import { type Draft, draftOf, withQuery } from './draft.ts';
+import { kindOf } from './kinds.ts';
+import { sourceRequest } from './source.ts';
+
+const BLANK: ChartSpec = { name: 'chart', type: 'Table' };
+
+const isObject = (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Checks the structure that the controls rely on. The server validates the query itself. */
+function parseChart(text: string): Partial<ChartSpec> {
+  try {
+    const chart = JSON.parse(text) as Partial<ChartSpec>;
+    const { dimensions = [], measures = [], filters = [], sort = [] } = chart.structuredQuery ?? {};
+    const hasLists = [dimensions, measures, filters, sort].every((list) => list.every(isObject));
+    const hasFields = dimensions.every(({ field }) => typeof field === 'string');
+    const hasTexts = [chart.sql, chart.title].every((value) => typeof (value ?? '') === 'string');
+    if (isObject(chart) && hasLists && hasFields && hasTexts) return chart;
+  } catch {
+    // Reported below.
+  }
+  throw new Error('The link does not contain a valid chart. It may have been cut off; copy it again.');
+}
+
+/** Returns the chart that the parameters `chart`, `sql`, `table` or `model` of the URL describe. */
+function requestedChart(parameters: URLSearchParams): Partial<ChartSpec> {
+  const [chart, sql, table, model] = ['chart', 'sql', 'table', 'model'].map((name) => parameters.get(name));
+  if (chart) return parseChart(chart);
+  if (sql) return { sql };
+  if (table) return { structuredQuery: { table: plainName(table) ?? table } };
+  return model ? { structuredQuery: { model } } : {};
+}
+
+/** Returns the draft with which the explore page starts. It completes the type, encoding and query. */
+export async function loadStart(client: QueryClient, parameters: URLSearchParams): Promise<Draft> {
+  const requested = requestedChart(parameters);
+  const { chart, ...opened } = draftOf({ ...BLANK, ...requested, name: BLANK.name }, !requested.type);
+  const { structuredQuery: given, ...rest } = chart;
+  if (!given) return { ...opened, chart };
+  // The chart may be saved to a dashboard with another namespace.
+  const namespace = parameters.get('namespace') ?? undefined;
+  const query: StructuredQuery = given.table ? { ...given, table: qualified(given.table, namespace) } : given;
+  if (requested.type && (requested.encoding || requested.type === 'Table'))
+    return { ...opened, chart: { ...chart, structuredQuery: query } };
+  const source = await client.fetchQuery(sourceRequest(client, query, namespace));
+  const isEmpty = !query.dimensions?.length && !query.measures?.length && !query.ungrouped;
+  const chosen = requested.type ? (kindOf(chart) ?? null) : null;
+  return withQuery({ chart: rest, chosen }, isEmpty ? defaultQuery(query, source) : query, source);
+}

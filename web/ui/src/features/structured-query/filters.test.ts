@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import { describeFilter, isComplete, newFilter, withCondition } from './filters.ts';
+import { PERIOD_UNITS, periodOf, rangeOf } from './periods.ts';
+
+describe('a filter', () => {
+  it('should be incomplete until it has a value', () => {
+    const filter = newFilter({ name: 'state', type: 'VARCHAR' });
+    const variants = [filter, { ...filter, withNull: true }, withCondition(filter, 'IsNull')];
+    expect(variants.map(isComplete)).toEqual([false, true, true]);
+  });
+
+  it('should retain its values only for a related condition', () => {
+    const filter = { ...newFilter({ name: 'state', type: 'VARCHAR' }), values: ['TX', ''], withNull: true };
+    expect(describeFilter(withCondition(filter, 'NotIn'))).toBe("state is not TX, '', null");
+    expect(withCondition(filter, 'Contains')).toEqual({ field: 'state', operator: 'Contains' });
+  });
+});
+
+describe('a relative period', () => {
+  it('should end today or before the current unit', () => {
+    expect(rangeOf({ count: 7, unit: 'day', current: true })).toEqual({ min: 'today-6d', max: 'today' });
+    expect(rangeOf({ count: 2, unit: 'quarter', current: false })).toEqual({
+      min: 'quarter-6m',
+      max: 'quarter-1d',
+    });
+    expect(describeFilter({ field: 'day', operator: 'DateRange', min: 'month', max: 'today' })).toBe(
+      'day is in this month',
+    );
+  });
+
+  it('should be recognized in its range, and only there', () => {
+    const periods = PERIOD_UNITS.flatMap((unit) =>
+      [1, 12].flatMap((count) => [true, false].map((current) => ({ count, unit, current }))),
+    );
+    expect(periods.map(rangeOf).map(periodOf)).toEqual(periods);
+    for (const min of ['today-12m', 'quarter-1m', '2025-01-01'])
+      expect(periodOf({ min, max: 'today' })).toBeNull();
+  });
+});
