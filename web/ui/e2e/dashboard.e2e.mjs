@@ -14,10 +14,7 @@ describe('dashboard', () => {
     await allRendered(page);
     assert.equal(await page.locator('.chart-card').count(), 10);
     assert.equal(await figure(page, 'flights'), '3,000,000');
-    assert.match(
-      await page.getByTestId('freshness').innerText(),
-      /Data as of .* · \d+ of 10 from cache · [\d.]+ core-s/,
-    );
+    await page.getByRole('button', { name: /^Updated (just now|\d+ \w+ ago)$/ }).waitFor();
     // A canvas with a single color would be blank.
     const colors = await page.locator('.chart').evaluateAll((charts) =>
       charts.map((chart) => {
@@ -80,10 +77,13 @@ describe('dashboard', () => {
     await allRendered(page);
     await page.reload();
     await allRendered(page);
-    assert.match(await page.getByTestId('freshness').innerText(), /10 of 10 from cache/);
+    await page.getByRole('button', { name: /^Updated/ }).click();
+    await page.getByRole('dialog', { name: 'Data freshness' }).getByText('10 of 10 charts').waitFor();
+    await page.keyboard.press('Escape');
     await page.keyboard.press('r');
     await page.waitForFunction(() => document.querySelectorAll('[data-cache="miss"]').length >= 6);
     await allRendered(page);
+    await card(page, 'late-by-day').hover();
     await card(page, 'late-by-day').getByRole('button', { name: /Why\?/ }).click();
     const details = page.getByRole('complementary', { name: /Details of/ });
     await details.getByText('from request to render').waitFor();

@@ -894,12 +894,19 @@ spec:
                       description: Whether a Values filter accepts only one value.
                       type: boolean
                     targets:
-                      description: Table columns that the filter applies to. The selectable
-                        values come from the first column.
+                      description: Table columns or model fields that the filter applies
+                        to. The selectable values come from the first column.
                       items:
                         properties:
                           column:
-                            description: Name of the column to filter on.
+                            description: Name of the table's column or the model's
+                              field to filter on.
+                            maxLength: 255
+                            minLength: 1
+                            type: string
+                          model:
+                            description: Name of a Model that a chart of the dashboard
+                              uses. Mutually exclusive with `table`.
                             maxLength: 255
                             minLength: 1
                             type: string
@@ -911,8 +918,10 @@ spec:
                             type: string
                         required:
                         - column
-                        - table
                         type: object
+                        x-kubernetes-validations:
+                        - message: exactly one of table and model must be given
+                          rule: has(self.table) != has(self.model)
                       maxItems: 20
                       minItems: 1
                       type: array

@@ -116,6 +116,12 @@ export interface ChartMark {
   mark: Mark;
 }
 
+export interface ChartMarks {
+  columns: MarkColumn[];
+  noRows?: string | null;
+  noQuery?: string | null;
+}
+
 export interface ChartValueRange {
   column: string;
   lowest?: number | null;
@@ -350,6 +356,7 @@ export interface DashboardResponse {
   owner: string;
   editable: boolean;
   compiled?: Record<string, CompiledChart> | null;
+  marks?: Record<string, ChartMarks> | null;
 }
 
 export interface DashboardSpec {
@@ -507,7 +514,8 @@ export interface DashboardSpec {
     single?: boolean;
     targets: {
       column: string;
-      table: string;
+      model?: string;
+      table?: string;
     }[];
     title?: string;
     type: "DateRange" | "Range" | "Values";
@@ -876,6 +884,12 @@ export interface LineageStep {
 export interface Mark {
   values?: Record<string, unknown> | null;
   other?: string[] | null;
+}
+
+export interface MarkColumn {
+  name: string;
+  grain?: string | null;
+  binWidth?: number | null;
 }
 
 export interface Model {
@@ -1562,6 +1576,7 @@ export interface RowsResponse {
   stats: QueryStats;
   queryId: string;
   freshness: Freshness;
+  ignoredFilters?: string[] | null;
   ignoredCrossFilters?: string[] | null;
 }
 
@@ -2664,11 +2679,23 @@ export interface Operations {
     body: DrillRequest;
     response: DrillResponse;
   };
+  'POST /dashboards/{slug}/charts/{chart}/drill/csv': {
+    path: { chart: string; slug: string };
+    query: undefined;
+    body: DrillRequest;
+    response: undefined;
+  };
   'POST /dashboards/{slug}/charts/{chart}/drill/data': {
     path: { chart: string; slug: string };
     query: undefined;
     body: DrillRequest;
     response: RowsResponse;
+  };
+  'POST /dashboards/{slug}/charts/{chart}/drill/excel': {
+    path: { chart: string; slug: string };
+    query: undefined;
+    body: DrillRequest;
+    response: undefined;
   };
   'POST /dashboards/{slug}/charts/{chart}/excel': {
     path: { chart: string; slug: string };

@@ -98,10 +98,14 @@ export function SaveQuery({ tab, onSaved }: SaveQueryProps) {
 function NameForm({ tab, onSaved }: SaveQueryProps) {
   const client = useQueryClient();
   const [title, setTitle] = useState(tab.name);
-  const [shared, setShared] = useState(false);
   const save = useMutation({
     mutationFn: () =>
-      addSavedQuery({ title, sql: tab.sql, parameters: usedParameters(tab.sql, tab.parameters), shared }),
+      addSavedQuery({
+        title,
+        sql: tab.sql,
+        parameters: usedParameters(tab.sql, tab.parameters),
+        shared: false,
+      }),
     onSuccess: async (query) => {
       await client.invalidateQueries({ queryKey: SAVED_KEY });
       onSaved(query);
@@ -125,10 +129,7 @@ function NameForm({ tab, onSaved }: SaveQueryProps) {
           onChange={(event) => setTitle(event.target.value)}
         />
       </label>
-      <label className="check-line">
-        <input type="checkbox" checked={shared} onChange={(event) => setShared(event.target.checked)} />
-        Share with all users
-      </label>
+      <p className="sm mut">The query is private until you share it under Saved queries.</p>
       {save.error && <ErrorNote error={save.error} />}
       <button type="submit" className="btn primary" disabled={save.isPending || tab.sql.trim() === ''}>
         Save

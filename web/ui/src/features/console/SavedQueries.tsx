@@ -1,15 +1,15 @@
-import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { deleteSavedQuery, putSavedQuery } from '../../api/index.ts';
 import type { SavedQuery } from '../../api/types.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { DeleteDialog } from '../../ui/DeleteDialog.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ago, dateTime } from '../../ui/format.ts';
 import { Trash2 } from '../../ui/icons.ts';
 import { Loading } from '../../ui/Loading.tsx';
-import { SAVED_KEY, savedQueryUrl, useSavedQueries } from './SaveQuery.tsx';
+import { useCanShare } from '../sharing/roles.ts';
+import { SharingDialog } from '../sharing/SharingDialog.tsx';
+import { useMoveToTrash } from '../trash/useMoveToTrash.ts';
+import { savedQueryUrl, useSavedQueries } from './SaveQuery.tsx';
 
 interface SavedQueriesProps {
   onChoose: (query: SavedQuery) => void;
@@ -19,11 +19,16 @@ interface SavedQueriesProps {
 /** Lists the user's own saved queries and those shared by others. A click opens one. */
 export function SavedQueries({ onChoose, onClose }: SavedQueriesProps) {
   const [text, setText] = useState('');
+  const [sharing, setSharing] = useState<SavedQuery | null>(null);
   const queries = useSavedQueries();
   const wanted = text.trim().toLowerCase();
   const shown = (queries.data ?? []).filter((query) =>
     `${query.title}\n${query.owner}\n${query.sql}`.toLowerCase().includes(wanted),
   );
+  if (sharing)
+    return (
+      <SharingDialog kind="query" slug={sharing.id} title={sharing.title} onClose={() => setSharing(null)} />
+    );
   return (
     <Dialog label="Saved queries" className="history-dialog" onClose={onClose}>
       <div className="card-head">
@@ -52,26 +57,30 @@ export function SavedQueries({ onChoose, onClose }: SavedQueriesProps) {
       )}
       <ul className="history saved">
         {shown.map((query) => (
-          <SavedRow key={query.id} query={query} onChoose={() => onChoose(query)} />
+          <SavedRow
+            key={query.id}
+            query={query}
+            onChoose={() => onChoose(query)}
+            onShare={() => setSharing(query)}
+            onTrashed={onClose}
+          />
         ))}
       </ul>
     </Dialog>
   );
 }
 
-function SavedRow({ query, onChoose }: { query: SavedQuery; onChoose: () => void }) {
-  const client = useQueryClient();
-  const [deleting, setDeleting] = useState(false);
-  const share = useMutation({
-    mutationFn: () =>
-      putSavedQuery(query.id, {
-        title: query.title,
-        sql: query.sql,
-        parameters: query.parameters,
-        shared: !query.shared,
-      }),
-    onSuccess: () => client.invalidateQueries({ queryKey: SAVED_KEY }),
-  });
+interface SavedRowProps {
+  query: SavedQuery;
+  onChoose: () => void;
+  onShare: () => void;
+  /** Closes the list, which would otherwise cover the offer to undo. */
+  onTrashed: () => void;
+}
+
+function SavedRow({ query, onChoose, onShare, onTrashed }: SavedRowProps) {
+  const isOwner = useCanShare(query.owner);
+  const trash = useMoveToTrash();
   return (
     <li>
       <button type="button" onClick={onChoose}>
@@ -82,41 +91,20 @@ function SavedRow({ query, onChoose }: { query: SavedQuery; onChoose: () => void
           {ago(query.updatedEpochMillis)}
         </span>
       </button>
-      {query.editable ? (
-        <button
-          type="button"
-          className="btn small"
-          aria-pressed={query.shared}
-          title={query.shared ? 'Shared with all users. Click to make it private' : 'Share with all users'}
-          disabled={share.isPending}
-          onClick={() => share.mutate()}
-        >
-          {query.shared ? 'Shared' : 'Share'}
-        </button>
-      ) : (
-        <span className="tag">shared</span>
-      )}
+      <button type="button" className="btn small" aria-label={`Share ${query.title}`} onClick={onShare}>
+        Share
+      </button>
       <CopyButton text={savedQueryUrl(query.id)} label={`Copy the link to ${query.title}`} />
-      {query.editable && (
+      {isOwner && (
         <button
           type="button"
           className="btn ghost small icon"
-          aria-label={`Delete ${query.title}`}
-          title="Delete"
-          onClick={() => setDeleting(true)}
+          aria-label={`Move ${query.title} to trash`}
+          title="Move to trash"
+          onClick={() => trash({ kind: 'query', slug: query.id }, onTrashed)}
         >
           <Trash2 size={14} aria-hidden="true" />
         </button>
-      )}
-      {deleting && (
-        <DeleteDialog
-          kind="saved query"
-          title={query.title}
-          hint="Tabs that were opened from this saved query keep their SQL."
-          remove={() => deleteSavedQuery(query.id)}
-          onDeleted={() => client.invalidateQueries({ queryKey: SAVED_KEY })}
-          onClose={() => setDeleting(false)}
-        />
       )}
     </li>
   );

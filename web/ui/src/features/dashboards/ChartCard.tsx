@@ -1,17 +1,22 @@
-import { memo, useCallback, useEffect, useRef, useState } from 'react';
+import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { ChartData, ChartSpec, FilterChoice } from '../../api/types.ts';
-import { LOADING_DELAY_MILLIS, PROGRESS_DELAY_MILLIS, useAfter } from '../../ui/Delayed.tsx';
+import { LOADING_DELAY_MILLIS, useAfter } from '../../ui/Delayed.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
-import { ErrorNote } from '../../ui/ErrorNote.tsx';
-import { duration, timeOfDay, zone } from '../../ui/format.ts';
-import { CircleCheck, Download, Ellipsis, Maximize, Table, Timer } from '../../ui/icons.ts';
+import { ChartLine, Download, Ellipsis, Mail, Maximize, Table, Timer } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
-import { Popover } from '../../ui/Popover.tsx';
 import { usesECharts } from '../charts/build.ts';
 import { ChartView } from '../charts/ChartView.tsx';
+import type { SelectedMark } from '../charts/mark.ts';
+import { filterTitle } from '../filters/choice.ts';
+import { mayLackAccess } from './AccessNotice.tsx';
+import { CardBadge } from './CardBadge.tsx';
+import { ChartCardBody } from './ChartCardBody.tsx';
 import type { ChartContext, ChartResult } from './chartQuery.ts';
-import { loadRowsFile, useChartData, useUnfiltered } from './useChartData.ts';
+import { IgnoredFilters, ignoredFilters } from './IgnoredFilters.tsx';
+import { rowsOfMark } from './selection.ts';
+import { hasUnfiltered, loadRowsFile, useChartData, useUnfiltered } from './useChartData.ts';
 import { useDownload } from './useDownload.tsx';
+import { missingFilters } from './view.ts';
 
 const FILES = ['CSV', 'Excel', 'PNG', 'SVG'] as const;
 
@@ -34,6 +39,7 @@ async function saveAs(
 /** The state that a card reports to the dashboard page. */
 export interface CardStatus {
   result?: ChartResult | undefined;
+  error?: unknown;
   renderMillis?: number | undefined;
 }
 
@@ -47,12 +53,19 @@ interface ChartCardProps {
   selected: FilterChoice | undefined;
   /** A description of the filters that apply to this chart. */
   filterNames: string;
+  /** The descriptions of the cross-filters, by the chart in which each was selected. */
+  crossFilterLabels: Record<string, string>;
+  /** Whether the page reports missing access once, instead of each card. */
+  summarizesAccess: boolean;
   open: boolean;
   /** Opens the details panel; undefined where details are unavailable, as in embeds. */
   onDetails: ((chart: string) => void) | undefined;
   /** Merges `status` into the state that the card reported before. */
   onStatus: (chart: string, status: CardStatus) => void;
-  onCrossFilter: (chart: ChartSpec, data: ChartData, row: number) => void;
+  /** `menu` is true if the user asked for the mark's menu, even if the chart has a `crossFilter`. */
+  onMark: (chart: ChartSpec, data: ChartData, mark: SelectedMark, menu: boolean) => void;
+  /** Undefined in embeds. */
+  onSubscribe: ((chart: string) => void) | undefined;
 }
 
 /**
@@ -60,28 +73,46 @@ interface ChartCardProps {
  * every response of every chart.
  */
 export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
-  const { chart, context, selected, open, onDetails, onStatus, onCrossFilter } = props;
+  const { chart, context, selected, open, onDetails, onStatus, onMark, onSubscribe } = props;
   const query = useChartData(chart, context);
-  const unfiltered = useUnfiltered(chart, context);
+  const [compared, setCompared] = useState(false);
+  const unfiltered = useUnfiltered(chart, context, compared || chart.type === 'BigNumber');
   const [asTable, setAsTable] = useState(false);
   const download = useDownload();
   const [large, setLarge] = useState(false);
   // If a refresh fails, keep showing the last result and mark it as stale.
   const last = useRef<ChartResult>(undefined);
   last.current = query.data ?? last.current;
-  const result = query.data ?? (query.error ? last.current : undefined);
+  const missing = missingFilters(chart, context);
+  const denied = props.summarizesAccess && mayLackAccess(query.error);
+  const result =
+    missing.length > 0 || denied ? undefined : (query.data ?? (query.error ? last.current : undefined));
   const stale = result !== undefined && query.error !== null;
 
-  useEffect(() => onStatus(chart.name, { result }), [chart.name, result, onStatus]);
+  const { error } = query;
+  useEffect(() => onStatus(chart.name, { result, error }), [chart.name, result, error, onStatus]);
   const reportRendered = useCallback(
     (renderMillis: number) => onStatus(chart.name, { renderMillis }),
     [chart.name, onStatus],
   );
 
-  const mark = useCallback(
-    (row: number) => result && onCrossFilter(chart, result.data, row),
-    [chart, result, onCrossFilter],
+  const shiftHeld = useRef(false);
+  const [clicked, setClicked] = useState<{ data: ChartData; mark: SelectedMark }>();
+  const selectMark = useCallback(
+    (_row: number, mark: SelectedMark) => {
+      if (!result) return;
+      setClicked({ data: result.data, mark });
+      onMark(chart, result.data, mark, shiftHeld.current);
+    },
+    [chart, result, onMark],
   );
+  const ownMark = context.crossFilters?.find((crossFilter) => crossFilter.chart === chart.name)?.mark;
+  const isSelected = useMemo(
+    () => ownMark && result && rowsOfMark(ownMark, result.data.columns),
+    [ownMark, result],
+  );
+  const view = { spec: chart, selected, isSelected, asTable, onMark: selectMark };
+  const isSource = context.sources?.[chart.crossFilter?.filter ?? ''] === chart.name;
   const title = chart.title ?? chart.name;
 
   return (
@@ -91,6 +122,12 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
       aria-busy={query.isFetching}
       data-chart={chart.name}
       data-cache={result ? (result.data.freshness.cacheHit ? 'hit' : 'miss') : undefined}
+      onPointerDownCapture={(event) => {
+        shiftHeld.current = event.shiftKey;
+      }}
+      onKeyDownCapture={(event) => {
+        shiftHeld.current = event.shiftKey;
+      }}
       onKeyDown={(event) => {
         if (event.key !== 'v' || event.ctrlKey || event.metaKey || chart.type === 'Table') return;
         event.preventDefault();
@@ -102,8 +139,21 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
         {chart.type !== 'BigNumber' && chart.subtitle && <span className="sub">{chart.subtitle}</span>}
         <span className="grow" />
         {stale && <span className="tag warn">stale</span>}
+        {result && (
+          <IgnoredFilters ignored={ignoredFilters(chart, context, result.data, props.crossFilterLabels)} />
+        )}
+        {isSource && clicked && onDetails && (
+          <button
+            type="button"
+            className="btn small"
+            title="Actions on the selected mark (Shift+click or Shift+Enter on any mark)"
+            onClick={() => onMark(chart, clicked.data, clicked.mark, true)}
+          >
+            Drill…
+          </button>
+        )}
         <span className="card-tools">
-          {result && onDetails && <Badge {...props} onDetails={onDetails} result={result} />}
+          {result && onDetails && <CardBadge {...props} onDetails={onDetails} result={result} />}
           <Menu
             label={`Menu of ${title}`}
             button={<Ellipsis size={14} aria-hidden="true" />}
@@ -115,6 +165,15 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
                 keys: 'v',
                 run: () => setAsTable(!asTable),
               },
+              ...(chart.type !== 'BigNumber' && hasUnfiltered(chart, context)
+                ? [
+                    {
+                      label: compared ? 'Hide unfiltered' : 'Compare with unfiltered',
+                      icon: <ChartLine size={14} aria-hidden="true" />,
+                      run: () => setCompared(!compared),
+                    },
+                  ]
+                : []),
               ...(result
                 ? [
                     {
@@ -131,6 +190,15 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
                     })),
                   ]
                 : []),
+              ...(onSubscribe
+                ? [
+                    {
+                      label: 'Subscribe or alert…',
+                      icon: <Mail size={14} aria-hidden="true" />,
+                      run: () => onSubscribe(chart.name),
+                    },
+                  ]
+                : []),
               ...(onDetails
                 ? [
                     {
@@ -145,16 +213,20 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
         </span>
       </div>
       <div className="card-body">
-        <Body
-          {...props}
-          query={query}
-          result={result}
-          unfiltered={unfiltered}
-          selected={selected}
-          asTable={asTable}
-          onMark={chart.crossFilter ? mark : undefined}
-          onRendered={reportRendered}
-        />
+        {missing.length > 0 ? (
+          <p className="note mut">Choose {missing.map(filterTitle).join(' and ')} in the filter bar.</p>
+        ) : denied ? (
+          <p className="note mut">Not available</p>
+        ) : (
+          <ChartCardBody
+            {...view}
+            query={query}
+            result={result}
+            filterNames={props.filterNames}
+            unfiltered={unfiltered}
+            onRendered={reportRendered}
+          />
+        )}
       </div>
       <Busy on={(query.isFetching && result !== undefined) || download.pending} />
       {download.failure}
@@ -167,52 +239,13 @@ export const ChartCard = memo(function ChartCard(props: ChartCardProps) {
             </button>
           </div>
           <div className="card-body">
-            <ChartView spec={chart} data={result.data} selected={selected} asTable={asTable} />
+            <ChartView {...view} data={result.data} />
           </div>
         </Dialog>
       )}
     </section>
   );
 });
-
-/**
- * Props of the badge in a card's header. The badge shows the chart's snapshot time if it differs from the
- * dashboard's, and the query duration if the result was not cached.
- */
-interface BadgeProps extends ChartCardProps {
-  result: ChartResult;
-  onDetails: (chart: string) => void;
-}
-
-function Badge(props: BadgeProps) {
-  const { chart, result, pageSnapshot, mixed, open, onDetails } = props;
-  const { freshness, stats } = result.data;
-  const differs = freshness.snapshotEpochMillis != null && freshness.snapshotEpochMillis !== pageSnapshot;
-  if (freshness.cacheHit && !differs) return null;
-  const parts = [
-    differs && freshness.snapshotEpochMillis != null && timeOfDay(freshness.snapshotEpochMillis),
-    freshness.cacheHit ? 'cache' : duration(stats.totalMicros / 1000),
-  ].filter(Boolean);
-  const isBigNumber = chart.type === 'BigNumber';
-  return (
-    <button
-      type="button"
-      className={`fresh ${differs && mixed ? 'differs' : ''}`}
-      aria-expanded={open}
-      aria-label={`${chart.title ?? chart.name}: ${parts.join(', ')}. Why?`}
-      title={`Times in ${zone()}`}
-      onClick={() => onDetails(chart.name)}
-    >
-      {freshness.cacheHit ? (
-        <CircleCheck size={12} aria-hidden="true" />
-      ) : (
-        <Timer size={12} aria-hidden="true" />
-      )}
-      {parts.join(' · ')}
-      {!isBigNumber && ' · why?'}
-    </button>
-  );
-}
 
 /** Shows a thin progress bar over the previous result if a refresh is slow. */
 function Busy({ on }: { on: boolean }) {
@@ -221,94 +254,4 @@ function Busy({ on }: { on: boolean }) {
       <i />
     </div>
   ) : null;
-}
-
-interface BodyProps extends ChartCardProps {
-  query: ReturnType<typeof useChartData>;
-  result: ChartResult | undefined;
-  unfiltered: ReturnType<typeof useUnfiltered>;
-  asTable: boolean;
-  onMark: ((row: number) => void) | undefined;
-  onRendered: (millis: number) => void;
-}
-
-function Body({
-  chart,
-  query,
-  result,
-  unfiltered,
-  selected,
-  asTable,
-  onMark,
-  onRendered,
-  filterNames,
-}: BodyProps) {
-  if (!result && query.error) {
-    return chart.type === 'BigNumber' ? (
-      <CompactError query={query} />
-    ) : (
-      <ErrorNote error={query.error} action={<RetryButton query={query} />} />
-    );
-  }
-  if (!result) return <ChartLoading isBigNumber={chart.type === 'BigNumber'} />;
-  if (result.data.rows.length === 0) {
-    const message = filterNames ? `No rows match ${filterNames}.` : 'The query returned no rows.';
-    // A big number has room only for a short message.
-    return (
-      <p className="note mut" title={message}>
-        {chart.type === 'BigNumber' ? 'No rows' : message}
-      </p>
-    );
-  }
-  return (
-    <>
-      <ChartView
-        spec={chart}
-        data={result.data}
-        unfiltered={unfiltered}
-        selected={selected}
-        asTable={asTable}
-        onMark={onMark}
-        onRendered={onRendered}
-      />
-      {query.error && chart.type !== 'BigNumber' && (
-        <div className="stale-note">
-          <ErrorNote error={query.error} action={<RetryButton query={query} />} />
-        </div>
-      )}
-    </>
-  );
-}
-
-/** The error state of a big number card. The card is too small for the message, so a popover shows it. */
-function CompactError({ query }: { query: ReturnType<typeof useChartData> }) {
-  return (
-    <div className="note row">
-      <span className="bad">Failed</span>
-      <Popover title="Error details" width={320} buttonClass="btn small" button="Why?">
-        {() => <ErrorNote error={query.error} action={<RetryButton query={query} />} />}
-      </Popover>
-    </div>
-  );
-}
-
-function RetryButton({ query }: { query: ReturnType<typeof useChartData> }) {
-  return (
-    <button type="button" className="btn small" onClick={() => query.refetch()}>
-      Try again
-    </button>
-  );
-}
-
-/** The loading state: blank at first, then a skeleton, then a message. */
-function ChartLoading({ isBigNumber }: { isBigNumber: boolean }) {
-  const shape = useAfter(true, LOADING_DELAY_MILLIS);
-  const showMessage = useAfter(true, PROGRESS_DELAY_MILLIS);
-  if (!shape) return null;
-  return (
-    <div className={isBigNumber ? 'waiting figure' : 'waiting'} role="status" aria-label="Loading">
-      <div className="skeleton" />
-      {showMessage && !isBigNumber && <span className="sm mut">Running the query</span>}
-    </div>
-  );
 }

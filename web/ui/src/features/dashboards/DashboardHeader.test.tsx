@@ -46,7 +46,13 @@ describe('DashboardHeader', () => {
     render(
       <QueryClientProvider client={new QueryClient()}>
         <Favorites />
-        <DashboardHeader dashboard={DASHBOARD} asOf={null} onAsOf={() => {}} onRefresh={() => {}} />
+        <DashboardHeader
+          dashboard={DASHBOARD}
+          asOf={null}
+          onAsOf={() => {}}
+          onRefresh={() => {}}
+          onSubscribe={() => {}}
+        />
       </QueryClientProvider>,
     );
 

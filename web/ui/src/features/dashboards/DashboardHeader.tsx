@@ -1,5 +1,5 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
-import { Fragment, lazy, Suspense } from 'react';
+import { Fragment, lazy, type ReactNode, Suspense } from 'react';
 import { Link } from 'wouter';
 import { setFavourite } from '../../api/index.ts';
 import type { DashboardResponse } from '../../api/types.ts';
@@ -15,13 +15,23 @@ const AsOfPicker = lazy(() => import('./AsOfPicker.tsx').then((m) => ({ default:
 
 interface DashboardHeaderProps {
   dashboard: DashboardResponse;
+  /** The age of the data, shown before the tools. */
+  children?: ReactNode;
   asOf: string | null;
   onAsOf: (time: string | null) => void;
   onRefresh: () => void;
+  onSubscribe: () => void;
 }
 
 /** The dashboard's toolbar: breadcrumb, favorite, description, time travel, refresh and menu. */
-export function DashboardHeader({ dashboard, asOf, onAsOf, onRefresh }: DashboardHeaderProps) {
+export function DashboardHeader({
+  dashboard,
+  children,
+  asOf,
+  onAsOf,
+  onRefresh,
+  onSubscribe,
+}: DashboardHeaderProps) {
   const { slug, favourite } = dashboard;
   const { spec } = dashboard.resource;
   const folders = (spec.folder ?? '').split('/').filter(Boolean);
@@ -55,6 +65,7 @@ export function DashboardHeader({ dashboard, asOf, onAsOf, onRefresh }: Dashboar
         </Popover>
       )}
       <span className="grow" />
+      {children}
       <Popover
         title="View at an earlier time"
         hint="View at an earlier time"
@@ -90,7 +101,7 @@ export function DashboardHeader({ dashboard, asOf, onAsOf, onRefresh }: Dashboar
       >
         <RefreshCw size={16} aria-hidden="true" />
       </button>
-      <DashboardMenu dashboard={dashboard} />
+      <DashboardMenu dashboard={dashboard} onSubscribe={onSubscribe} />
     </header>
   );
 }

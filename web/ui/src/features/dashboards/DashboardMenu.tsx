@@ -1,9 +1,7 @@
-import { useQueryClient } from '@tanstack/react-query';
 import { lazy, Suspense, useState } from 'react';
 import { Link, useLocation, useSearchParams } from 'wouter';
-import { deleteDashboard, loadDashboardPdf } from '../../api/index.ts';
+import { loadDashboardPdf } from '../../api/index.ts';
 import type { DashboardResponse } from '../../api/types.ts';
-import { DeleteDialog } from '../../ui/DeleteDialog.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import {
   Copy,
@@ -11,6 +9,7 @@ import {
   FileText,
   History,
   Link2,
+  Mail,
   Maximize,
   Pencil,
   Printer,
@@ -19,8 +18,12 @@ import {
 } from '../../ui/icons.ts';
 import { Menu } from '../../ui/Menu.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
-import { choicesFor, readUrlState } from './urlState.ts';
+import { useCanShare } from '../sharing/roles.ts';
+import { ShareButton } from '../sharing/ShareButton.tsx';
+import { useMoveToTrash } from '../trash/useMoveToTrash.ts';
+import { choicesFor } from './urlState.ts';
 import { useDownload } from './useDownload.tsx';
+import { readView } from './view.ts';
 
 const YamlDialog = lazy(() => import('../resources/YamlDialog.tsx').then((m) => ({ default: m.YamlDialog })));
 const ShareDialog = lazy(() => import('./ShareDialog.tsx').then((m) => ({ default: m.ShareDialog })));
@@ -28,17 +31,28 @@ const DashboardVersions = lazy(() =>
   import('./DashboardVersions.tsx').then((m) => ({ default: m.DashboardVersions })),
 );
 
-/** The actions on a dashboard: edit, copy, share, export and delete. */
-export function DashboardMenu({ dashboard }: { dashboard: DashboardResponse }) {
+/** The actions on a dashboard: subscribe, share, edit, copy, export and trash. */
+export function DashboardMenu({
+  dashboard,
+  onSubscribe,
+}: {
+  dashboard: DashboardResponse;
+  onSubscribe: () => void;
+}) {
   const { slug, resource, editable } = dashboard;
-  const [open, setOpen] = useState<'yaml' | 'versions' | 'share' | 'delete' | null>(null);
+  const [open, setOpen] = useState<'yaml' | 'versions' | 'share' | null>(null);
   const [, navigate] = useLocation();
-  const client = useQueryClient();
+  const trash = useMoveToTrash();
+  const isOwner = useCanShare(dashboard.owner);
   const [search] = useSearchParams();
   const download = useDownload();
   const savePdf = async () => {
-    const { choices, asOf } = readUrlState(resource.spec.filters ?? [], search);
-    const file = await loadDashboardPdf(slug, { filters: choicesFor(choices, []), ...(asOf && { asOf }) });
+    const { choices, crossFilters, asOf } = readView(dashboard, search);
+    const file = await loadDashboardPdf(slug, {
+      filters: choicesFor(choices, []),
+      ...(crossFilters.length > 0 && { crossFilters }),
+      ...(asOf && { asOf }),
+    });
     saveFile(`${resource.metadata.name}.pdf`, file, file.type);
   };
   const path = encodeURIComponent(slug);
@@ -53,6 +67,11 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardResponse }) {
   ]);
   return (
     <>
+      <button type="button" className="btn" onClick={onSubscribe}>
+        <Mail size={14} aria-hidden="true" />
+        Subscribe
+      </button>
+      <ShareButton spec={resource.spec} onClick={() => setOpen('share')} />
       {editable === false ? (
         <>
           {managed && (
@@ -111,13 +130,13 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardResponse }) {
             icon: <Printer size={14} aria-hidden="true" />,
             run: () => download.start(savePdf),
           },
-          ...(editable === false
+          ...(editable === false || !isOwner
             ? []
             : [
                 {
-                  label: 'Delete',
+                  label: 'Move to trash',
                   icon: <Trash2 size={14} aria-hidden="true" />,
-                  run: () => setOpen('delete'),
+                  run: () => trash({ kind: 'dashboard', slug }, () => navigate('/d')),
                 },
               ]),
         ]}
@@ -137,20 +156,6 @@ export function DashboardMenu({ dashboard }: { dashboard: DashboardResponse }) {
         <Suspense fallback={null}>
           <DashboardVersions dashboard={dashboard} onClose={() => setOpen(null)} />
         </Suspense>
-      )}
-      {open === 'delete' && (
-        <DeleteDialog
-          kind="dashboard"
-          title={resource.spec.title}
-          remove={() => deleteDashboard(slug)}
-          onDeleted={async () => {
-            navigate('/d');
-            client.removeQueries({ queryKey: ['dashboard', slug] });
-            await client.invalidateQueries({ queryKey: ['dashboards'] });
-            await client.invalidateQueries({ queryKey: ['home'] });
-          }}
-          onClose={() => setOpen(null)}
-        />
       )}
     </>
   );

@@ -36,12 +36,14 @@ export function steps(stats: QueryStats, fetchMillis: number, renderMillis: numb
 interface DetailsPanelProps {
   chart: ChartSpec;
   sql: string;
+  /** The description of the filters that `sql` does not contain. */
+  omitted: string;
   status: CardStatus | undefined;
   onClose: () => void;
 }
 
 /** A side panel with the timings, statistics and SQL of a chart. */
-export function DetailsPanel({ chart, sql, status, onClose }: DetailsPanelProps) {
+export function DetailsPanel({ chart, sql, omitted, status, onClose }: DetailsPanelProps) {
   const result = status?.result;
   return (
     <aside className="details scroll" aria-label={`Details of ${chart.title ?? chart.name}`}>
@@ -73,6 +75,7 @@ export function DetailsPanel({ chart, sql, status, onClose }: DetailsPanelProps)
       <div className="sql-box">
         <Sql text={sql.trim()} label="SQL of this chart" />
       </div>
+      {omitted && <p className="sm warn">The chart is also filtered by {omitted}, which this SQL omits.</p>}
       <Link className="btn small" href={`/sql/new?sql=${encodeURIComponent(sql.trim())}`}>
         Open in SQL console
       </Link>
@@ -129,8 +132,12 @@ function Statistics({ stats, queryId }: { stats: QueryStats; queryId: string }) 
         {exact(stats.rowsReturned)}
         {stats.truncated && ', truncated at the limit'}
       </dd>
-      <dt>CPU</dt>
-      <dd>{(stats.cpuMicros / 1e6).toFixed(2)} core-s</dd>
+      {!stats.cacheHit && stats.cpuMicros > 0 && (
+        <>
+          <dt>CPU time</dt>
+          <dd>{duration(stats.cpuMicros / 1000)}</dd>
+        </>
+      )}
       {stats.tables.map((table) => (
         <div key={table.name} style={{ display: 'contents' }}>
           <dt className="mono">{table.name}</dt>

@@ -1,22 +1,27 @@
-import type { FilterChoice, FilterSpec } from '../../api/types.ts';
-import { dateTime, zone } from '../../ui/format.ts';
-import { CircleCheck, TriangleAlert } from '../../ui/icons.ts';
-import type { Choices } from '../filters/choice.ts';
-import { FilterChip } from '../filters/FilterChip.tsx';
+import type { DashboardResponse, FilterChoice, FilterSpec } from '../../api/types.ts';
+import { ListFilter } from '../../ui/icons.ts';
+import { ClearButton, FilterChip } from '../filters/FilterChip.tsx';
 import { optionsOfDashboard } from '../filters/options.ts';
-import type { Freshness } from './freshness.ts';
+import { describeMark } from './markLabels.ts';
+import { type CrossFilter, markColumns } from './marks.ts';
+import type { View } from './view.ts';
 
 interface FilterBarProps {
-  slug: string;
-  filters: FilterSpec[];
-  choices: Choices;
-  freshness: Freshness;
-  charts: number;
+  dashboard: DashboardResponse;
+  view: Required<View>;
   onChange: (filter: FilterSpec, choice: FilterChoice | undefined) => void;
+  onClearCrossFilter: (chart: string) => void;
 }
 
-/** Shows the dashboard's filters with their current values, and the freshness of the data. */
-export function FilterBar({ slug, filters, choices, freshness, charts, onChange }: FilterBarProps) {
+/** Describes a cross-filter: `origin ORD`. */
+export function describeCrossFilter(dashboard: DashboardResponse, { chart, mark }: CrossFilter): string {
+  const source = dashboard.resource.spec.charts.find(({ name }) => name === chart);
+  return describeMark(mark, source && markColumns(dashboard, source));
+}
+
+/** Shows the dashboard's filters with their current values, and the marks that filter it. */
+export function FilterBar({ dashboard, view, onChange, onClearCrossFilter }: FilterBarProps) {
+  const { filters, choices, crossFilters } = view;
   return (
     <div className="filter-bar" role="toolbar" aria-label="Filters">
       {filters.map((filter) => (
@@ -24,34 +29,29 @@ export function FilterBar({ slug, filters, choices, freshness, charts, onChange 
           key={filter.name}
           filter={filter}
           choice={choices[filter.name]}
-          loadOptions={optionsOfDashboard(slug, filter)}
+          loadOptions={optionsOfDashboard(dashboard.slug, filter)}
           onChange={(next) => onChange(filter, next)}
         />
       ))}
-      <span className="grow" />
-      <FreshnessLine freshness={freshness} charts={charts} />
+      {crossFilters.map((crossFilter) => {
+        const text = describeCrossFilter(dashboard, crossFilter);
+        const source = dashboard.resource.spec.charts.find(({ name }) => name === crossFilter.chart);
+        return (
+          <span key={crossFilter.chart} className="chip-group on clearable">
+            <span
+              className="chip on cross-filter"
+              title={`${text}, selected in ${source?.title ?? crossFilter.chart}`}
+            >
+              <ListFilter size={12} aria-hidden="true" />
+              <span className="ell">{text}</span>
+            </span>
+            <ClearButton label={`Clear ${text}`} onClick={() => onClearCrossFilter(crossFilter.chart)} />
+          </span>
+        );
+      })}
+      {filters.length + crossFilters.length === 0 && (
+        <span className="sm mut filter-hint">Select a mark in a chart to filter the other charts.</span>
+      )}
     </div>
-  );
-}
-
-function FreshnessLine({ freshness, charts }: { freshness: Freshness; charts: number }) {
-  if (freshness.charts === 0) return null;
-  const { snapshotEpochMillis: at, cached, differs, coreSeconds } = freshness;
-  const Icon = differs ? TriangleAlert : CircleCheck;
-  return (
-    <span
-      className={`fresh-line tn ${differs ? 'warn' : ''}`}
-      role="status"
-      title={`Times in ${zone()}`}
-      data-testid="freshness"
-    >
-      <Icon size={12} aria-hidden="true" />
-      <span>
-        {at != null && `Data as of ${dateTime(at)} · `}
-        {differs && 'charts show different snapshots · '}
-        {freshness.charts < charts ? `${freshness.charts} of ${charts} loaded · ` : ''}
-        {cached} of {freshness.charts} from cache · {coreSeconds.toFixed(2)} core-s
-      </span>
-    </span>
   );
 }

@@ -23,6 +23,18 @@ function conditions(filter: FilterSpec, column: string, choices: Choices): strin
   ].filter((part): part is string => typeof part === 'string');
 }
 
+/** Returns the name of the CTE that can shadow a table in a statement. It cannot shadow a qualified name. */
+function shadowedName(table: string | undefined, sql: string, namespace: string): string | undefined {
+  const name = table?.startsWith(`${namespace}.`) ? table.slice(namespace.length + 1) : table;
+  const [text, wanted] = [sql.toLowerCase(), name?.toLowerCase() ?? '.'];
+  const found = !wanted.includes('.') && text.includes(wanted);
+  return found && !text.includes(`${namespace.toLowerCase()}.${wanted}`) ? name : undefined;
+}
+
+/** Whether `filteredSql` can add a filter to a statement. */
+export const isWritable = (filter: FilterSpec, sql: string, namespace = 'default') =>
+  filter.targets.some(({ table }) => shadowedName(table, sql, namespace) !== undefined);
+
 /**
  * Returns SQL that produces a chart's filtered rows in the console: each filtered table is shadowed by a CTE
  * of the same name.
@@ -36,9 +48,8 @@ export function filteredSql(
   const tables = new Map<string, string[]>();
   for (const filter of filters.filter((item) => isSet(choices[item.name]))) {
     for (const { table, column } of filter.targets) {
-      // A CTE cannot shadow a qualified name, so tables of other namespaces are skipped.
-      const name = table.startsWith(`${namespace}.`) ? table.slice(namespace.length + 1) : table;
-      if (name.includes('.') || !sql.toLowerCase().includes(name.toLowerCase())) continue;
+      const name = shadowedName(table, sql, namespace);
+      if (name === undefined) continue;
       tables.set(name, [...(tables.get(name) ?? []), ...conditions(filter, column, choices)]);
     }
   }

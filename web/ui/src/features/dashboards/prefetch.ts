@@ -2,7 +2,7 @@ import { loadDashboard } from '../../api/index.ts';
 import { dashboardKey } from '../dashboard-model/keys.ts';
 import { chartsOn, layoutOn, tabOf } from '../dashboard-model/layout.ts';
 import { chartQuery } from './chartQuery.ts';
-import { readUrlState } from './urlState.ts';
+import { missingFilters, readView } from './view.ts';
 
 // This module runs before React has loaded, so it must not import it.
 
@@ -45,15 +45,15 @@ export interface Prefetch {
 export function prefetchDashboard(slug: string, search: URLSearchParams): Prefetch {
   const dashboard = startNow({ queryKey: dashboardKey(slug), queryFn: () => loadDashboard(slug) });
   const charts = dashboard.response.then(
-    ({ resource: { spec } }) => {
-      const { choices, asOf } = readUrlState(spec.filters ?? [], search);
-      const context = { slug, choices, asOf, refresh: 0, everySeconds: 0 };
+    (response) => {
+      const { spec } = response.resource;
+      const context = { ...readView(response, search), slug, refresh: 0, everySeconds: 0 };
       const tab = search.get('tab') ?? tabOf(spec, undefined);
       const byName = new Map(chartsOn(spec, tab).map((chart) => [chart.name, chart]));
       // A browser sends six requests at a time over HTTP/1.1, so the visible charts go first.
       return layoutOn(spec, tab)
         .flatMap((item) => byName.get(item.chart) ?? [])
-        .filter((chart) => chart.type !== 'Text')
+        .filter((chart) => chart.type !== 'Text' && missingFilters(chart, context).length === 0)
         .map((chart) => startNow(chartQuery(chart, context)));
     },
     () => [],

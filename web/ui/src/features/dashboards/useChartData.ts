@@ -1,22 +1,14 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useRef } from 'react';
-import { loadChartCsv, loadChartData, loadWorkbook } from '../../api/index.ts';
+import { loadChartCsv, loadWorkbook } from '../../api/index.ts';
 import type { ChartData, ChartSpec } from '../../api/types.ts';
-import { rowsToRender } from '../charts/rowsToRender.ts';
 import { isSet } from '../filters/choice.ts';
-import { type ChartContext, type ChartResult, chartKey, chartQuery } from './chartQuery.ts';
-import { choicesFor } from './urlState.ts';
+import { type ChartContext, chartQuery } from './chartQuery.ts';
+import { isFiltered, missingFilters, requestOf, requiredFilters } from './view.ts';
 
 /** All rows of a chart's query as a file, including those that the chart omits. */
-export const loadRowsFile = (
-  type: 'CSV' | 'Excel',
-  chart: ChartSpec,
-  { slug, choices, asOf }: ChartContext,
-) =>
-  (type === 'CSV' ? loadChartCsv : loadWorkbook)(slug, chart.name, {
-    filters: choicesFor(choices, chart.ignoreFilters),
-    ...(asOf && { asOf }),
-  });
+export const loadRowsFile = (type: 'CSV' | 'Excel', chart: ChartSpec, context: ChartContext) =>
+  (type === 'CSV' ? loadChartCsv : loadWorkbook)(context.slug, chart.name, requestOf(chart, context));
 
 /** Loads the data of one chart. The previous result remains while a request with new filters is pending. */
 export function useChartData(chart: ChartSpec, context: ChartContext) {
@@ -29,34 +21,32 @@ export function useChartData(chart: ChartSpec, context: ChartContext) {
       refreshed.current = context.refresh;
       return result;
     },
+    enabled: missingFilters(chart, context).length === 0,
     placeholderData: keepPreviousData,
     ...(context.everySeconds > 0 && { refetchInterval: context.everySeconds * 1000 }),
   });
 }
 
-/** Loads a chart's data without the dashboard filters, for comparison. Runs only if a filter applies. */
-export function useUnfiltered(chart: ChartSpec, context: ChartContext): ChartData | undefined {
-  const comparable = ['TimeSeries', 'Line', 'BigNumber'].includes(chart.type) && !chart.encoding?.compare;
-  const own = choicesFor(context.choices, chart.ignoreFilters);
-  const wanted = comparable && Object.values(own).some(isSet);
-  // Send each filter as empty, because the server applies the default of an absent filter.
-  const none = Object.fromEntries(Object.keys(own).map((name) => [name, {}]));
+/** Whether a filtered chart can also show its data without filters. */
+export const hasUnfiltered = (chart: ChartSpec, context: ChartContext) =>
+  ['TimeSeries', 'Line', 'BigNumber'].includes(chart.type) &&
+  !chart.encoding?.compare &&
+  requiredFilters(chart, context).length === 0 &&
+  isFiltered(requestOf(chart, context));
+
+/** Loads a chart's data without the dashboard filters, for comparison. */
+export function useUnfiltered(
+  chart: ChartSpec,
+  context: ChartContext,
+  wanted: boolean,
+): ChartData | undefined {
+  const enabled = wanted && hasUnfiltered(chart, context);
+  // The server applies the default of an absent filter, so those filters are sent empty.
+  const defaults = (context.filters ?? []).filter((filter) => isSet(filter.default));
+  const choices = Object.fromEntries(defaults.map(({ name }) => [name, {}]));
   const query = useQuery({
-    queryKey: [...chartKey(context.slug, chart.name, none, context.asOf), context.refresh],
-    queryFn: async ({ signal }): Promise<ChartResult> => {
-      const started = performance.now();
-      const body = {
-        filters: none,
-        rowsMax: rowsToRender(chart),
-        ...(context.asOf && { asOf: context.asOf }),
-      };
-      return {
-        data: await loadChartData(context.slug, chart.name, body, signal),
-        fetchMillis: performance.now() - started,
-      };
-    },
-    enabled: wanted,
-    staleTime: Number.POSITIVE_INFINITY,
+    ...chartQuery(chart, { ...context, choices, sources: {}, crossFilters: [] }),
+    enabled,
   });
-  return wanted ? query.data?.data : undefined;
+  return enabled ? query.data?.data : undefined;
 }

@@ -35,7 +35,7 @@ public record Filter(
     @Required
         @Size(min = 1, max = 20)
         @JsonPropertyDescription(
-            "Table columns that the filter applies to. The selectable values come from "
+            "Table columns or model fields that the filter applies to. The selectable values come from "
                 + "the first column.")
         List<FilterTarget> targets,
     @JsonProperty("default")

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param editable whether the caller may save changes; false for a dashboard managed by a file, Git
  *     or the Kubernetes API, where changes would be reverted
  * @param compiled the compiled queries by chart name; omitted if no chart has a structured query
+ * @param marks the actions that the marks of each chart with SQL support, by chart name
  */
 public record DashboardResponse(
     String slug,
@@ -26,4 +27,5 @@ public record DashboardResponse(
     long version,
     String owner,
     boolean editable,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, CompiledChart> compiled) {}
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, CompiledChart> compiled,
+    @Nullable Map<String, ChartMarks> marks) {}

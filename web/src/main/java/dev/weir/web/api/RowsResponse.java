@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param stats execution statistics
  * @param queryId the query's ID in the history
  * @param freshness the age of the data
+ * @param ignoredFilters the filters with a value whose fields the chart's query does not read;
+ *     omitted if there are none
  * @param ignoredCrossFilters the charts whose cross-filters did not apply to this chart, or applied
  *     only in part; omitted if there are none
  */
@@ -31,4 +33,5 @@ public record RowsResponse(
     QueryStats stats,
     String queryId,
     Freshness freshness,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ignoredFilters,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> ignoredCrossFilters) {}

@@ -1,6 +1,7 @@
 package dev.weir.web.dashboard;
 
 import dev.weir.content.dashboard.ChartQuery;
+import dev.weir.content.dashboard.IgnoredFilters;
 import dev.weir.content.dashboard.PreparedChart;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -40,7 +41,10 @@ public final class ChartRunner {
     }
     Long totalRows = stats.truncated() ? RowCounter.count(gateway, query) : null;
     return RowsEncoder.encode(
-        result, Math.toIntExact(query.rowsMax()), totalRows, chart.listIgnoredCrossFilters(stats));
+        result,
+        Math.toIntExact(query.rowsMax()),
+        totalRows,
+        IgnoredFilters.of(chart, result.status()));
   }
 
   /** Runs a step, and explains the failure of a structured query in terms of its source. */

@@ -1,12 +1,14 @@
 package dev.weir.web.dashboard;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.ChartDataRequest;
 import dev.weir.content.dashboard.ChartMark;
 import dev.weir.content.dashboard.ChartQuery;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
+import dev.weir.content.dashboard.DrillRequest;
 import dev.weir.content.dashboard.FilterValue;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.PreparedChart;
@@ -70,7 +72,38 @@ public final class DashboardDownloads {
       @Nullable ChartDataRequest request) {
     LoadedDashboard dashboard = library.load(caller, slug).parsed();
     Chart chart = dashboard.chart(name);
-    PreparedChart prepared = compiler.view(caller, dashboard, request).chartForFile(name);
+    return write(
+        chart, compiler.view(caller, dashboard, request).chartForFile(name), request, format);
+  }
+
+  /**
+   * Writes all rows of a drill-down. Only the {@code rowsMax} of its view limits them.
+   *
+   * @param format CSV or EXCEL
+   * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, RESULT_TOO_LARGE, or the query's failure
+   */
+  public Document drill(
+      Caller caller,
+      String slug,
+      String name,
+      ReportFormat format,
+      @Nullable DrillRequest request) {
+    DrillRequest drill = Objects.requireNonNullElse(request, new DrillRequest(null, null, null));
+    LoadedDashboard dashboard = library.load(caller, slug).parsed();
+    PreparedChart prepared =
+        compiler.view(caller, dashboard, drill.view()).drillForFile(name, drill);
+    return write(dashboard.chart(name), prepared, drill.view(), format);
+  }
+
+  private Document write(
+      Chart chart,
+      PreparedChart prepared,
+      @Nullable ChartDataRequest request,
+      ReportFormat format) {
+    String name = chart.name();
+    // The writer names a sheet after its chart's title.
+    ObjectNode spec = JsonNodeFactory.instance.objectNode();
+    spec.putArray("charts").addObject().put("name", name).put("title", chart.title());
     QueryRequest limited = prepared.request();
     QueryRequest query =
         request == null || request.rowsMax() == null ? limited.withRowsMax(0) : limited;
@@ -82,7 +115,7 @@ public final class DashboardDownloads {
             Objects.requireNonNullElse(chart.title(), name),
             "",
             "",
-            MissingNode.getInstance(),
+            spec,
             true,
             Map.of(name, rows),
             List.of(),

@@ -12,6 +12,7 @@ import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.database.ContentSummary;
 import dev.weir.database.StoredContent;
+import dev.weir.web.api.ChartMarks;
 import dev.weir.web.api.CompiledChart;
 import dev.weir.web.api.DashboardResponse;
 import dev.weir.web.api.DashboardSummary;
@@ -114,6 +115,7 @@ public final class DashboardService {
     if (caller.hasGuestName()) {
       hideStatements(document);
     }
+    LoadedDashboard dashboard = LoadedDashboard.parse(stored);
     return new DashboardResponse(
         slug,
         document,
@@ -123,7 +125,8 @@ public final class DashboardService {
         store.isEditable(caller, stored, document),
         document.at("/spec/charts").findValue("structuredQuery") == null
             ? null
-            : compile(caller, LoadedDashboard.parse(stored)));
+            : compile(caller, dashboard),
+        ChartMarks.of(dashboard));
   }
 
   private Map<String, CompiledChart> compile(Caller caller, LoadedDashboard dashboard) {

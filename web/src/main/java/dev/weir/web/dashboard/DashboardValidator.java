@@ -17,9 +17,11 @@ import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.dashboard.DashboardSpec;
 import dev.weir.crds.dashboard.NamedQuery;
 import dev.weir.crds.validation.Problem;
+import dev.weir.web.api.SourceField;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.EncodingChecks;
 import dev.weir.web.chart.QueryChecks;
+import dev.weir.web.model.FieldLister;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +62,12 @@ final class DashboardValidator {
     List<Problem> encodings = encodings(caller, LoadedDashboard.of(slug, spec), queries);
     problems.addAll(queries.problems());
     problems.addAll(encodings);
-    problems.addAll(FilterChecks.check(catalog, caller, spec));
+    problems.addAll(
+        FilterChecks.check(
+            catalog,
+            caller,
+            spec,
+            chart -> listFields(caller, LoadedDashboard.of(slug, spec), chart)));
     ObjectNode status = JsonNodeFactory.instance.objectNode();
     status.put("charts", spec.charts().size());
     status.put("queries", statements(spec));
@@ -116,6 +123,13 @@ final class DashboardValidator {
   private String compile(Caller caller, LoadedDashboard dashboard, Chart chart) {
     ModelAccess.require(compiler.sources(), stored, caller, dashboard, chart);
     return compiler.compile(caller.tenant(), dashboard, chart.structuredQuery()).sql();
+  }
+
+  private List<SourceField> listFields(Caller caller, LoadedDashboard dashboard, Chart chart) {
+    ModelAccess.require(compiler.sources(), stored, caller, dashboard, chart);
+    return new FieldLister(gateway, catalog)
+        .list(caller, compiler.sources().load(caller.tenant(), dashboard, chart.structuredQuery()))
+        .fields();
   }
 
   private static int statements(DashboardSpec spec) {

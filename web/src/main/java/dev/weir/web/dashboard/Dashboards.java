@@ -58,7 +58,7 @@ public record Dashboards(
     return new Dashboards(
         new DashboardService(store, compiler),
         new ChartDataService(loader, compiler, gateway, dependencies.health()),
-        new FilterOptionService(loader, gateway),
+        new FilterOptionService(loader, compiler, gateway),
         new DrillService(loader, compiler, gateway, new FieldLister(gateway, catalog)),
         compiler,
         new DashboardChartSource(loader, compiler));

@@ -1,5 +1,7 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.content.query.TableName;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.crds.dashboard.Chart;
@@ -11,29 +13,39 @@ import dev.weir.crds.dashboard.FilterType;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Suggestion;
 import dev.weir.web.api.CatalogColumn;
+import dev.weir.web.api.SourceField;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.ColumnTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Checks that the target columns of a dashboard's filters exist and have compatible types. */
 final class FilterChecks {
   private FilterChecks() {}
 
-  static List<Problem> check(CatalogService catalog, Caller caller, DashboardSpec spec) {
+  /**
+   * Returns the problems of all targets.
+   *
+   * @param modelFields lists the fields of the model that a chart reads
+   */
+  static List<Problem> check(
+      CatalogService catalog,
+      Caller caller,
+      DashboardSpec spec,
+      Function<Chart, List<SourceField>> modelFields) {
     List<Problem> problems = new ArrayList<>();
     for (int i = 0; i < spec.filters().size(); i++) {
       Filter filter = spec.filters().get(i);
       for (int j = 0; j < filter.targets().size(); j++) {
-        check(
-                catalog,
-                caller,
-                spec.namespace(),
-                filter.type(),
-                filter.targets().get(j),
-                "spec.filters[" + i + "].targets[" + j + "]")
-            .ifPresent(problems::add);
+        FilterTarget target = filter.targets().get(j);
+        String path = "spec.filters[" + i + "].targets[" + j + "]";
+        Optional<Problem> problem =
+            target.model() == null
+                ? check(catalog, caller, spec.namespace(), filter.type(), target, path)
+                : checkModel(spec, modelFields, filter.type(), target, path);
+        problem.ifPresent(problems::add);
       }
     }
     return problems;
@@ -46,7 +58,7 @@ final class FilterChecks {
       FilterType type,
       FilterTarget target,
       String path) {
-    TargetName table = TargetName.of(target.table(), namespace);
+    TableName table = TableName.of(target.table(), namespace);
     Optional<List<CatalogColumn>> columns =
         catalog.findColumns(caller, table.namespace(), table.name());
     if (columns.isEmpty()) {
@@ -70,12 +82,61 @@ final class FilterChecks {
               Suggestion.hint(target.column(), names)
                   .orElse("available columns: " + String.join(", ", names))));
     }
-    return isCompatible(type, column.get().type())
+    return checkType(type, target, column.get().type(), path);
+  }
+
+  /** Requires a chart on the model, whose validation checks that the author may build on it. */
+  private static Optional<Problem> checkModel(
+      DashboardSpec spec,
+      Function<Chart, List<SourceField>> modelFields,
+      FilterType type,
+      FilterTarget target,
+      String path) {
+    Optional<Chart> chart =
+        spec.charts().stream()
+            .filter(
+                one ->
+                    one.structuredQuery() != null
+                        && target.model().equals(one.structuredQuery().model()))
+            .findFirst();
+    if (chart.isEmpty()) {
+      return Optional.of(
+          Problem.of(
+              path + ".model",
+              "no chart uses the model \"" + target.model() + "\"",
+              "add a chart on the model, or remove this target from the filter"));
+    }
+    List<SourceField> fields;
+    try {
+      fields = modelFields.apply(chart.get());
+    } catch (WeirException e) {
+      if (e.code().httpStatus() >= 500) {
+        throw e;
+      }
+      // The chart's own validation reports this.
+      return Optional.empty();
+    }
+    Optional<SourceField> field =
+        fields.stream().filter(one -> one.name().equalsIgnoreCase(target.column())).findFirst();
+    if (field.isEmpty()) {
+      return Optional.of(
+          Problem.of(
+              path + ".column",
+              "the model " + target.model() + " has no field \"" + target.column() + "\"",
+              Suggestion.hint(target.column(), fields.stream().map(SourceField::name).toList())
+                  .orElse(null)));
+    }
+    return checkType(type, target, field.get().type(), path);
+  }
+
+  private static Optional<Problem> checkType(
+      FilterType type, FilterTarget target, String columnType, String path) {
+    return isCompatible(type, columnType)
         ? Optional.empty()
         : Optional.of(
             Problem.of(
                 path + ".column",
-                "column \"" + target.column() + "\" has unsupported type " + column.get().type(),
+                "column \"" + target.column() + "\" has unsupported type " + columnType,
                 type == FilterType.RANGE
                     ? "a filter of type Range requires a numeric column"
                     : "a filter of type DateRange requires a date or timestamp column"));

@@ -1,10 +1,16 @@
 package dev.weir.web.dashboard;
 
+import dev.weir.content.query.FieldValues;
+import dev.weir.content.query.TableName;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.FilterTarget;
 import dev.weir.crds.dashboard.FilterType;
+import dev.weir.crds.query.Aggregate;
+import dev.weir.crds.query.QueryMeasure;
+import dev.weir.crds.query.StructuredQuery;
 import dev.weir.sql.SqlText;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +24,7 @@ record FilterOptionQuery(String sql, List<@Nullable Object> parameters) {
 
   static FilterOptionQuery of(Filter filter, String namespace, String text, int limit) {
     FilterTarget target = filter.targets().getFirst();
-    TargetName table = TargetName.of(target.table(), namespace);
+    TableName table = TableName.of(target.table(), namespace);
     String relation = SqlText.table(table.namespace(), table.name());
     String column = SqlText.name(target.column());
     return filter.type() == FilterType.VALUES
@@ -31,6 +37,23 @@ record FilterOptionQuery(String sql, List<@Nullable Object> parameters) {
                 + ") AS VARCHAR) FROM "
                 + relation,
             List.of());
+  }
+
+  /** Returns the equivalent structured query for a filter whose first target is a model's field. */
+  static StructuredQuery ofModel(Filter filter, String text, int limit) {
+    FilterTarget target = filter.targets().getFirst();
+    List<QueryMeasure> bounds =
+        Stream.of(Aggregate.MIN, Aggregate.MAX)
+            .map(
+                aggregate ->
+                    new QueryMeasure(aggregate, target.column(), null, null, null, List.of(), null))
+            .toList();
+    StructuredQuery range =
+        new StructuredQuery(
+            null, target.model(), List.of(), bounds, List.of(), List.of(), null, null, null);
+    return filter.type() == FilterType.VALUES
+        ? FieldValues.query(range, target.column(), text, limit + 1)
+        : range;
   }
 
   /** Selects the most frequent values, with one extra row to detect truncation. */

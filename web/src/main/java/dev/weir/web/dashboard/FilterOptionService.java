@@ -2,6 +2,7 @@ package dev.weir.web.dashboard;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.contracts.error.ErrorCode;
@@ -32,9 +33,12 @@ public final class FilterOptionService {
   private static final ObjectMapper MAPPER = JsonMappers.STRICT;
 
   private final DashboardLoader dashboards;
+  private final ChartCompiler compiler;
   private final QueryGateway gateway;
 
-  public FilterOptionService(DashboardLoader dashboards, QueryGateway gateway) {
+  public FilterOptionService(
+      DashboardLoader dashboards, ChartCompiler compiler, QueryGateway gateway) {
+    this.compiler = compiler;
     this.dashboards = dashboards;
     this.gateway = gateway;
   }
@@ -56,7 +60,16 @@ public final class FilterOptionService {
     LoadedDashboard dashboard = dashboards.load(caller, slug).parsed();
     Filter found = dashboard.filter(filter, ErrorCode.RESOURCE_NOT_FOUND);
     FilterOptionQuery query =
-        FilterOptionQuery.of(found, dashboard.spec().namespace(), text.strip(), limit);
+        found.targets().getFirst().model() == null
+            ? FilterOptionQuery.of(found, dashboard.spec().namespace(), text.strip(), limit)
+            : new FilterOptionQuery(
+                compiler
+                    .compile(
+                        caller.tenant(),
+                        dashboard,
+                        FilterOptionQuery.ofModel(found, text.strip(), limit))
+                    .sql(),
+                List.of());
     JsonNode rows = run(caller, dashboard, found, query);
     return switch (found.type()) {
       case VALUES -> values(rows, limit);

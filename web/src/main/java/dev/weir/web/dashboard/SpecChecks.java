@@ -77,7 +77,7 @@ final class SpecChecks {
     for (int i = 0; i < filters.size(); i++) {
       Filter filter = filters.get(i);
       try {
-        FilterValues.toTableFilters(filter, FilterValues.initial(filter));
+        FilterValues.check(filter, FilterValues.initial(filter));
       } catch (WeirException e) {
         problems.add(Problem.of("spec.filters[" + i + "].default", e.getMessage(), null));
       }

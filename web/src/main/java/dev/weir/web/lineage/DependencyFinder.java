@@ -130,7 +130,10 @@ final class DependencyFinder {
                   spec ->
                       spec.filters().stream()
                           .flatMap(filter -> filter.targets().stream())
-                          .filter(target -> target.column().equalsIgnoreCase(column))
+                          .filter(
+                              target ->
+                                  target.table() != null
+                                      && target.column().equalsIgnoreCase(column))
                           .map(
                               target ->
                                   target.table().contains(".")

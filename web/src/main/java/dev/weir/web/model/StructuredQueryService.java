@@ -63,7 +63,8 @@ public final class StructuredQueryService {
   public EncodedRows run(Caller caller, StructuredQueryRequest request) {
     PreparedChart.Structured structured = prepare(caller, request);
     PreparedChart prepared =
-        new PreparedChart(request(caller, request, structured), structured, Map.of(), Set.of());
+        new PreparedChart(
+            request(caller, request, structured), structured, Map.of(), Map.of(), Set.of());
     return ChartRunner.run(gateway, prepared, request.query().totals() != null);
   }
 

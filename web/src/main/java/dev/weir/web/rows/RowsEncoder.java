@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import dev.weir.content.dashboard.IgnoredFilters;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
@@ -37,7 +38,7 @@ public final class RowsEncoder {
 
   /** Encodes rows whose total was not counted. */
   public static EncodedRows encode(QueryHandle handle, int rowsMax) {
-    return encode(handle, rowsMax, null, List.of());
+    return encode(handle, rowsMax, null, IgnoredFilters.NONE);
   }
 
   /**
@@ -46,11 +47,11 @@ public final class RowsEncoder {
    * @param handle a successful query
    * @param rowsMax the query's row limit
    * @param totalRows total row count of a truncated result; null if complete or not counted
-   * @param ignoredCrossFilters the charts whose cross-filters did not apply
+   * @param ignored the filters and cross-filters that did not apply
    * @throws WeirException RESULT_TOO_LARGE, or QUERY_NOT_FOUND if the result has expired
    */
   public static EncodedRows encode(
-      QueryHandle handle, int rowsMax, @Nullable Long totalRows, List<String> ignoredCrossFilters) {
+      QueryHandle handle, int rowsMax, @Nullable Long totalRows, IgnoredFilters ignored) {
     QueryStatus status = handle.status();
     QueryStats stats = status.stats();
     LimitedBytes out = new LimitedBytes(RESPONSE_BYTES_MAX);
@@ -71,8 +72,11 @@ public final class RowsEncoder {
       json.writeStringField("queryId", handle.id());
       json.writeFieldName("freshness");
       FRESHNESS.writeValue(json, freshness(stats));
-      if (!ignoredCrossFilters.isEmpty()) {
-        json.writeObjectField("ignoredCrossFilters", ignoredCrossFilters);
+      if (!ignored.filters().isEmpty()) {
+        json.writeObjectField("ignoredFilters", ignored.filters());
+      }
+      if (!ignored.crossFilters().isEmpty()) {
+        json.writeObjectField("ignoredCrossFilters", ignored.crossFilters());
       }
       json.writeEndObject();
     } catch (LimitedBytes.Overflow e) {

@@ -1,6 +1,7 @@
 package dev.weir.web.server;
 
 import dev.weir.content.dashboard.ChartDataRequest;
+import dev.weir.content.dashboard.DrillRequest;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.web.api.DashboardPdfRequest;
 import dev.weir.web.dashboard.DashboardDownloads;
@@ -75,6 +76,36 @@ public class DashboardDownloadEndpoint {
       @Nullable ChartDataRequest body) {
     return DocumentResponse.of(
         files.chart(Callers.of(request), slug, chart, ReportFormat.CSV, body));
+  }
+
+  /** Downloads all rows of a drill-down as an Excel file. */
+  @POST
+  @Path("/{slug}/charts/{chart}/drill/excel")
+  @Operation(
+      operationId = "downloadDrill",
+      summary = "Downloads all rows of a drill-down as an Excel file")
+  public Response drillWorkbook(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @PathParam("chart") String chart,
+      @Nullable DrillRequest body) {
+    return DocumentResponse.of(
+        files.drill(Callers.of(request), slug, chart, ReportFormat.EXCEL, body));
+  }
+
+  /** Downloads all rows of a drill-down as a CSV file. */
+  @POST
+  @Path("/{slug}/charts/{chart}/drill/csv")
+  @Operation(
+      operationId = "downloadDrillCsv",
+      summary = "Downloads all rows of a drill-down as a CSV file")
+  public Response drillCsv(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @PathParam("chart") String chart,
+      @Nullable DrillRequest body) {
+    return DocumentResponse.of(
+        files.drill(Callers.of(request), slug, chart, ReportFormat.CSV, body));
   }
 
   /**

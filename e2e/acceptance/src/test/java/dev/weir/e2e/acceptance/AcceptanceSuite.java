@@ -160,6 +160,11 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  void shouldFilterAndDrillIntoChartsWithSql() throws Exception {
+    ExploredCharts.verify(admin);
+  }
+
+  @Test
   @Order(40)
   void shouldRenderAThumbnail() throws Exception {
     String path = "/api/v1/dashboards/sales/thumbnail";

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class ChartConditions {
   private final @Nullable QuerySource source;
   private final List<TableFilter> tableFilters;
-  private final List<QueryFilter> fieldFilters = new ArrayList<>();
+  private final List<QueryFilter> fieldFilters;
+  private final Map<String, Set<String>> filterTables;
   private final Map<String, Set<String>> crossFilterTables = new HashMap<>();
   private final Set<String> unusable = new HashSet<>();
 
@@ -33,9 +34,11 @@ final class ChartConditions {
   /**
    * @param source the chart's source; null for a chart with SQL
    */
-  ChartConditions(@Nullable QuerySource source, List<TableFilter> dashboardFilters) {
+  ChartConditions(@Nullable QuerySource source, AppliedFilters dashboardFilters) {
     this.source = source;
-    this.tableFilters = new ArrayList<>(dashboardFilters);
+    this.tableFilters = new ArrayList<>(dashboardFilters.tableFilters());
+    this.fieldFilters = new ArrayList<>(dashboardFilters.fieldFilters());
+    this.filterTables = dashboardFilters.tablesByFilter();
   }
 
   /** Adds a cross-filter, through the columns that both charts read. */
@@ -73,6 +76,6 @@ final class ChartConditions {
   }
 
   PreparedChart prepared(QueryRequest request, PreparedChart.@Nullable Structured structured) {
-    return new PreparedChart(request, structured, crossFilterTables, unusable);
+    return new PreparedChart(request, structured, filterTables, crossFilterTables, unusable);
   }
 }

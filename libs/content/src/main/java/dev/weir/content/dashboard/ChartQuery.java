@@ -8,13 +8,10 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.crds.chart.ChartType;
 import dev.weir.crds.dashboard.Chart;
-import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.reference.ObjectRef;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the query request for a chart from the request's filter values. Pure functions. */
@@ -72,24 +69,6 @@ public final class ChartQuery {
   static int rowsToRender(Chart chart) {
     return Math.max(
         isPivot(chart) ? PIVOT_CELLS_MAX : ROWS_DEFAULT, chart.limit() == null ? 0 : chart.limit());
-  }
-
-  static List<TableFilter> filters(
-      LoadedDashboard dashboard, Chart chart, @Nullable ChartDataRequest request) {
-    Map<String, FilterValue> values =
-        request == null || request.filters() == null ? Map.of() : request.filters();
-    for (String name : values.keySet()) {
-      dashboard.filter(name, ErrorCode.BAD_REQUEST);
-    }
-    List<TableFilter> all = new ArrayList<>();
-    for (Filter filter : dashboard.filters().values()) {
-      if (chart.ignoreFilters().contains(filter.name())) {
-        continue;
-      }
-      FilterValue value = FilterValues.effective(filter, values.get(filter.name()));
-      all.addAll(FilterValues.toTableFilters(filter, value));
-    }
-    return all;
   }
 
   /** Parses a request's {@code asOf} field. Returns null, meaning now, if it is absent. */

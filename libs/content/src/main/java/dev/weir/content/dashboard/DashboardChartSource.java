@@ -123,7 +123,10 @@ public final class DashboardChartSource implements ChartSource {
             dashboard,
             new ChartDataRequest(values, instant, null, null, crossFilters),
             asOf.getZone());
-    crossFilters.forEach(selected -> notes.add(selected.mark().describe()));
+    for (ChartMark selected : crossFilters) {
+      notes.add(selected.mark().describe());
+      link.append(FilterText.urlParameter(selected));
+    }
     ObjectNode spec = JSON.createObjectNode();
     ArrayNode charts = spec.putArray("charts");
     for (Chart chart : dashboard.spec().charts()) {
@@ -132,6 +135,7 @@ public final class DashboardChartSource implements ChartSource {
       if (chart.type() != ChartType.TEXT) {
         PreparedChart prepared = prepare.apply(view, chart.name());
         queries.put(chart.name(), prepared.request().withRowsMax(ChartQuery.rowsToRender(chart)));
+        addExemptions(json, chart, dashboard, values);
         if (prepared.structured() != null) {
           json.set("formats", JSON.valueToTree(prepared.structured().compiled().formats()));
         }
@@ -141,6 +145,23 @@ public final class DashboardChartSource implements ChartSource {
     spec.set("tabs", JSON.valueToTree(dashboard.spec().tabs()));
     return new ReportCharts(
         dashboard.spec().title(), String.join(" · ", notes), link.toString(), spec, false, queries);
+  }
+
+  /** Names in a chart's subtitle the filters of the page's summary from which it is exempt. */
+  private static void addExemptions(
+      ObjectNode json, Chart chart, LoadedDashboard dashboard, Map<String, FilterValue> values) {
+    List<String> titles =
+        dashboard.filters().values().stream()
+            .filter(
+                filter ->
+                    chart.ignoreFilters().contains(filter.name())
+                        && values.get(filter.name()).restricts())
+            .map(FilterValues::title)
+            .toList();
+    if (!titles.isEmpty()) {
+      String note = "ignores " + String.join(", ", titles);
+      json.put("subtitle", chart.subtitle() == null ? note : note + " · " + chart.subtitle());
+    }
   }
 
   private static FilterValue withFixedDates(Filter filter, FilterValue value, LocalDate today) {

@@ -8,6 +8,7 @@ import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.SourceResolver;
 import dev.weir.content.query.TableFilters;
+import dev.weir.content.query.TableName;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
@@ -95,7 +96,12 @@ public final class DashboardView {
    *     wherever possible
    */
   public PreparedChart drill(String name, DrillRequest drill, boolean selfContained) {
+    return drill(name, drill, selfContained ? Output.SELF_CONTAINED : Output.CHART);
+  }
+
+  private PreparedChart drill(String name, DrillRequest drill, Output output) {
     Chart chart = dashboard.chart(name);
+    SqlMarks.requireExact(dashboard, chart, drill);
     QuerySource source = source(name);
     StructuredQuery query = markedQuery(chart);
     List<DrillStep> steps = drill.steps() == null ? List.of() : drill.steps();
@@ -121,16 +127,21 @@ public final class DashboardView {
               null,
               true);
     }
-    PreparedChart prepared =
-        prepare(chart, query, source, selfContained ? Output.SELF_CONTAINED : Output.CHART);
+    PreparedChart prepared = prepare(chart, query, source, output);
     boolean limited = request != null && request.rowsMax() != null;
     return limited
         ? prepared
         : new PreparedChart(
             prepared.request().withRowsMax(ChartQuery.ROWS_DEFAULT),
             prepared.structured(),
+            prepared.filterTables(),
             prepared.crossFilterTables(),
             prepared.unusableCrossFilters());
+  }
+
+  /** Returns the query of a drill-down, with labels in the cells of "Other". */
+  public PreparedChart drillForFile(String name, DrillRequest drill) {
+    return drill(name, drill, Output.FILE);
   }
 
   private static StructuredQuery narrow(
@@ -168,15 +179,9 @@ public final class DashboardView {
 
   /** Returns the structured query that the marks of a chart refer to. */
   private StructuredQuery markedQuery(Chart chart) {
-    if (chart.structuredQuery() == null) {
-      throw new WeirException(
-          ErrorCode.BAD_REQUEST,
-          "The chart '"
-              + chart.name()
-              + "' has no structured query, so its marks cannot be explored.",
-          "Rebuild the chart in the chart builder.");
-    }
-    return chart.structuredQuery();
+    return chart.structuredQuery() == null
+        ? SqlMarks.query(dashboard, chart)
+        : chart.structuredQuery();
   }
 
   private ChartConditions.Selection select(@Nullable ChartMark mark) {
@@ -185,9 +190,14 @@ public final class DashboardView {
           ErrorCode.BAD_REQUEST, "A cross-filter must have both 'chart' and 'mark'.", null);
     }
     Chart chart = dashboard.chart(mark.chart());
-    QuerySource source = source(mark.chart());
+    StructuredQuery query = markedQuery(chart);
+    // The mark of a chart with SQL needs no compilation, so it also works on a Trino cluster.
+    QuerySource source =
+        chart.structuredQuery() == null
+            ? QuerySource.ofTable(TableName.of(query.table(), dashboard.spec().namespace()))
+            : source(mark.chart());
     return new ChartConditions.Selection(
-        chart.name(), source, marks(chart, source, markedQuery(chart)).conditions(mark.mark()));
+        chart.name(), source, marks(chart, source, query).conditions(mark.mark()));
   }
 
   private Marks marks(Chart chart, QuerySource source, StructuredQuery query) {
@@ -241,12 +251,21 @@ public final class DashboardView {
 
   /** Collects all conditions of the dashboard on a chart. */
   private ChartConditions conditions(Chart chart, @Nullable QuerySource source) {
+    // A drill into a chart with SQL gets only the conditions that reached the chart itself.
+    QuerySource own = chart.structuredQuery() == null ? null : source;
     ChartConditions conditions =
-        new ChartConditions(source, ChartQuery.filters(dashboard, chart, request));
+        new ChartConditions(own, AppliedFilters.of(dashboard, chart, request, own, this::model));
     selections.stream()
         .filter(selection -> !selection.chart().equals(chart.name()))
         .forEach(conditions::add);
     return conditions;
+  }
+
+  private QuerySource model(String name) {
+    return sources
+        .findModel(caller.tenant(), dashboard.slug().namespace(), name)
+        .orElseThrow(() -> SourceResolver.noModel(name))
+        .parsed();
   }
 
   private QueryRequest request(Chart chart, String sql, List<TableFilter> filters) {

@@ -2,6 +2,7 @@ package dev.weir.content.dashboard;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.FilterType;
@@ -9,6 +10,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -87,8 +89,16 @@ final class FilterText {
         .collect(Collectors.joining());
   }
 
+  /** Returns the URL parameter of a cross-filter, as the web UI's {@code marks.ts} reads it. */
+  static String urlParameter(ChartMark selected) {
+    ObjectNode mark = JsonMappers.STRICT.createObjectNode();
+    mark.putPOJO("values", Objects.requireNonNullElse(selected.mark().values(), Map.of()));
+    mark.putPOJO("other", Objects.requireNonNullElse(selected.mark().other(), List.of()));
+    return "&x." + urlEncode(selected.chart()) + "=" + urlEncode(mark.toString());
+  }
+
   /** Encodes null and the empty string, and escapes values that look like those encodings. */
-  static String urlValue(@Nullable Object value) {
+  private static String urlValue(@Nullable Object value) {
     if (value == null) {
       return "\\N";
     }

@@ -6,7 +6,6 @@ import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.TableFilter.Operator;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.FilterDefault;
-import dev.weir.crds.dashboard.FilterTarget;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.LocalDate;
@@ -69,26 +68,32 @@ public final class FilterValues {
   }
 
   /**
-   * Returns the table filters for all targets of the filter; empty if the value is unrestricted.
+   * Returns the table filters on one column; empty if the value is unrestricted.
    *
    * @throws WeirException BAD_REQUEST if the value does not match the filter's type
    */
-  public static List<TableFilter> toTableFilters(Filter filter, FilterValue value) {
-    List<Condition> conditions =
-        switch (filter.type()) {
-          case VALUES -> values(filter, value);
-          case RANGE -> range(filter, value);
-          case DATE_RANGE -> dateRange(filter, value);
-        };
-    List<TableFilter> all = new ArrayList<>();
-    for (FilterTarget target : filter.targets()) {
-      for (Condition condition : conditions) {
-        all.add(
-            new TableFilter(
-                target.table(), target.column(), condition.operator(), condition.values()));
-      }
-    }
-    return all;
+  static List<TableFilter> toTableFilters(
+      Filter filter, FilterValue value, String table, String column) {
+    return conditions(filter, value).stream()
+        .map(condition -> new TableFilter(table, column, condition.operator(), condition.values()))
+        .toList();
+  }
+
+  /**
+   * Checks that a value matches the filter's type.
+   *
+   * @throws WeirException BAD_REQUEST
+   */
+  public static void check(Filter filter, FilterValue value) {
+    var unused = conditions(filter, value);
+  }
+
+  private static List<Condition> conditions(Filter filter, FilterValue value) {
+    return switch (filter.type()) {
+      case VALUES -> values(filter, value);
+      case RANGE -> range(filter, value);
+      case DATE_RANGE -> dateRange(filter, value);
+    };
   }
 
   private record Condition(Operator operator, List<@Nullable Object> values) {

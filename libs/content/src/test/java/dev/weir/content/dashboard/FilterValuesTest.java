@@ -30,7 +30,8 @@ class FilterValuesTest {
             "origin",
             null,
             FilterType.VALUES,
-            List.of(new FilterTarget("flights", "origin"), new FilterTarget("a.b", "code")),
+            List.of(
+                new FilterTarget("flights", null, "origin"), new FilterTarget("a.b", null, "code")),
             null,
             null,
             null,
@@ -38,7 +39,7 @@ class FilterValuesTest {
 
     // When
     List<TableFilter> filters =
-        FilterValues.toTableFilters(
+        toTableFilters(
             filter, new FilterValue(Arrays.asList("ORD", 7, 2.5, true, null), null, null));
 
     // Then
@@ -52,10 +53,8 @@ class FilterValuesTest {
   @Test
   void shouldNotRestrictWhenNoValueIsSet() {
     for (FilterType type : FilterType.values()) {
-      assertThat(FilterValues.toTableFilters(filter(type), new FilterValue(null, null, null)))
-          .isEmpty();
-      assertThat(FilterValues.toTableFilters(filter(type), new FilterValue(List.of(), null, null)))
-          .isEmpty();
+      assertThat(toTableFilters(filter(type), new FilterValue(null, null, null))).isEmpty();
+      assertThat(toTableFilters(filter(type), new FilterValue(List.of(), null, null))).isEmpty();
     }
   }
 
@@ -115,21 +114,21 @@ class FilterValuesTest {
             "f",
             null,
             FilterType.RANGE,
-            List.of(new FilterTarget("t", "c")),
+            List.of(new FilterTarget("t", null, "c")),
             new FilterDefault(List.of(), "5", null, null),
             null,
             null,
             null);
 
     // Then
-    assertThat(FilterValues.toTableFilters(filter, FilterValues.initial(filter)))
+    assertThat(toTableFilters(filter, FilterValues.initial(filter)))
         .containsExactly(new TableFilter("t", "c", Operator.GE, List.of(new BigDecimal("5"))));
   }
 
   @Test
   void shouldExcludeOnlyTheValuesOfAValuesFilter() {
     assertThat(
-            FilterValues.toTableFilters(
+            toTableFilters(
                 filter(FilterType.VALUES), new FilterValue(List.of("a"), null, null, true)))
         .containsExactly(new TableFilter("t", "c", Operator.NONE_OF, List.of("a")));
     assertRejected(FilterType.RANGE, new FilterValue(null, 1, null, true));
@@ -142,7 +141,7 @@ class FilterValuesTest {
             "f",
             "State",
             FilterType.VALUES,
-            List.of(new FilterTarget("t", "c")),
+            List.of(new FilterTarget("t", null, "c")),
             null,
             true,
             true,
@@ -158,17 +157,26 @@ class FilterValuesTest {
         List.of(
             new FilterValue(List.of("a", "b"), null, null),
             new FilterValue(List.of("a"), null, null, true))) {
-      assertThatThrownBy(() -> FilterValues.toTableFilters(filter, several))
+      assertThatThrownBy(() -> toTableFilters(filter, several))
           .hasMessageContaining("single value");
     }
   }
 
+  private static List<TableFilter> toTableFilters(Filter filter, FilterValue value) {
+    return filter.targets().stream()
+        .flatMap(
+            target ->
+                FilterValues.toTableFilters(filter, value, target.table(), target.column())
+                    .stream())
+        .toList();
+  }
+
   private static List<TableFilter> restrict(FilterType type, Object min, Object max) {
-    return FilterValues.toTableFilters(filter(type), new FilterValue(null, min, max));
+    return toTableFilters(filter(type), new FilterValue(null, min, max));
   }
 
   private static void assertRejected(FilterType type, FilterValue value) {
-    assertThatThrownBy(() -> FilterValues.toTableFilters(filter(type), value))
+    assertThatThrownBy(() -> toTableFilters(filter(type), value))
         .isInstanceOfSatisfying(
             WeirException.class,
             e -> {
@@ -179,6 +187,7 @@ class FilterValuesTest {
   }
 
   private static Filter filter(FilterType type) {
-    return new Filter("f", null, type, List.of(new FilterTarget("t", "c")), null, null, null, null);
+    return new Filter(
+        "f", null, type, List.of(new FilterTarget("t", null, "c")), null, null, null, null);
   }
 }

@@ -1,0 +1,113 @@
+package dev.weir.content.dashboard;
+
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.TableFilters;
+import dev.weir.content.query.TableName;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.crds.dashboard.Chart;
+import dev.weir.crds.dashboard.Filter;
+import dev.weir.crds.dashboard.FilterTarget;
+import dev.weir.crds.query.QueryFilter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The conditions that a dashboard's filters put on one chart. Not thread-safe. */
+final class AppliedFilters {
+  private final @Nullable QuerySource source;
+  private final String namespace;
+  private final Function<String, QuerySource> models;
+  private final List<TableFilter> tableFilters = new ArrayList<>();
+  private final List<QueryFilter> fieldFilters = new ArrayList<>();
+  private final Map<String, Set<String>> tablesByFilter = new LinkedHashMap<>();
+
+  private AppliedFilters(
+      @Nullable QuerySource source, String namespace, Function<String, QuerySource> models) {
+    this.source = source;
+    this.namespace = namespace;
+    this.models = models;
+  }
+
+  /**
+   * Applies the request's values, or else the defaults, of the filters that a chart does not
+   * ignore.
+   *
+   * @param source the chart's source; null for a chart with SQL
+   * @param models loads a model by its name
+   * @throws dev.weir.contracts.error.WeirException BAD_REQUEST for an unknown filter, an invalid
+   *     value or a required filter without a value
+   */
+  static AppliedFilters of(
+      LoadedDashboard dashboard,
+      Chart chart,
+      @Nullable ChartDataRequest request,
+      @Nullable QuerySource source,
+      Function<String, QuerySource> models) {
+    Map<String, FilterValue> values =
+        request == null || request.filters() == null ? Map.of() : request.filters();
+    values.keySet().forEach(name -> dashboard.filter(name, ErrorCode.BAD_REQUEST));
+    AppliedFilters applied = new AppliedFilters(source, dashboard.spec().namespace(), models);
+    for (Filter filter : dashboard.filters().values()) {
+      if (!chart.ignoreFilters().contains(filter.name())) {
+        applied.add(filter, FilterValues.effective(filter, values.get(filter.name())));
+      }
+    }
+    return applied;
+  }
+
+  List<TableFilter> tableFilters() {
+    return tableFilters;
+  }
+
+  /** Returns the conditions on fields of the chart's model. */
+  List<QueryFilter> fieldFilters() {
+    return fieldFilters;
+  }
+
+  /**
+   * Returns, by filter name, the tables and views of which the query must read one for the filter
+   * to apply. A filter that is a condition of the query, or has no value, has no entry.
+   */
+  Map<String, Set<String>> tablesByFilter() {
+    return tablesByFilter;
+  }
+
+  private void add(Filter filter, FilterValue value) {
+    if (!value.restricts()) {
+      return;
+    }
+    Set<String> tables = new HashSet<>();
+    boolean inQuery = false;
+    for (FilterTarget target : filter.targets()) {
+      QuerySource owner =
+          target.model() == null
+              ? QuerySource.ofTable(TableName.of(target.table(), namespace))
+              : models.apply(target.model());
+      if (target.model() != null && source != null && source.isSame(owner)) {
+        FilterValues.toTableFilters(filter, value, target.model(), target.column())
+            .forEach(one -> fieldFilters.add(TableFilters.toQueryFilter(target.column(), one)));
+        inQuery = true;
+        continue;
+      }
+      // Other charts have no calculated columns of this model.
+      Optional<QuerySource.TableColumn> column = owner.findColumn(target.column());
+      if (column.isPresent()) {
+        String table = column.get().table().text();
+        String written = target.model() == null ? target.table() : table;
+        tableFilters.addAll(
+            FilterValues.toTableFilters(filter, value, written, column.get().column()));
+        tables.add(table);
+      }
+    }
+    if (!inQuery) {
+      tablesByFilter.put(filter.name(), tables);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package dev.weir.content.sqlchart;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of a FROM clause. Exactly one of {@code table} and {@code subquery} is set.
+ *
+ * @param name the name that qualifies its columns; empty for a subquery without an alias
+ * @param table {@code namespace.table} or {@code table}
+ * @param subquery a subquery or a common table expression
+ */
+record Relation(String name, @Nullable String table, Select.@Nullable Subquery subquery) {
+  /** The keywords that can follow an entry and its alias. */
+  private static final Set<String> JOIN_WORDS =
+      Set.of(
+          "ON",
+          "USING",
+          "LEFT",
+          "RIGHT",
+          "FULL",
+          "INNER",
+          "CROSS",
+          "NATURAL",
+          "ASOF",
+          "SEMI",
+          "ANTI",
+          "POSITIONAL");
+
+  /** Returns the only entry of a FROM clause; empty if it has several, or an unsupported one. */
+  static Optional<Relation> only(Select select) {
+    List<Tokens> entries = entries(select);
+    return entries.size() == 1 || isRankingJoin(select)
+        ? parse(entries.getFirst(), select)
+        : Optional.empty();
+  }
+
+  /** Returns the entry that a column belongs to, if the SQL alone determines it. */
+  static Optional<Relation> of(ColumnReference column, Select select) {
+    if (column.qualifier() == null) {
+      return only(select);
+    }
+    return entries(select).stream()
+        .flatMap(entry -> parse(entry, select).stream())
+        .filter(relation -> relation.name().equalsIgnoreCase(column.qualifier()))
+        .findFirst();
+  }
+
+  private static List<Tokens> entries(Select select) {
+    Tokens from = select.clause("FROM");
+    return from.split(i -> from.is(i, ",") || from.is(i, "JOIN"));
+  }
+
+  /**
+   * Recognizes the join with which an earlier chart builder ranked categories. It adds each
+   * category's total to the rows of the same table, and so neither drops nor repeats a row.
+   */
+  private static boolean isRankingJoin(Select select) {
+    return select
+        .clause("FROM")
+        .match("_ JOIN ( SELECT _ AS _ , _ FROM _ GROUP BY 1 ) ON _ IS NOT DISTINCT FROM _")
+        .filter(parts -> entries(select).size() == 2)
+        .filter(parts -> parts.get(0).sameAs(parts.get(4)) && parts.get(1).sameAs(parts.get(5)))
+        .filter(
+            parts ->
+                parts.get(2).compact().equals("\"ranked category\"")
+                    && parts.get(2).sameAs(parts.get(6)))
+        .isPresent();
+  }
+
+  private static Optional<Relation> parse(Tokens entry, Select select) {
+    boolean nested = entry.is(0, "(");
+    boolean qualified = entry.is(1, ".") && entry.isName(2);
+    int end = nested ? entry.closing(0) + 1 : qualified ? 3 : 1;
+    if (end == 0 || (!nested && !entry.isName(0))) {
+      return Optional.empty();
+    }
+    Tokens rest = entry.from(entry.is(end, "AS") ? end + 1 : end);
+    boolean aliased = rest.isName(0) && !isJoinWord(rest, 0);
+    int next = aliased ? 1 : 0;
+    // Anything else is a function call, a longer name or a list of column aliases.
+    if (next < rest.size() && !isJoinWord(rest, next)) {
+      return Optional.empty();
+    }
+    String own = nested ? "" : entry.get(end - 1).value();
+    String name = aliased ? rest.get(0).value() : own;
+    if (nested) {
+      return Optional.of(
+          new Relation(name, null, new Select.Subquery(entry.slice(1, end - 1), select.scope())));
+    }
+    if (!qualified && select.scope().containsKey(Select.lower(own))) {
+      return Optional.of(new Relation(name, null, select.scope().get(Select.lower(own))));
+    }
+    return own.contains(".")
+        ? Optional.empty()
+        : Optional.of(new Relation(name, qualified ? entry.get(0).value() + "." + own : own, null));
+  }
+
+  private static boolean isJoinWord(Tokens tokens, int index) {
+    return tokens.slice(index, index + 1).contains(JOIN_WORDS);
+  }
+}
