@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Standalone mode from the unpacked archive, without Java or Node.js on the PATH. */
 final class ArchiveTarget implements AcceptanceTarget {
@@ -23,6 +24,11 @@ final class ArchiveTarget implements AcceptanceTarget {
   private final HostCommand weir;
 
   ArchiveTarget(Path folder) throws IOException {
+    this(folder, Map.of());
+  }
+
+  /** Starts Weir with additional environment variables. */
+  ArchiveTarget(Path folder, Map<String, String> settings) throws IOException {
     Path programs = Files.createDirectory(folder.resolve("bin"));
     for (String program : EXECUTABLES) {
       Files.createSymbolicLink(
@@ -31,13 +37,17 @@ final class ArchiveTarget implements AcceptanceTarget {
               HostCommand.of("bash", "-c", "type -P " + program).run("find " + program).strip()));
     }
     this.home = Files.createDirectory(folder.resolve("home"));
-    this.weir =
+    HostCommand command =
         HostCommand.of(UnpackedArchive.folder().resolve("weir").toString())
             .in(folder)
             .with("PATH", programs.toString())
             .with("HOME", home.toString())
             .with("JAVA_HOME", "/nowhere")
             .with("WEIR_AOT", "off");
+    for (Map.Entry<String, String> setting : settings.entrySet()) {
+      command = command.with(setting.getKey(), setting.getValue());
+    }
+    this.weir = command;
     start();
   }
 
