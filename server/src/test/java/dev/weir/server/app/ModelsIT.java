@@ -1,5 +1,8 @@
 package dev.weir.server.app;
 
+import static dev.weir.server.app.TestingAccess.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -13,15 +16,14 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static dev.weir.server.app.TestingAccess.ok;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Checks models and structured charts through the REST API, against equivalent SQL. */
 @QuarkusTest
 @WithTestResource(TestingProcess.class)
 @Timeout(180)
 class ModelsIT {
-  private static final String MODEL = """
+  private static final String MODEL =
+      """
       "table": "#_orders",
       "joins": [{"name": "customer", "table": "#_customers", "keys": [{"field": "customer_id", "column": "id"}]}],
       "columns": [{"name": "net", "expression": "amount - customer.rebate"}],
@@ -29,7 +31,8 @@ class ModelsIT {
         {"name": "revenue", "aggregate": "Sum", "field": "net", "format": {"kind": "Money"}},
         {"name": "orders", "aggregate": "Count"},
         {"name": "order_value", "ratio": {"numerator": "revenue", "denominator": "orders"}}]""";
-  private static final String CHARTS = """
+  private static final String CHARTS =
+      """
       "filters": [
         {"name": "state", "type": "Values", "targets": [{"table": "#_customers", "column": "state"}]},
         {"name": "day", "type": "DateRange", "targets": [{"table": "#_orders", "column": "ordered"}]}],
@@ -42,7 +45,8 @@ class ModelsIT {
           "dimensions": [{"field": "ordered", "grain": "Month"}],
           "measures": [{"aggregate": "Count"}, {"aggregate": "Count", "name": "before", "calculation": "PreviousPeriod"}]}},
         {"name": "sql", "type": "Table", "sql": "SELECT count(*) FROM #_orders"}]""";
-  private static final String JOINED = " FROM #_orders o LEFT JOIN #_customers c ON customer_id = c.id";
+  private static final String JOINED =
+      " FROM #_orders o LEFT JOIN #_customers c ON customer_id = c.id";
 
   @TestHTTPResource("/")
   URI base;
@@ -62,92 +66,168 @@ class ModelsIT {
     access.sql(
         "CREATE TABLE #_customers AS FROM (VALUES (0, 'TX', 1), (1, 'O''Hio', 2), (2, 'Other', 3), (3, NULL, 4)) t(id, state, rebate)",
         "CREATE TABLE #_orders AS SELECT range AS id, range % 5 AS customer_id, range AS amount, DATE '2024-01-01' + range::INTEGER AS ordered FROM range(91)",
-        "GRANT SELECT ON #_orders TO ROLE #", "GRANT SELECT ON #_customers TO ROLE #");
+        "GRANT SELECT ON #_orders TO ROLE #",
+        "GRANT SELECT ON #_customers TO ROLE #");
     model = access.put(admin, "Model", "#", sharing + MODEL);
     dashboard = access.put(admin, "Dashboard", "#", CHARTS);
   }
 
   private HttpResponse<String> post(TestingApi api, String path, String body) {
-    return api.post(path.startsWith("/") ? path : dashboard + "/charts/" + path, access.named(body).replace('`', '"'));
+    return api.post(
+        path.startsWith("/") ? path : dashboard + "/charts/" + path,
+        access.named(body).replace('`', '"'));
   }
 
-  private JsonNode rows(String path, String body) { return ok(post(admin, path, body)).path("rows"); }
+  private JsonNode rows(String path, String body) {
+    return ok(post(admin, path, body)).path("rows");
+  }
 
-  private JsonNode sql(String query) { return admin.rows(access.named(query)); }
+  private JsonNode sql(String query) {
+    return admin.rows(access.named(query));
+  }
 
-  private static String message(HttpResponse<String> response) { return TestingApi.error(response).path("message").asText(); }
+  private static String message(HttpResponse<String> response) {
+    return TestingApi.error(response).path("message").asText();
+  }
 
   @Test
   void shouldFilterCrossFilterAndDrill() {
     setUp("drilled", "");
-    assertThat(rows("states/data", "{}")).isEqualTo(sql("WITH joined AS (SELECT state, amount - rebate AS net" + JOINED + ") SELECT 'TX', sum(net), sum(net) / count(*), 'v' AS g FROM joined WHERE state = 'TX' UNION ALL SELECT NULL, sum(net), sum(net) / count(*), 'o' FROM joined WHERE state IS DISTINCT FROM 'TX' UNION ALL SELECT NULL, sum(net), sum(net) / count(*), 't' FROM joined ORDER BY 2"));
-    assertThat(ok(admin.get(dashboard)).at("/compiled/states/formats/revenue/kind").asText()).isEqualTo("Money");
+    assertThat(rows("states/data", "{}"))
+        .isEqualTo(
+            sql(
+                "WITH joined AS (SELECT state, amount - rebate AS net"
+                    + JOINED
+                    + ") SELECT 'TX', sum(net), sum(net) / count(*), 'v' AS g FROM joined WHERE state = 'TX' UNION ALL SELECT NULL, sum(net), sum(net) / count(*), 'o' FROM joined WHERE state IS DISTINCT FROM 'TX' UNION ALL SELECT NULL, sum(net), sum(net) / count(*), 't' FROM joined ORDER BY 2"));
+    assertThat(ok(admin.get(dashboard)).at("/compiled/states/formats/revenue/kind").asText())
+        .isEqualTo("Money");
 
     // A filter on the joined table removes orders, also where the chart has no joined field.
-    assertThat(rows("count/data", "{`filters`: {`state`: {`values`: [`O'Hio`, `') OR true --`]}}}")).isEqualTo(sql("SELECT count(*)" + JOINED + " WHERE state = 'O''Hio'"));
-    assertThat(rows("count/data", "{`filters`: {`state`: {`values`: [`TX`], `exclude`: true}}}")).isEqualTo(sql("SELECT count(*)" + JOINED + " WHERE state IS DISTINCT FROM 'TX'"));
-    JsonNode february = rows("months/data", "{`filters`: {`day`: {`min`: `2024-02-01`, `max`: `2024-02-29`}}}");
+    assertThat(rows("count/data", "{`filters`: {`state`: {`values`: [`O'Hio`, `') OR true --`]}}}"))
+        .isEqualTo(sql("SELECT count(*)" + JOINED + " WHERE state = 'O''Hio'"));
+    assertThat(rows("count/data", "{`filters`: {`state`: {`values`: [`TX`], `exclude`: true}}}"))
+        .isEqualTo(sql("SELECT count(*)" + JOINED + " WHERE state IS DISTINCT FROM 'TX'"));
+    JsonNode february =
+        rows("months/data", "{`filters`: {`day`: {`min`: `2024-02-01`, `max`: `2024-02-29`}}}");
     assertThat(february.toString()).endsWith(",29,31]]");
 
-    String month = "{`chart`: `months`, `mark`: {`values`: {`ordered`: " + february.at("/0/0") + "}}}";
-    String both = "{`crossFilters`: [{`chart`: `states`, `mark`: {`other`: [`state`]}}, " + month + "]}";
-    assertThat(rows("count/data", both)).isEqualTo(sql("SELECT count(*)" + JOINED + " WHERE state IS DISTINCT FROM 'TX' AND month(ordered) = 2"));
+    String month =
+        "{`chart`: `months`, `mark`: {`values`: {`ordered`: " + february.at("/0/0") + "}}}";
+    String both =
+        "{`crossFilters`: [{`chart`: `states`, `mark`: {`other`: [`state`]}}, " + month + "]}";
+    assertThat(rows("count/data", both))
+        .isEqualTo(
+            sql(
+                "SELECT count(*)"
+                    + JOINED
+                    + " WHERE state IS DISTINCT FROM 'TX' AND month(ordered) = 2"));
     JsonNode partly = ok(post(admin, "sql/data", both));
     assertThat(partly.path("rows")).hasToString("[[29]]");
     assertThat(partly.path("ignoredCrossFilters")).hasToString("[\"states\"]");
 
-    String other = "{`view`: {`filters`: {`day`: {`max`: `2024-01-04`}}}, `steps`: [{`mark`: {`other`: [`state`]}%s}]%s}";
+    String other =
+        "{`view`: {`filters`: {`day`: {`max`: `2024-01-04`}}}, `steps`: [{`mark`: {`other`: [`state`]}%s}]%s}";
     assertThat(rows("states/drill/data", other.formatted("", ", `rows`: true"))).hasSize(3);
     String byCustomer = other.formatted(", `by`: {`field`: `customer_id`}", "");
     JsonNode drilled = rows("states/drill/data", byCustomer);
     assertThat(drilled).hasSize(3);
     String query = "{`query`: " + ok(post(admin, "states/drill", byCustomer)).path("query") + "}";
     assertThat(rows("/api/v1/structured-queries/data", query)).isEqualTo(drilled);
-    assertThat(ok(admin.get("/api/v1/queries?limit=20")).findValuesAsText("part")).contains("states").doesNotContain("preview");
+    assertThat(ok(admin.get("/api/v1/queries?limit=20")).findValuesAsText("part"))
+        .contains("states")
+        .doesNotContain("preview");
 
     assertThat(post(admin, "states/csv", "{}").body()).contains("Other,", "Total,");
-    assertThat(ok(post(admin, "/api/v1/structured-queries/values", "{`query`: {`model`: `#`}, `field`: `customer.state`, `search`: `'h`}")).path("values"))
+    assertThat(
+            ok(post(
+                    admin,
+                    "/api/v1/structured-queries/values",
+                    "{`query`: {`model`: `#`}, `field`: `customer.state`, `search`: `'h`}"))
+                .path("values"))
         .hasToString("[{\"value\":\"O'Hio\",\"count\":18}]");
-    assertThat(ok(admin.get(model + "/fields")).path("fields").findValuesAsText("name")).contains("amount", "net", "customer.state");
+    assertThat(ok(admin.get(model + "/fields")).path("fields").findValuesAsText("name"))
+        .contains("amount", "net", "customer.state");
   }
 
   @Test
   void shouldRefuseMultipliedMeasuresAndReportChangedTables() {
     setUp("broken", "");
-    Map.of(MODEL.replace("\"column\": \"id\"", "\"column\": \"state\""), "has type VARCHAR",
-            MODEL.replace("\"field\": \"net\"", "\"field\": \"customer.rebate\""), "would multiply this measure",
-            MODEL.replace("amount - customer.rebate", "sum(amount)"), "spec.columns[0].expression",
-            MODEL.replace("#_customers", "#_orders").replace("\"column\": \"id\"", "\"column\": \"customer_id\""), "is not unique")
-        .forEach((spec, problem) -> assertThat(message(access.tryPut(admin, model, access.resource("Model", "#", spec)))).contains(problem));
+    Map.of(
+            MODEL.replace("\"column\": \"id\"", "\"column\": \"state\""),
+            "has type VARCHAR",
+            MODEL.replace("\"field\": \"net\"", "\"field\": \"customer.rebate\""),
+            "would multiply this measure",
+            MODEL.replace("amount - customer.rebate", "sum(amount)"),
+            "spec.columns[0].expression",
+            MODEL
+                .replace("#_customers", "#_orders")
+                .replace("\"column\": \"id\"", "\"column\": \"customer_id\""),
+            "is not unique")
+        .forEach(
+            (spec, problem) ->
+                assertThat(
+                        message(access.tryPut(admin, model, access.resource("Model", "#", spec))))
+                    .contains(problem));
     assertThat(message(admin.delete(model))).contains("is used by dashboards");
 
     access.sql("INSERT INTO #_customers VALUES (0, 'NY', 0)");
     assertThat(message(post(admin, "states/data", "{}"))).contains("would multiply measures");
-    assertThat(message(post(admin, "count/data", "{`filters`: {`state`: {`values`: [`TX`]}}}"))).contains("would multiply measures");
+    assertThat(message(post(admin, "count/data", "{`filters`: {`state`: {`values`: [`TX`]}}}")))
+        .contains("would multiply measures");
 
-    access.sql("DELETE FROM #_customers WHERE state = 'NY'", "ALTER TABLE #_customers DROP COLUMN rebate");
+    access.sql(
+        "DELETE FROM #_customers WHERE state = 'NY'", "ALTER TABLE #_customers DROP COLUMN rebate");
     assertThat(message(post(admin, "states/data", "{}"))).contains("The model 'broken'", "rebate");
-    assertThat(ok(admin.get(model)).at("/resource/status/lastError").asText()).contains("spec.columns[0]", "rebate");
+    assertThat(ok(admin.get(model)).at("/resource/status/lastError").asText())
+        .contains("spec.columns[0]", "rebate");
 
     access.put(admin, "Model", "#", MODEL.replace(" - customer.rebate", ""));
-    assertThat(rows("states/data", "{}").at("/2/1")).isEqualTo(sql("SELECT sum(amount) FROM #_orders").at("/0/0"));
+    assertThat(rows("states/data", "{}").at("/2/1"))
+        .isEqualTo(sql("SELECT sum(amount) FROM #_orders").at("/0/0"));
 
-    access.sql("CREATE TABLE #_wide AS SELECT range % 1000 AS a, range // 1000 AS b FROM range(1000000)");
-    String pivot = "{`query`: {`table`: `#_wide`, `dimensions`: [{`field`: `a`}, {`field`: `b`}], `measures`: [{`aggregate`: `Count`}], `totals`: {`columns`: [`b`]}}}";
-    assertThat(message(post(admin, "/api/v1/structured-queries/data", pivot))).contains("more than 20,000 cells");
+    access.sql(
+        "CREATE TABLE #_wide AS SELECT range % 1000 AS a, range // 1000 AS b FROM range(1000000)");
+    String pivot =
+        "{`query`: {`table`: `#_wide`, `dimensions`: [{`field`: `a`}, {`field`: `b`}], `measures`: [{`aggregate`: `Count`}], `totals`: {`columns`: [`b`]}}}";
+    assertThat(message(post(admin, "/api/v1/structured-queries/data", pivot)))
+        .contains("more than 20,000 cells");
   }
 
   @Test
   void shouldShowChartsOfAPrivateModelWithoutOpeningIt() {
     setUp("reserved", "\"visibility\": \"Private\", ");
     assertThat(ok(post(access.user, "count/data", "{}")).path("rows")).hasToString("[[91]]");
-    assertThat(message(post(access.user, "/api/v1/structured-queries/compile", "{`query`: {`model`: `#`, `ungrouped`: true}}"))).contains("no model");
-    assertThat(message(access.tryPut(access.user, dashboard + "-copy", access.resource("Dashboard", "#-copy", CHARTS)))).contains("no model");
+    assertThat(
+            message(
+                post(
+                    access.user,
+                    "/api/v1/structured-queries/compile",
+                    "{`query`: {`model`: `#`, `ungrouped`: true}}")))
+        .contains("no model");
+    assertThat(
+            message(
+                access.tryPut(
+                    access.user,
+                    dashboard + "-copy",
+                    access.resource("Dashboard", "#-copy", CHARTS))))
+        .contains("no model");
 
     TestingApi guest = access.guest(admin, dashboard);
     assertThat(ok(guest.get(dashboard)).toString()).doesNotContain("SELECT", "\"model\"");
-    assertThat(ok(post(guest, "count/data", "{`crossFilters`: [{`chart`: `states`, `mark`: {`values`: {`state`: `TX`}}}]}")).path("rows")).hasToString("[[19]]");
-    assertThat(message(post(guest, "count/data", "{`crossFilters`: [{`chart`: `states`, `mark`: {`values`: {`amount`: 1}}}]}"))).contains("no dimension");
+    assertThat(
+            ok(post(
+                    guest,
+                    "count/data",
+                    "{`crossFilters`: [{`chart`: `states`, `mark`: {`values`: {`state`: `TX`}}}]}"))
+                .path("rows"))
+        .hasToString("[[19]]");
+    assertThat(
+            message(
+                post(
+                    guest,
+                    "count/data",
+                    "{`crossFilters`: [{`chart`: `states`, `mark`: {`values`: {`amount`: 1}}}]}")))
+        .contains("no dimension");
     assertThat(post(guest, "states/drill/data", "{`rows`: true}").statusCode()).isEqualTo(403);
 
     access.sql("REVOKE SELECT ON #_customers FROM ROLE #");
@@ -158,7 +238,9 @@ class ModelsIT {
   void shouldLimitAReportToTheEditorWhoChangedItsModelLater() {
     String editors = "\"grants\": [{\"role\": \"#\", \"privileges\": [\"Update\"]}], ";
     setUp("modelled", editors);
-    String spec = TestingAccess.report("\"dashboardRef\": {\"name\": \"#\"}", "\"bucket\": {\"prefix\": \"reports/#\"}");
+    String spec =
+        TestingAccess.report(
+            "\"dashboardRef\": {\"name\": \"#\"}", "\"bucket\": {\"prefix\": \"reports/#\"}");
     String report = access.put(admin, "Report", "#", spec.replace("Csv", "Excel"));
     access.put(access.user, "Model", "#", editors + MODEL.replace("amount - ", "amount + "));
     assertThat(access.runReport(report).path("state").asText()).isEqualTo("SUCCEEDED");

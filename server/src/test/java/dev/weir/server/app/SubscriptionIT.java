@@ -204,4 +204,28 @@ class SubscriptionIT {
     assertThat(access.tryPut(access.admin, report, access.resource("Report", "#", wrong)).body())
         .contains("spec.condition.column", "id, pay");
   }
+
+  @Test
+  void shouldNotCompareTheTotalOfAChartInTheAlertOfAFile() {
+    // Given rows of 4711 and 20, whose total alone exceeds the threshold
+    prepare("totals");
+    access.put(
+        access.admin,
+        "Dashboard",
+        "#",
+        """
+        "charts": [{"name": "pay", "type": "Table", "structuredQuery": {
+          "table": "#", "dimensions": [{"field": "person"}], "totals": {},
+          "measures": [{"aggregate": "Sum", "field": "pay", "name": "pay"}]}}]""");
+    String spec =
+        TestingAccess.report(CHART, "\"mail\": {\"to\": [\"chief@example.com\"]}")
+            + """
+            , "condition": {"chart": "pay", "column": "pay", "operator": "Above", "threshold": 4720}""";
+
+    // When
+    JsonNode run = send(access.put(access.admin, "Report", "#", spec));
+
+    // Then
+    assertThat(run.path("alerting").asText()).isEqualTo("false");
+  }
 }
