@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { loadDashboard } from '../../api/index.ts';
+import type { DashboardResponse } from '../../api/types.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Loading } from '../../ui/Loading.tsx';
@@ -11,7 +12,7 @@ interface ConflictDialogProps {
   slug: string;
   draft: DashboardDraft;
   /** Overwrites the currently stored version. */
-  onOverwrite: (version: number) => void;
+  onOverwrite: (stored: DashboardResponse) => void;
   onCopy: () => void;
   onClose: () => void;
 }
@@ -57,7 +58,7 @@ export function ConflictDialog({ slug, draft, onOverwrite, onCopy, onClose }: Co
               className="btn primary"
               onClick={() => {
                 draft.rebase({ spec: stored, version: theirs.data.version }, true);
-                onOverwrite(theirs.data.version);
+                onOverwrite(theirs.data);
               }}
             >
               Overwrite

@@ -10,6 +10,7 @@ import type { ResultData } from '../charts/data.ts';
 import { tabOf } from '../dashboard-model/layout.ts';
 import { sqlOfChart } from '../dashboard-model/spec.ts';
 import { useChartData } from '../dashboards/useChartData.ts';
+import { isSet } from '../filters/choice.ts';
 import { isSame } from '../resources/changes.ts';
 import type { CardActions } from './EditGrid.tsx';
 import { useChartRows, useCompiled } from './useChartRows.ts';
@@ -103,8 +104,9 @@ const CardContent = memo(
       );
     }
     const before = stored?.charts.find((old) => old.name === chart.name);
+    const lacksValue = stored?.filters?.some((filter) => filter.required && !isSet(filter.default));
     // If the query is unchanged, reuse the rows that the dashboard page has already loaded.
-    return before && stored && isSame(queryOf(stored, before), queryOf(spec, chart)) ? (
+    return before && stored && !lacksValue && isSame(queryOf(stored, before), queryOf(spec, chart)) ? (
       <StoredRows slug={slug} chart={chart} namespace={spec.namespace} />
     ) : (
       <NewRows chart={{ ...chart, sql: sqlOfChart(spec, chart) }} namespace={spec.namespace} />

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { WeirError } from '../../api/client.ts';
 import { checkDashboard, saveDashboard } from '../../api/index.ts';
-import type { DashboardResponse } from '../../api/types.ts';
+import type { DashboardResponse, DashboardSpec } from '../../api/types.ts';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { useHotkeys } from '../../ui/hotkeys.ts';
 import { FileText, Plus, Redo2, Settings2, Type, Undo2 } from '../../ui/icons.ts';
@@ -11,6 +11,7 @@ import { Popover } from '../../ui/Popover.tsx';
 import { cacheSavedDashboard, createDashboard } from '../dashboard-model/save.ts';
 import { resourceOf } from '../dashboard-model/spec.ts';
 import { YamlDialog } from '../resources/YamlDialog.tsx';
+import { withSharingOf } from '../sharing/visibility.ts';
 import { ConflictDialog } from './ConflictDialog.tsx';
 import { SettingsForm } from './SettingsForm.tsx';
 import type { DashboardDraft } from './useDashboardDraft.ts';
@@ -36,7 +37,7 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
     navigate(`/d/${encodeURIComponent(response.slug)}`);
   };
   const save = useMutation({
-    mutationFn: (version: number) =>
+    mutationFn: ({ spec, version }: { spec: DashboardSpec; version: number }) =>
       slug ? saveDashboard(slug, resourceOf(slug, spec, stored?.resource), version) : createDashboard(spec),
     onSuccess: leave,
   });
@@ -45,7 +46,7 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
     onSuccess: leave,
   });
   const ready = spec.charts.length > 0 && spec.title.trim() !== '' && !save.isPending;
-  const start = () => ready && save.mutate(draft.version);
+  const start = () => ready && save.mutate({ spec, version: draft.version });
   useHotkeys([
     { keys: 'ctrl+s', description: 'Save', run: start, inInputs: true },
     { keys: 'ctrl+z', description: 'Undo', run: () => undo?.() },
@@ -130,7 +131,10 @@ export function EditorHeader({ draft, stored, onAddChart, onAddText, onClose }: 
         <ConflictDialog
           slug={slug}
           draft={draft}
-          onOverwrite={(version) => save.mutate(version)}
+          // Overwriting another user's version must not undo a change of its sharing.
+          onOverwrite={({ resource, version }) =>
+            save.mutate({ spec: withSharingOf(spec, resource.spec), version })
+          }
           onCopy={() => copy.mutate()}
           onClose={() => save.reset()}
         />

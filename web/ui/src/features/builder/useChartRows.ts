@@ -9,7 +9,8 @@ export type ChartRows = ResultData & { status: Pick<QueryStatus, 'stats'> };
 
 const CACHE_MILLIS = 60_000;
 
-async function runSql(request: { sql: string; rowsMax: number; namespace?: string }, signal: AbortSignal) {
+async function runSql(statement: { sql: string; rowsMax: number; namespace?: string }, signal: AbortSignal) {
+  const request = { ...statement, origin: 'PREVIEW' } as const;
   const response = await runStatement(request, signal);
   const { truncated } = response.status.stats;
   return { ...response, truncated, totalRows: truncated ? await countRows(request, signal) : null };
