@@ -50,7 +50,12 @@ const putDashboard = (page, name, sql, more = {}) =>
     apiVersion: 'weir.dev/v1alpha1',
     kind: 'Dashboard',
     metadata: { name },
-    spec: { title: `Spending ${name}`, warehouseRef: { name: 'local' }, charts: [{ name: 'sum', type: 'Table', sql }], ...more },
+    spec: {
+      title: `Spending ${name}`,
+      warehouseRef: { name: 'local' },
+      charts: [{ name: 'sum', type: 'Table', sql }],
+      ...more,
+    },
   });
 
 describe('compute and cost', () => {
@@ -124,7 +129,9 @@ describe('compute and cost', () => {
       await runSql(page, `GRANT SELECT ON flights TO ROLE ${user}`);
       await putDashboard(page, slug, 'SELECT count(*) AS n FROM flights', { visibility: 'Private' });
       const lists = async (viewer) =>
-        (await send(viewer, 'GET', '/catalog/default/flights/lineage')).consumers.some((each) => each.slug === slug);
+        (await send(viewer, 'GET', '/catalog/default/flights/lineage')).consumers.some(
+          (each) => each.slug === slug,
+        );
       assert.deepEqual([await lists(page), await lists(theirs)], [true, false]);
       assert.deepEqual([...page.problems, ...theirs.problems], []);
     } finally {

@@ -1,27 +1,30 @@
 import { call } from './client.ts';
-import type { components } from './schema.ts';
+import type {
+  DrillRequest,
+  FieldValuesRequest,
+  Model as ModelResource,
+  StructuredQuery,
+  StructuredQueryRequest,
+} from './schema.ts';
 
-type Schemas = components['schemas'];
+export type {
+  ChartMark,
+  CompiledChart,
+  DrillResponse,
+  Mark,
+  ModelResponse,
+  ModelSpec,
+  ModelSummary,
+  QueryDimension,
+  SourceField,
+  SourceFields,
+  SourceMeasure,
+} from './schema.ts';
+export type { DrillRequest, ModelResource, StructuredQuery, StructuredQueryRequest };
 
-export type StructuredQuery = Schemas['StructuredQuery'];
-export type QueryDimension = Schemas['QueryDimension'];
 export type QueryMeasure = NonNullable<StructuredQuery['measures']>[number];
 export type QueryFilter = NonNullable<StructuredQuery['filters']>[number];
 export type QuerySort = NonNullable<StructuredQuery['sort']>[number];
-export type StructuredQueryRequest = Schemas['StructuredQueryRequest'];
-export type CompiledChart = Schemas['CompiledChart'];
-export type CompiledQuery = CompiledChart;
-export type SourceField = Schemas['SourceField'];
-export type SourceMeasure = Schemas['SourceMeasure'];
-export type SourceFields = Schemas['SourceFields'];
-export type Mark = Schemas['Mark'];
-export type ChartMark = Schemas['ChartMark'];
-export type DrillRequest = Schemas['DrillRequest'];
-export type DrillResponse = Schemas['DrillResponse'];
-export type ModelResource = Schemas['Model'];
-export type ModelSpec = Schemas['ModelSpec'];
-export type ModelSummary = Schemas['ModelSummary'];
-export type ModelResponse = Schemas['ModelResponse'];
 
 export const structuredApi = {
   data: (body: StructuredQueryRequest, signal?: AbortSignal) =>
@@ -30,7 +33,7 @@ export const structuredApi = {
     call('POST /structured-queries/compile', { body, signal }),
   fields: (body: StructuredQueryRequest, signal?: AbortSignal) =>
     call('POST /structured-queries/fields', { body, signal }),
-  values: (body: Schemas['FieldValuesRequest'], signal?: AbortSignal) =>
+  values: (body: FieldValuesRequest, signal?: AbortSignal) =>
     call('POST /structured-queries/values', { body, signal }),
   chartFields: (slug: string, chart: string, signal?: AbortSignal) =>
     call('GET /dashboards/{slug}/charts/{chart}/fields', { path: { slug, chart }, signal }),

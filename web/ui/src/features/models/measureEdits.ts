@@ -31,23 +31,24 @@ export function withMeasure(
   const name = follows
     ? identifierFrom(defaultName(given), namesOf(replaced(measures, index, null)))
     : given.name;
-  const next = followMeasure(
+  let result = followMeasure(
     { ...spec, measures: replaced(measures, index, { ...given, name }) },
     old.name,
     name,
   );
   // The generated name of a ratio contains the names of its parts.
-  return measures.reduce((result, measure, i) => {
+  for (const [i, measure] of measures.entries()) {
     const now = result.measures?.[i];
-    if (i <= index || !now?.ratio || !hasDefaultName(measure) || fixed.includes(now.name)) return result;
+    if (i <= index || !now?.ratio || !hasDefaultName(measure) || fixed.includes(now.name)) continue;
     const others = namesOf(replaced(result.measures ?? [], i, null));
     const renamed = { ...now, name: identifierFrom(defaultName(now), others) };
-    return followMeasure(
+    result = followMeasure(
       { ...result, measures: replaced(result.measures ?? [], i, renamed) },
       now.name,
       renamed.name,
     );
-  }, next);
+  }
+  return result;
 }
 
 /** Adds a measure. An aggregate goes before the ratios and expressions, which can only use earlier measures. */

@@ -96,7 +96,13 @@ export function ChartDialog({
             onChoose={(kind) => change(appearanceOf(kind, shape, chart.display))}
           />
           <ColumnsPanel chart={named} columns={columns ?? []} onChange={change} />
-          <OptionsPanel chart={named} columns={columns ?? []} rows={result.data?.rows} filters={[]} onChange={change} />
+          <OptionsPanel
+            chart={named}
+            columns={columns ?? []}
+            rows={result.data?.rows}
+            filters={[]}
+            onChange={change}
+          />
         </div>
         <div className="chart-preview">
           {result.data && <ResultChart spec={named} result={result.data} notebook={spec} />}
