@@ -148,7 +148,7 @@ describe('charts and models without SQL', () => {
     await checkAccessibility(page, 'model-dialog');
     await button(dialog, 'Save model').click();
     await expectRows(
-      shares.replace(' FROM', ', sum(revenue - profit) / sum(profit) FROM').replace('profit >= 20', 'true'),
+      shares.replace(' FROM', ', sum(revenue - profit) / count(*) FROM').replace('profit >= 20', 'true'),
     );
     assert.deepEqual(page.problems, []);
   });

@@ -117,8 +117,10 @@ export async function createModel(page, { stores, model, modelTitle }) {
   assert.equal(await page.getByLabel('Field of key 1').inputValue(), 'store_id', 'the suggested key');
   assert.equal(await page.getByLabel('Joined column of key 1').inputValue(), 'store_id');
 
-  // The ratio brings the sums of the two numeric columns with it.
+  // The ratio brings a sum and a count with it.
   await button(page, 'Add a ratio').click();
+  await select(group('Measure 2'), 'Calculation', 'Sum');
+  await select(group('Measure 2'), 'Column', 'profit');
   await select(page, 'Numerator', 'sum_profit');
   await select(page, 'Denominator', 'sum_revenue');
   await select(group('Measure 3'), 'Format', 'Percent');
