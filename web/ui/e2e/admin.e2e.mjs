@@ -1,13 +1,11 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { after, before, describe, test } from 'node:test';
+import { checkAccessibility } from './axe.mjs';
 import { browserForTests, screenshot, token, url } from './browser.mjs';
 import { acceptInvitation, createRole, findAuditEntries, invite } from './team/inviting.mjs';
 
-const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
-const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 const TABLE = 'default.admin_staff';
 const ROLE = 'admin-test-north';
 const USER = 'admin.test.nora';
@@ -28,25 +26,6 @@ async function api(method, path, body) {
 async function sql(statement) {
   const { id } = await api('POST', '/queries', { sql: statement });
   assert.equal((await api('GET', `/queries/${id}?wait=30`)).state, 'SUCCEEDED');
-}
-
-/** Runs axe on the open dialog, or else on the page, in both themes. */
-async function inspect(page, name) {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
-  for (const [colorScheme, runOnly] of Object.entries({ dark: ['color-contrast'], light: RULES })) {
-    await page.emulateMedia({ colorScheme });
-    await screenshot(page, `admin-${name}-${colorScheme}`);
-    const { violations } = await page.evaluate(
-      (options) => window.axe.run(document.querySelector('dialog[open]') ?? document, options),
-      { runOnly, resultTypes: ['violations'] },
-    );
-    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-    assert.deepEqual(
-      serious.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target}`)),
-      [],
-      `${name}, ${colorScheme}`,
-    );
-  }
 }
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
@@ -106,7 +85,7 @@ describe('administration', () => {
     await button(page, 'Save').click();
     await page.getByText('The role was not saved.').waitFor();
     await page.getByText(/The mask of pay does not fit/).waitFor();
-    await inspect(page, 'role');
+    await checkAccessibility(page, 'admin-role');
     await page.getByLabel('Mask', { exact: true }).selectOption('Hide (null)');
 
     await api('PUT', `/roles/${ROLE}`, {
@@ -115,7 +94,7 @@ describe('administration', () => {
     });
     await button(page, 'Save').click();
     await page.getByText('Added the member zed').waitFor();
-    await inspect(page, 'conflict');
+    await checkAccessibility(page, 'admin-conflict');
     await button(page, 'Combine changes').click();
     await button(page, 'Save').click();
     await page.getByText('Saved', { exact: true }).waitFor();
@@ -134,7 +113,7 @@ describe('administration', () => {
     await page.setViewportSize({ width: 1440, height: 900 });
     await tab(page, 'Roles');
     await page.getByRole('link', { name: ROLE }).waitFor();
-    await inspect(page, 'roles');
+    await checkAccessibility(page, 'admin-roles');
   });
 
   test('a colleague is invited, signs in again, is viewed as, audited and disabled', async () => {
@@ -157,7 +136,7 @@ describe('administration', () => {
     assert.match(await nora.getByRole('dialog').getByLabel('Token', { exact: true }).inputValue(), /^weir_/);
     await button(nora, 'Close').click();
     await button(nora, 'Revoke Laptop').waitFor();
-    await inspect(nora, 'settings');
+    await checkAccessibility(nora, 'admin-settings');
     await button(nora, 'Revoke Laptop').click();
     await button(nora.getByRole('dialog'), 'Revoke').click();
     await button(nora, 'Revoke Laptop').waitFor({ state: 'detached' });
@@ -167,13 +146,13 @@ describe('administration', () => {
     const other = await page.context().newPage();
     await other.goto(`${url}/d/${DASHBOARD}`);
     await other.getByText('Bo', { exact: true }).waitFor();
-    await inspect(page, 'users');
+    await checkAccessibility(page, 'admin-users');
     await chooseForUser(page, 'View as this user');
     await other.getByText(/You are viewing Weir as/).waitFor();
     await other.getByText('Ada', { exact: true }).waitFor();
     assert.equal(await other.getByText('Bo', { exact: true }).count(), 0);
     assert.deepEqual(await chartRows(other), VISIBLE);
-    await inspect(other, 'view-as');
+    await checkAccessibility(other, 'admin-view-as');
     await other.close();
     await button(page, 'Exit view').click();
     await page.waitForURL(`${url}/admin/users`);
@@ -183,11 +162,11 @@ describe('administration', () => {
     assert.match(viewed[0].object, new RegExp(DASHBOARD));
     const own = await findAuditEntries(page, { user: USER, action: 'accept' });
     assert.equal(own[0].outcome, 'OK');
-    await inspect(page, 'audit');
+    await checkAccessibility(page, 'admin-audit');
 
     await tab(page, 'Users');
     await chooseForUser(page, 'Disable');
-    await inspect(page, 'confirm');
+    await checkAccessibility(page, 'admin-confirm');
     await button(page.getByRole('dialog'), 'Disable').click();
     await page.getByRole('row', { name: USER }).getByText('disabled').waitFor();
     const refused = await fetch(`${url}/api/v1/session`, {
@@ -201,7 +180,7 @@ describe('administration', () => {
     const page = await open('/admin/guests');
     const revoke = button(page, `Revoke the token of ${DASHBOARD}`);
     await revoke.waitFor();
-    await inspect(page, 'guests');
+    await checkAccessibility(page, 'admin-guests');
     await revoke.click();
     await button(page.getByRole('dialog'), 'Revoke').click();
     await revoke.waitFor({ state: 'detached' });
@@ -223,7 +202,7 @@ describe('administration', () => {
       await page.getByLabel(label, { exact: true }).fill(value);
     await button(page, 'Save').click();
     await page.getByText(/the connection admin_test cannot be read/).waitFor();
-    await inspect(page, 'connection');
+    await checkAccessibility(page, 'admin-connection');
     assert.ok(!(await api('GET', '/connections')).some(({ name }) => name === 'admin_test'));
   });
 });

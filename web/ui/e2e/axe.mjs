@@ -26,13 +26,19 @@ export async function checkAccessibility(page, name) {
   await screenshot(page, `${name}-light`);
   assert.deepEqual(await seriousViolations(page, EVERYTHING), [], name);
   await page.emulateMedia({ colorScheme: 'dark' });
+  await page.locator('html.dark').waitFor();
   await screenshot(page, `${name}-dark`);
   assert.deepEqual(await seriousViolations(page, COLORS), [], `${name}, dark`);
   await page.emulateMedia({ colorScheme: 'light' });
+  await page.locator('html:not(.dark)').waitFor();
   const size = page.viewportSize();
   await page.setViewportSize(PHONE);
   await screenshot(page, `${name}-phone`);
-  const excess = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
+  const excess = await page.evaluate(() =>
+    Math.max(
+      ...[...document.querySelectorAll('html, .form-body')].map((box) => box.scrollWidth - box.clientWidth),
+    ),
+  );
   assert.ok(excess <= 0, `${name} is ${excess} px too wide for a phone`);
   await page.setViewportSize(size);
 }

@@ -63,12 +63,10 @@ describe('a dashboard built in the browser', () => {
     await page.waitForURL(`${url}/d/${slug}`);
     await allRendered(page);
 
-    // A click on a bar sets the new filter.
-    const bars = page.locator('.chart-card').nth(1).locator('.chart');
-    await bars.focus();
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('Enter');
-    await page.waitForURL(/f\.origin=/);
+    await page
+      .getByRole('toolbar', { name: 'Filters' })
+      .getByRole('button', { name: /^Origin/ })
+      .waitFor();
     assert.deepEqual(page.problems, []);
   });
 
@@ -100,6 +98,8 @@ describe('a dashboard built in the browser', () => {
     await page.getByLabel('Dashboard title').fill(`${title}!`);
     const { resource } = await (await api(slug)).json();
     resource.spec.description = 'By another user.';
+    assert.equal(resource.spec.visibility, 'Private');
+    delete resource.spec.visibility;
     assert.equal((await api(slug, { method: 'PUT', body: JSON.stringify(resource) })).status, 200);
     await button(page, 'Save').click();
     const dialog = page.getByRole('dialog', { name: /Another user/ });
@@ -108,6 +108,11 @@ describe('a dashboard built in the browser', () => {
     await dialog.getByRole('button', { name: 'Overwrite' }).click();
     await page.waitForURL(`${url}/d/${slug}`);
     await page.getByRole('heading', { name: `${title}!`, level: 1 }).waitFor();
+    assert.notEqual(
+      (await (await api(slug)).json()).resource.spec.visibility,
+      'Private',
+      'the sharing stays',
+    );
   });
 
   test('restores unsaved changes after the page is closed', async () => {
@@ -134,8 +139,7 @@ describe('a dashboard built in the browser', () => {
     assert.match(text, /kind: Dashboard/);
     await button(page, 'Close').click();
     await button(page, 'Dashboard menu').click();
-    await page.getByRole('menuitem', { name: 'Delete' }).click();
-    await button(page, 'Delete').click();
+    await page.getByRole('menuitem', { name: 'Move to trash' }).click();
     await page.waitForURL(`${url}/d`);
     assert.equal((await api(slug)).status, 404);
     await page

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
-import { allRendered, browserForTests, eventually, screenshot, token, url } from './browser.mjs';
+import { checkAccessibility } from './axe.mjs';
+import { allRendered, browserForTests, eventually, token, url } from './browser.mjs';
 
-const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const slug = `chart-options-${Date.now()}`;
 
 async function api(path, method, body) {
@@ -97,25 +96,6 @@ const dashboard = (charts) => ({
   },
 });
 
-/** Asserts that axe finds no serious violation within `selector`, in either theme. */
-async function checkThemes(page, selector, name) {
-  await page.evaluate(AXE);
-  for (const colorScheme of ['light', 'dark']) {
-    await page.emulateMedia({ colorScheme });
-    await page.locator(`html.${colorScheme}`).waitFor();
-    const { violations } = await page.evaluate(
-      (context) => window.axe.run(context, { resultTypes: ['violations'] }),
-      selector,
-    );
-    await screenshot(page, `${name}-${colorScheme}`);
-    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-    assert.deepEqual(
-      serious.map(({ id, nodes }) => `${id}: ${nodes[0].html}`),
-      [],
-    );
-  }
-}
-
 describe('chart options', () => {
   const open = browserForTests();
   before(async () => {
@@ -161,7 +141,7 @@ describe('chart options', () => {
     await card('shares')
       .getByText(/^Jan 2001, Other, flights: [\d,]+$/)
       .waitFor();
-    await checkThemes(page, '.dashboard-body', 'charts');
+    await checkAccessibility(page, 'charts');
     assert.deepEqual(page.problems, []);
   });
 
@@ -181,7 +161,7 @@ describe('chart options', () => {
     await options.getByRole('group', { name: 'Secondary axis' }).getByLabel('Maximum').fill('5');
     const notices = page.locator('.builder-preview').getByRole('note');
     await notices.getByText(/secondary axis ends at 5/).waitFor();
-    await checkThemes(page, '.builder-side', 'chart-options');
+    await checkAccessibility(page, 'chart-options');
 
     await page.getByRole('button', { name: 'Pie', exact: true }).click();
     await options.getByText('Colors', { exact: true }).click();

@@ -1,38 +1,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, test } from 'node:test';
+import { checkAccessibility } from './axe.mjs';
 import { browserForTests, screenshot, url } from './browser.mjs';
 import { findQueriesOf, runSql } from './team/usage.mjs';
 
-const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const ENDLESS = 'SELECT count(*) FROM range(1000000000000000) WHERE hash(range) = 1';
-const DESK = { width: 1440, height: 900 };
-
-/** Checks a page with axe in both themes, and its width on a phone. */
-async function inspect(page, name) {
-  await page.evaluate(AXE);
-  for (const [colorScheme, options] of [
-    ['dark', { runOnly: ['color-contrast'] }],
-    ['light', {}],
-  ]) {
-    await page.emulateMedia({ colorScheme });
-    await page.locator(colorScheme === 'dark' ? 'html.dark' : 'html:not(.dark)').waitFor();
-    const { violations } = await page.evaluate(
-      (more) => window.axe.run({ resultTypes: ['violations'], ...more }),
-      options,
-    );
-    await screenshot(page, `${name}-${colorScheme}`);
-    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-    assert.deepEqual(
-      serious.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${name}: ${id} ${target}`)),
-      [],
-    );
-  }
-  await page.setViewportSize({ width: 320, height: 640 });
-  await screenshot(page, `${name}-320`);
-  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), name);
-  await page.setViewportSize(DESK);
-}
 
 /** Sends a request as the user of the page. */
 async function send(page, method, path, data) {
@@ -88,13 +61,13 @@ describe('compute and cost', () => {
       await page.getByText('SELECT no_such_column').click();
       assert.equal(await rows.count(), 1);
       await page.getByRole('complementary', { name: 'Query profile' }).getByRole('alert').waitFor();
-      await inspect(page, 'activity-filtered');
+      await checkAccessibility(page, 'activity-filtered');
 
       await page.goto(`${url}/usage?user=${user}`);
       await page.getByRole('button', { name: 'Set a price' }).click();
       await page.getByRole('spinbutton', { name: 'Price' }).fill('360000');
       await page.getByLabel('Currency').selectOption('EUR');
-      await inspect(page, 'usage-price');
+      await checkAccessibility(page, 'usage-price');
       await page.getByRole('button', { name: 'Save' }).press('Enter');
       await page.getByRole('dialog').waitFor({ state: 'detached' });
       await page.getByRole('tab', { name: 'Dashboard' }).click();
@@ -102,7 +75,7 @@ describe('compute and cost', () => {
       const cost = Number((await row.getByRole('cell').last().innerText()).replace(/[€,]/g, ''));
       assert.ok(Math.abs(cost - found.cpuSeconds * 100) < 0.006, `${cost} for ${found.cpuSeconds} s`);
       await page.locator('.usage-chart .chart[data-drawn="true"]').waitFor();
-      await inspect(page, 'usage');
+      await checkAccessibility(page, 'usage');
       const [download] = await Promise.all([
         page.waitForEvent('download'),
         page.getByRole('link', { name: 'Download CSV' }).click(),
@@ -148,7 +121,7 @@ describe('compute and cost', () => {
       .getByRole('region', { name: 'Health' })
       .getByRole('row', { name: /metadata DB Ready/ })
       .waitFor();
-    await inspect(page, 'compute');
+    await checkAccessibility(page, 'compute');
     await page.getByRole('region', { name: 'Clusters' }).getByRole('link').first().click();
     await page
       .getByRole('region', { name: 'Nodes' })
@@ -165,7 +138,7 @@ describe('compute and cost', () => {
     } finally {
       await send(page, 'DELETE', `/queries/${id}`);
     }
-    await inspect(page, 'compute-cluster');
+    await checkAccessibility(page, 'compute-cluster');
 
     // The standard suite has no Trino, so its statistics are added to a real response.
     const stage = {
@@ -223,7 +196,7 @@ describe('compute and cost', () => {
         '<b>0',
         '<b>2',
       ]);
-      await inspect(page, 'catalog-profile');
+      await checkAccessibility(page, 'catalog-profile');
     } finally {
       await runSql(page, `DROP TABLE ${table}`);
     }
@@ -232,7 +205,7 @@ describe('compute and cost', () => {
     const graph = page.getByRole('region', { name: 'Lineage graph' });
     const dashboard = graph.getByRole('link', { name: 'On-time performance (dashboard)' }).first();
     await dashboard.waitFor();
-    await inspect(page, 'catalog-lineage');
+    await checkAccessibility(page, 'catalog-lineage');
     assert.match(await dashboard.getAttribute('href'), /^\/d\/on-time/);
     assert.deepEqual(page.problems, []);
   });

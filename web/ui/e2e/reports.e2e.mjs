@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
-import { browserForTests, eventually, screenshot, token, url } from './browser.mjs';
+import { checkAccessibility } from './axe.mjs';
+import { browserForTests, eventually, token, url } from './browser.mjs';
 import { addUser, saveAndOpen, sendNow } from './team/subscribing.mjs';
 
-const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const name = `reported${Date.now()}`;
 
 async function api(method, path, body) {
@@ -38,36 +38,6 @@ async function sql(statement) {
 
 const button = (place, label) => place.getByRole('button', { name: label, exact: true });
 const select = (place, label) => place.getByRole('combobox', { name: label, exact: true });
-
-/** Checks the page with axe in both themes, and for overflow at the width of a phone. */
-async function inspect(page, label) {
-  await page.evaluate(AXE);
-  for (const [colorScheme, options] of [
-    ['dark', { runOnly: ['color-contrast', 'link-in-text-block'] }],
-    ['light', {}],
-  ]) {
-    await page.emulateMedia({ colorScheme });
-    await screenshot(page, `${label}-${colorScheme}`);
-    const { violations } = await page.evaluate(
-      (more) => window.axe.run(document, { resultTypes: ['violations'], ...more }),
-      options,
-    );
-    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-    assert.deepEqual(
-      serious.flatMap(({ id, nodes }) => nodes.map(({ target }) => `${id}: ${target}`)),
-      [],
-      `${label}, ${colorScheme}`,
-    );
-  }
-  await page.setViewportSize({ width: 320, height: 640 });
-  await screenshot(page, `${label}-320`);
-  const overflow = await page.evaluate(() => {
-    const box = document.querySelector('.form-body') ?? document.documentElement;
-    return box.scrollWidth - box.clientWidth;
-  });
-  assert.equal(overflow, 0, `${label} is too wide`);
-  await page.setViewportSize({ width: 1440, height: 900 });
-}
 
 async function downloaded(page, start) {
   const [file] = await Promise.all([page.waitForEvent('download'), start()]);
@@ -121,7 +91,7 @@ describe('reports and scheduled notebooks', () => {
     assert.equal(await form.getByText('Email is not configured').isVisible(), !mailConfigured);
     await page.keyboard.press('Escape');
     await form.getByText('You have unsaved changes.').waitFor();
-    await inspect(page, 'report-form');
+    await checkAccessibility(page, 'report-form');
     await saveAndOpen(form);
     const { spec } = await stored();
     assert.deepEqual(spec.schedule, { cron: '30 7 1 * *', timeZone: 'Europe/Berlin' });
@@ -138,7 +108,7 @@ describe('reports and scheduled notebooks', () => {
     await reader.goto(`${url}/reports/${name}`);
     await button(reader, 'Unsubscribe').click();
     await button(reader, 'Subscribe again').waitFor();
-    await inspect(reader, 'subscriptions');
+    await checkAccessibility(reader, 'subscriptions');
     await reader.close();
     assert.equal(await sendNow(page), 'sent Sent to 1 recipient.');
 
@@ -164,7 +134,7 @@ describe('reports and scheduled notebooks', () => {
       suspend: true,
       condition: { ...spec.condition, threshold: 25 },
     });
-    await inspect(page, 'report');
+    await checkAccessibility(page, 'report');
 
     await api('DELETE', `dashboards/${name}`);
     await button(page, 'Preview').click();
@@ -204,7 +174,7 @@ describe('reports and scheduled notebooks', () => {
     const add = page.getByRole('dialog', { name: 'Add to dashboard' });
     await add.getByLabel('Title').fill(`${name} cells`);
     await add.getByText('the current value of $city').waitFor();
-    await inspect(page, 'notebook-add');
+    await checkAccessibility(page, 'notebook-add');
     await button(add, 'Add').click();
     await button(add, 'Close').click();
     const copy = await api('POST', `dashboards/${name}-cells/charts/doubled/data`, {});
@@ -220,7 +190,7 @@ describe('reports and scheduled notebooks', () => {
       .getByRole('cell', { name: /Cell "broken"/ })
       .first()
       .waitFor();
-    await inspect(page, 'notebook-schedule');
+    await checkAccessibility(page, 'notebook-schedule');
     await button(schedule, 'Remove schedule').click();
 
     await button(page, 'Subscribe').click();

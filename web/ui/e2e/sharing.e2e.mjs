@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
+import { checkAccessibility } from './axe.mjs';
 import { browserForTests, screenshot, token, url } from './browser.mjs';
 import { openSharing, saved, shareDashboard } from './team/sharing.mjs';
 
-const AXE = readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
 const id = Date.now().toString(36);
 const [owner, reader, role, slug] = ['olga', 'ravi', 'loaders', 'plans'].map((name) => `${name}${id}`);
 const title = `Plans ${id}`;
@@ -41,30 +40,6 @@ async function importDashboard(page, statement) {
   await page.getByRole('link', { name: 'Dashboards', exact: true }).first().click();
   const buffer = Buffer.from(JSON.stringify(resource));
   await page.getByLabel('Dashboard file').setInputFiles({ name: 'a.json', mimeType: 'text/plain', buffer });
-}
-
-/** Checks the page with axe in both themes, and for horizontal overflow on a phone. */
-async function checkAccessibility(page, name) {
-  await page.evaluate(AXE);
-  for (const [colorScheme, runOnly] of [['dark', ['color-contrast', 'link-in-text-block']], ['light']]) {
-    await page.emulateMedia({ colorScheme });
-    await page.locator(`html.${colorScheme}`).waitFor();
-    await screenshot(page, `${name}-${colorScheme}`);
-    const { violations } = await page.evaluate(
-      (only) => window.axe.run(document, { resultTypes: ['violations'], ...(only && { runOnly: only }) }),
-      runOnly,
-    );
-    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-    assert.deepEqual(
-      serious.flatMap((violation) => violation.nodes.map((node) => `${violation.id}: ${node.html}`)),
-      [],
-    );
-  }
-  const size = page.viewportSize();
-  await page.setViewportSize({ width: 360, height: 720 });
-  await screenshot(page, `${name}-phone`);
-  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth));
-  await page.setViewportSize(size);
 }
 
 describe('working with others', () => {
