@@ -123,7 +123,7 @@ function useSuggestions(table: string | undefined, column: string, columns: Colu
   const sql = `SELECT ${name} FROM ${table} WHERE ${name} IS NOT NULL GROUP BY 1 ORDER BY count(*) DESC, 1 LIMIT ${SUGGESTIONS_MAX}`;
   const { data } = useQuery({
     queryKey: ['role-values', sql],
-    queryFn: ({ signal }) => runStatement({ sql, origin: 'REST' }, signal),
+    queryFn: ({ signal }) => runStatement({ sql, origin: 'PREVIEW' }, signal),
     enabled: table !== undefined && column !== '' && kind === 'text',
   });
   return kind === 'boolean' ? ['true', 'false'] : (data?.rows.map(([value]) => String(value)) ?? []);

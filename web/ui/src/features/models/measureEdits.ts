@@ -12,7 +12,9 @@ function defaultName({ aggregate, field, ratio }: Definition): string {
     : 'row_count';
 }
 
-const hasDefaultName = (measure: ModelMeasure) => measure.name === identifierFrom(defaultName(measure));
+/** Whether a measure has its generated name, possibly with the suffix that made it unique. */
+const hasDefaultName = (measure: ModelMeasure) =>
+  [measure.name, measure.name.replace(/_\d+$/, '')].includes(identifierFrom(defaultName(measure)));
 
 /**
  * Replaces or (with null) removes a measure. A generated name follows the definition, unless it is in `fixed`:

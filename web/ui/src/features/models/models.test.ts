@@ -75,6 +75,14 @@ describe('a model', () => {
     );
   });
 
+  it('should rename a measure whose generated name had a suffix', () => {
+    const sum = { name: 'row_count', aggregate: 'Sum', field: 'amount' } as const;
+    const twice = withMeasure(addRatio(blank, fields), 1, sum, []);
+    expect(twice.measures?.[1]?.name).toBe('sum_amount_2');
+    const next = withMeasure(twice, 1, { ...sum, name: 'sum_amount_2', field: 'id' }, []);
+    expect(namesOf(next.measures)).toEqual(['sum_amount', 'sum_id', 'sum_amount_per_sum_id']);
+  });
+
   it('should follow a renamed join or column in expressions and measures', () => {
     const spec: ModelSpec = {
       ...blank,

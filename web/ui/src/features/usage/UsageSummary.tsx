@@ -15,7 +15,7 @@ export function UsageSummary({ usage, filters }: { usage: Usage; filters: UsageF
     {
       label: 'CPU time',
       value: cpuText(total.cpuSeconds),
-      note: `${exact(total.cpuSeconds / 3600)} CPU hours`,
+      note: `${(total.cpuSeconds / 3600).toLocaleString('en-GB', { maximumSignificantDigits: 4 })} CPU hours`,
     },
     ...(price && total.cost != null
       ? [
