@@ -99,7 +99,7 @@ describe('a dashboard built in the browser', () => {
     const { resource } = await (await api(slug)).json();
     resource.spec.description = 'By another user.';
     assert.equal(resource.spec.visibility, 'Private');
-    delete resource.spec.visibility;
+    resource.spec.visibility = 'Everyone';
     assert.equal((await api(slug, { method: 'PUT', body: JSON.stringify(resource) })).status, 200);
     await button(page, 'Save').click();
     const dialog = page.getByRole('dialog', { name: /Another user/ });
@@ -108,9 +108,9 @@ describe('a dashboard built in the browser', () => {
     await dialog.getByRole('button', { name: 'Overwrite' }).click();
     await page.waitForURL(`${url}/d/${slug}`);
     await page.getByRole('heading', { name: `${title}!`, level: 1 }).waitFor();
-    assert.notEqual(
+    assert.equal(
       (await (await api(slug)).json()).resource.spec.visibility,
-      'Private',
+      'Everyone',
       'the sharing stays',
     );
   });

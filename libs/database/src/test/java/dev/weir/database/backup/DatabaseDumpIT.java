@@ -79,7 +79,7 @@ class DatabaseDumpIT {
     assertThat(restore.isLoaded()).isTrue();
     assertThat(restore.isTargetEmpty()).isFalse();
     assertThat(restore.warnings()).isEmpty();
-    assertThat(rows(source)).hasSize(tables.size() - 2).containsKeys("audit_log", "notebook_edit");
+    assertThat(rows(source)).hasSize(tables.size() - 3).containsKeys("audit_log", "notebook_edit");
     assertThat(rows(back).equals(rows(source))).isTrue();
     assertThat(strings(back, "SELECT secret_hash FROM browser_session")).isEmpty();
     for (MetadataDatabase restored : List.of(postgres, back)) {
@@ -219,7 +219,8 @@ class DatabaseDumpIT {
                       case Types.DOUBLE -> 0.1;
                       case Types.BOOLEAN -> true;
                       case Types.BLOB -> new byte[] {0, -1, 10};
-                      case Types.VARCHAR, Types.CLOB -> "\"é🙂\"";
+                      case Types.VARCHAR, Types.CLOB ->
+                          column.name().equalsIgnoreCase("currency") ? "EUR" : "\"é🙂\"";
                       default -> throw new AssertionError("dumps do not support " + column);
                     })
             .toArray();
