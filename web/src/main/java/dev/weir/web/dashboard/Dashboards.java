@@ -5,7 +5,7 @@ import dev.weir.content.dashboard.ChartCompiler;
 import dev.weir.content.dashboard.DashboardChartSource;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
-import dev.weir.content.query.SourceResolver;
+import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.content.ContentCache;
 import dev.weir.content.dashboard.DashboardLoader;
 import dev.weir.content.dashboard.LoadedDashboard;
-import dev.weir.content.query.SourceResolver;
+import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;

@@ -2,10 +2,10 @@ package dev.weir.web.lineage;
 
 import dev.weir.content.ResourceDocument;
 import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.query.ModelStatements;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
-import dev.weir.content.query.SourceResolver;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;

@@ -1,7 +1,7 @@
 package dev.weir.web.lineage;
 
 import dev.weir.content.ResourceDocument;
-import dev.weir.content.query.SourceResolver;
+import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;

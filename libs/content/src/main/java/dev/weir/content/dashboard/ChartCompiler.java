@@ -2,7 +2,6 @@ package dev.weir.content.dashboard;
 
 import dev.weir.content.query.CompiledQuery;
 import dev.weir.content.query.QueryCompiler;
-import dev.weir.content.query.SourceResolver;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.query.StructuredQuery;

@@ -3,6 +3,7 @@ package dev.weir.content.dashboard;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.query.RelativeDay;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;

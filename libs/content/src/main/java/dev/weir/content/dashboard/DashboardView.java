@@ -6,7 +6,6 @@ import dev.weir.content.query.Mark;
 import dev.weir.content.query.Marks;
 import dev.weir.content.query.QueryCompiler;
 import dev.weir.content.query.QuerySource;
-import dev.weir.content.query.SourceResolver;
 import dev.weir.content.query.TableFilters;
 import dev.weir.content.query.TableName;
 import dev.weir.contracts.error.ErrorCode;

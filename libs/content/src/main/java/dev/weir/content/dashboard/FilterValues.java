@@ -1,5 +1,6 @@
 package dev.weir.content.dashboard;
 
+import dev.weir.content.query.RelativeDay;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.TableFilter;

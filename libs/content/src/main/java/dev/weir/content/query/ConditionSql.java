@@ -1,6 +1,5 @@
 package dev.weir.content.query;
 
-import dev.weir.content.dashboard.RelativeDay;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.sql.SqlText;
 import java.time.DateTimeException;

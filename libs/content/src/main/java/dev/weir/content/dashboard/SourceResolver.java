@@ -1,8 +1,9 @@
-package dev.weir.content.query;
+package dev.weir.content.dashboard;
 
 import dev.weir.content.ContentCache;
 import dev.weir.content.Slug;
-import dev.weir.content.dashboard.LoadedDashboard;
+import dev.weir.content.query.QuerySource;
+import dev.weir.content.query.TableName;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.WarehouseSettings;

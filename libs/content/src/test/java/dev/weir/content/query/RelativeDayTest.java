@@ -1,4 +1,4 @@
-package dev.weir.content.dashboard;
+package dev.weir.content.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.weir.content.dashboard;
+package dev.weir.content.query;
 
 import java.time.DayOfWeek;
 import java.time.LocalDate;
