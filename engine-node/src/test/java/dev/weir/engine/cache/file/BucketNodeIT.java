@@ -4,6 +4,7 @@ import static dev.weir.engine.testing.TestingEngine.request;
 import static dev.weir.engine.testing.TestingNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.error.ErrorCode;
@@ -110,16 +111,16 @@ class BucketNodeIT {
 
     assertThat(json(remoteResult)).isEqualTo(json(near));
     assertThat(counted(remoteResult)).isEqualTo(counted(near));
+    // DuckDB's count, which caps the estimate, includes a footer until the file is old enough to
+    // have it cached.
+    assertThat(remoteResult.status().stats().bytesRead())
+        .isCloseTo(near.status().stats().bytesRead(), withinPercentage(25));
   }
 
   private static List<Long> counted(QueryHandle handle) {
     QueryStats stats = handle.status().stats();
     return List.of(
-        stats.rowsRead(),
-        stats.bytesRead(),
-        (long) stats.filesRead(),
-        (long) stats.filesTotal(),
-        stats.rowsTotal());
+        stats.rowsRead(), (long) stats.filesRead(), (long) stats.filesTotal(), stats.rowsTotal());
   }
 
   @Test
