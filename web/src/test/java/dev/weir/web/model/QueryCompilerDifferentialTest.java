@@ -124,7 +124,9 @@ class QueryCompilerDifferentialTest {
       assertThat(actual)
           .as("query %s of seed %s:%n%s", i, SEED, sql)
           .usingRecursiveComparison()
-          .withEqualsForType((a, b) -> Math.abs(a - b) < 1e-9, Double.class)
+          .withEqualsForType(
+              (a, b) -> a == null || b == null ? Objects.equals(a, b) : Math.abs(a - b) < 1e-9,
+              Double.class)
           .isEqualTo(expected);
       cells += expected.size();
     }

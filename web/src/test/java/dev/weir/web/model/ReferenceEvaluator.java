@@ -92,7 +92,7 @@ final class ReferenceEvaluator {
   private List<Object> rank(int dimension, List<Map<String, Object>> rows) {
     Map<Object, List<Map<String, Object>>> groups = new HashMap<>();
     rows.stream()
-        .filter(row -> retained.contains(buckets(row)))
+        .filter(this::isRetained)
         .forEach(
             row ->
                 groups
@@ -127,7 +127,7 @@ final class ReferenceEvaluator {
                       !dimensions.get(i).top().combinesOther()
                           && !top.get(i).contains(groups.get(i)));
       for (int totaled = 0; totaled < 1 << dimensions.size(); totaled++) {
-        if (!cut && retained.contains(buckets(row)) && isShown(totaled)) {
+        if (!cut && isRetained(row) && isShown(totaled)) {
           int mask = totaled;
           List<Object> cell =
               IntStream.range(0, groups.size())
@@ -138,6 +138,13 @@ final class ReferenceEvaluator {
       }
     }
     return cells;
+  }
+
+  /**
+   * A row of an earlier period counts even if its group is empty now, unless groups are filtered.
+   */
+  private boolean isRetained(Map<String, Object> row) {
+    return query.filters().equals(query.fieldFilters()) || retained.contains(buckets(row));
   }
 
   /** On each axis of a pivot table, only trailing dimensions are totaled. */
