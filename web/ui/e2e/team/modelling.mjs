@@ -204,6 +204,8 @@ const card = (page, chart) => page.locator(`.chart-card[data-chart="${chart}"]`)
  * `condition` is the row filter of the page's user, if any, on the columns of both tables.
  */
 export async function checkDashboard(page, { joined, dashboard }, condition = 'true') {
+  // The previous page may still be loading the same charts.
+  await page.goto('about:blank');
   const received = ['partner-revenue', 'margin', 'revenue-by-state'].map(async (chart) => {
     const response = await page.waitForResponse(`**/dashboards/${dashboard}/charts/${chart}/data`);
     return comparable((await response.json()).rows);
@@ -227,7 +229,9 @@ export async function checkDashboard(page, { joined, dashboard }, condition = 't
     pivot.map((row) => row.slice(0, 4)),
     margins,
   );
-  const shown = (await cellsOf(card(page, 'margin').getByRole('table')))
+  const table = card(page, 'margin').locator('table');
+  await table.waitFor();
+  const shown = (await cellsOf(table))
     .flat()
     .filter((text) => text.endsWith('%'));
   assert.deepEqual(
@@ -241,7 +245,7 @@ export async function drillToRows(page, { joined }) {
   const partner = `FROM ${joined} WHERE channel = 'Partner''s shop'`;
   const [[category]] = await sql(`SELECT category ${partner} GROUP BY 1 ORDER BY sum(revenue) DESC LIMIT 1`);
   const orders = await sql(
-    `SELECT order_no, revenue, state ${partner} AND category = '${category}' ORDER BY 1`,
+    `SELECT order_no, revenue, o.store_id ${partner} AND category = '${category}' ORDER BY 1`,
   );
   await card(page, 'partner-revenue').locator('.chart').focus();
   await page.keyboard.press('ArrowDown');
@@ -251,7 +255,7 @@ export async function drillToRows(page, { joined }) {
     page.getByRole('menuitem', { name: 'Drill to rows' }).click(),
   ]);
   const { columns, rows } = await response.json();
-  const positions = ['order_no', 'revenue', 'store.state'].map((name) =>
+  const positions = ['order_no', 'revenue', 'store_id'].map((name) =>
     columns.findIndex((column) => column.name === name),
   );
   const drilled = comparable(rows.map((row) => positions.map((at) => row[at])));

@@ -72,8 +72,10 @@ describe('a team in the browser', () => {
     writeFileSync(join(process.env.WEIR_OUTPUT, 'margins.txt'), (await expectedMargins()).join('\n'));
 
     await findQueriesOf(page, user);
-    const entries = await findAuditEntries(page, { user, object: names.orders });
-    assert.deepEqual(new Set(entries.map((entry) => entry.outcome)), new Set(['OK']));
+    const entries = await findAuditEntries(page, { user, object: names.dashboard });
+    assert.deepEqual(new Set(entries.map(({ action, outcome }) => `${action} ${outcome}`)), new Set(['view OK']));
     await screenshot(page, 'team-audit');
+    await page.getByRole('status').getByRole('link', { name: 'Activity' }).click();
+    await page.getByRole('region', { name: 'Queries' }).getByText(user).first().waitFor();
   });
 });
