@@ -44,6 +44,10 @@ spec:
       name: URL
       priority: 1
       type: string
+    - jsonPath: .spec.description
+      name: Description
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:

@@ -27,6 +27,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
     type = Type.STRING)
 @AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @AdditionalPrinterColumn(name = "URL", jsonPath = ".status.url", type = Type.STRING, priority = 1)
+@AdditionalPrinterColumn(
+    name = "Description",
+    jsonPath = ".spec.description",
+    type = Type.STRING,
+    priority = 1)
 public final class Model extends WeirResource<ModelSpec, ModelStatus> {
   private static final long serialVersionUID = 1L;
 }

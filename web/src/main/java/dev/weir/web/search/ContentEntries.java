@@ -81,7 +81,6 @@ final class ContentEntries {
         query.updatedEpochMillis());
   }
 
-  /** Joins a model's description with the names of its table, measures and calculated columns. */
   /** Returns the names that a structured query uses. */
   private static String sourceText(JsonNode query) {
     return Stream.of("table", "model", "field", "measure")
@@ -90,6 +89,7 @@ final class ContentEntries {
         .collect(Collectors.joining(" · "));
   }
 
+  /** Joins a model's description with the names of its table, measures and calculated columns. */
   private static String modelText(JsonNode spec) {
     List<JsonNode> texts = new ArrayList<>(List.of(spec.path("description"), spec.path("table")));
     for (String field : List.of("measures", "columns")) {
