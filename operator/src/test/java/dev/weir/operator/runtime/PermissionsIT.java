@@ -422,6 +422,7 @@ class PermissionsIT {
                 + "spec: {warehouseRef: {name: team}, computeClusterRef: {name: persistent-cache}, title: T,"
                 + " charts: [{name: c, type: BigNumber, sql: SELECT 1 AS n, encoding: {value:"
                 + " n}}]}",
+            "kind: Model\nspec: {warehouseRef: {name: team}, title: T, table: a.one}",
             "kind: Notebook\n"
                 + "spec: {warehouseRef: {name: team}, title: T, cells: [{name: a, type: Text, text:"
                 + " hello}]}",
