@@ -2,7 +2,6 @@ package dev.weir.engine.analyzer.lineage;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.Origin;
@@ -45,29 +44,44 @@ public final class TableUsageBuffer {
     if (status.state() != QueryState.SUCCEEDED || status.origin().kind() == Origin.Kind.SYSTEM) {
       return;
     }
+    TemporaryLineage temporary = new TemporaryLineage();
     if (read != null) {
       // A transaction may read a view that is never committed.
       List<Derivation> views = caller.inTransaction() ? List.of() : newViews(read);
-      add(caller, status, status.sql(), QuerySources.names(read), new Lineage(use.writes(), views));
+      add(
+          caller,
+          status,
+          status.sql(),
+          QuerySources.names(read),
+          new Lineage(use.writes(), views),
+          temporary);
     } else {
-      add(caller, status, status.sql(), List.of(), new Lineage(use.writes(), use.views()));
+      add(
+          caller,
+          status,
+          status.sql(),
+          List.of(),
+          new Lineage(use.writes(), use.views()),
+          temporary);
     }
     use.takeCommitted()
-        .forEach(write -> add(caller, status, write.getKey(), List.of(), write.getValue()));
+        .forEach(
+            write -> add(caller, status, write.getKey(), List.of(), write.getValue(), temporary));
   }
 
   private void add(
-      Caller caller, QueryStatus status, String text, List<String> read, Lineage lineage) {
-    List<Derivation> writes =
-        lineage.writes().stream()
-            .filter(write -> !isTemporary(write.target()))
-            .map(TableUsageBuffer::withoutTemporarySources)
-            .toList();
+      Caller caller,
+      QueryStatus status,
+      String text,
+      List<String> read,
+      Lineage lineage,
+      TemporaryLineage temporary) {
+    List<Derivation> writes = temporary.trace(lineage.writes());
     List<Derivation> views = lineage.views();
     Set<String> reads = new TreeSet<>(read);
     Stream.concat(lineage.writes().stream(), views.stream())
         .forEach(each -> reads.addAll(each.sources()));
-    reads.removeIf(TableUsageBuffer::isTemporary);
+    reads.removeIf(TemporaryLineage::isTemporary);
     if (reads.isEmpty() && writes.isEmpty()) {
       return;
     }
@@ -84,18 +98,6 @@ public final class TableUsageBuffer {
             writes,
             views,
             0));
-  }
-
-  private static boolean isTemporary(String table) {
-    return table.regionMatches(true, 0, Scopes.TEMPORARY + ".", 0, Scopes.TEMPORARY.length() + 1);
-  }
-
-  /** Omits temporary tables, which only one session can see. The column lineage is then unknown. */
-  private static Derivation withoutTemporarySources(Derivation write) {
-    List<String> sources = write.sources().stream().filter(name -> !isTemporary(name)).toList();
-    return sources.size() == write.sources().size()
-        ? write
-        : new Derivation(write.target(), write.replaced(), write.renamedFrom(), sources, null);
   }
 
   /**
