@@ -14,6 +14,8 @@ import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.PrivilegeChange;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.RolePrivileges;
+import dev.weir.contracts.meta.v1.StageChangeRequest;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.CommandResult;
@@ -130,23 +132,38 @@ final class AccessStatements {
   }
 
   private CommandResult changeGrant(AccessCommand.ChangeGrant change, QueryContext context) {
-    requireRole(change.role(), context.caller());
+    Caller caller = context.caller();
+    requireRoles(change.roles(), caller);
     String object = object(change, context);
     PrivilegeChange privileges =
         PrivilegeChange.newBuilder()
             .setObject(object)
             .addAllPrivileges(change.privileges())
             .build();
-    ChangeRoleRequest.Builder request = changeOf(change.role(), context.caller());
-    change(change.grant() ? request.addGrant(privileges) : request.addRevoke(privileges));
+    if (caller.inTransaction() || change.roles().size() > 1) {
+      // Without a transaction, meta applies a staged change at once, for all roles or for none.
+      StageChangeRequest request =
+          StageChangeRequest.newBuilder()
+              .setScope(Scopes.of(caller))
+              .setPrivileges(
+                  RolePrivileges.newBuilder()
+                      .addAllRoles(change.roles())
+                      .setChange(privileges)
+                      .setRevoke(!change.grant()))
+              .build();
+      meta.call(stub -> stub.stageChange(request));
+    } else {
+      ChangeRoleRequest.Builder request = changeOf(change.roles().getFirst(), caller);
+      change(change.grant() ? request.addGrant(privileges) : request.addRevoke(privileges));
+    }
     return CommandResults.status(
         (change.grant() ? "granted " : "revoked ")
             + list(change.privileges())
             + " on "
             + object
             + (change.grant() ? " to " : " from ")
-            + "role "
-            + change.role());
+            + (change.roles().size() == 1 ? "role " : "roles ")
+            + String.join(", ", change.roles()));
   }
 
   private String object(AccessCommand.ChangeGrant change, QueryContext context) {
@@ -218,9 +235,15 @@ final class AccessStatements {
   }
 
   private void requireRole(String name, Caller caller) {
+    requireRoles(List.of(name), caller);
+  }
+
+  private void requireRoles(List<String> names, Caller caller) {
     List<String> roles = roles(caller).stream().map(Role::getName).toList();
-    if (!roles.contains(name)) {
-      throw notFound("role", name, roles);
+    for (String name : names) {
+      if (!roles.contains(name)) {
+        throw notFound("role", name, roles);
+      }
     }
   }
 

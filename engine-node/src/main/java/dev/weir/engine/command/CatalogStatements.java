@@ -94,6 +94,7 @@ final class CatalogStatements {
       case TableCommand.CreateView create -> views.create(create, context, progress);
       case TableCommand.AddColumn add -> columns.addColumn(add, context, progress);
       case TableCommand.DropColumn drop -> columns.dropColumn(drop, context);
+      case TableCommand.AlterColumns alter -> columns.alterColumns(alter, context);
       case TableCommand.RenameColumn rename -> columns.renameColumn(rename, context);
       case TableCommand.SetDefault set -> columns.setDefault(set, context);
       case TableCommand.SetType set -> columns.setType(set, context);
@@ -104,7 +105,8 @@ final class CatalogStatements {
       case TableCommand.SetOptions set -> setOptions(set, context);
       case TableCommand.Optimize optimize -> optimize(optimize, context, progress);
       case TableCommand.Vacuum vacuum -> vacuum(vacuum, context);
-      case TableCommand.RenameRelation rename when rename.view() ->
+      case TableCommand.RenameRelation rename
+          when rename.view() || isView(rename.name(), context) ->
           views.rename(rename, context, progress);
       case TableCommand.RenameRelation rename -> renameTable(rename, context, progress);
     };
@@ -278,6 +280,11 @@ final class CatalogStatements {
       result.add(found.name(), found.orphans().size(), found.bytes(), found.skipped());
     }
     return result.result();
+  }
+
+  /** As in PostgreSQL, ALTER TABLE … RENAME TO also renames a view. */
+  private boolean isView(TableIdentifier name, QueryContext context) {
+    return access.relation(name, context).getKind() == RelationKind.VIEW;
   }
 
   private CommandResult renameTable(

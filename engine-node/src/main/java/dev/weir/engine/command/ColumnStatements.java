@@ -53,23 +53,10 @@ final class ColumnStatements {
       throws InterruptedException {
     Table table = load(add.table(), context);
     String column = add.column().name();
-    boolean existing = findColumn(table.schema(), column).isPresent();
-    if (existing && add.ifNotExists()) {
+    if (add.ifNotExists() && findColumn(table.schema(), column).isPresent()) {
       return CommandResults.status("column " + column + " already exists");
     }
-    if (existing) {
-      throw new WeirException(
-          ErrorCode.ALREADY_EXISTS,
-          "the table already has a column " + column,
-          "Choose another name.");
-    }
-    if (table.schema().columns().size() >= TableDefinition.COLUMNS_MAX) {
-      throw new WeirException(
-          ErrorCode.TOO_MANY_COLUMNS,
-          "the table already has the maximum of " + TableDefinition.COLUMNS_MAX + " columns",
-          "Drop a column, or group related columns in a STRUCT.");
-    }
-    Type type = IcebergTypeMapping.declared(column, add.column().type(), new AtomicInteger());
+    Type type = requireAddable(table.schema(), add.column());
     String expression = add.column().defaultSql();
     if (expression != null) {
       DefaultExpressions.require(column, type, expression);
@@ -84,13 +71,75 @@ final class ColumnStatements {
     return CommandResults.status("column " + column + " added");
   }
 
+  /** Returns the type of a column that can be added to the schema. */
+  private static Type requireAddable(Schema schema, TableCommand.ColumnDefinition column) {
+    if (findColumn(schema, column.name()).isPresent()) {
+      throw new WeirException(
+          ErrorCode.ALREADY_EXISTS,
+          "the table already has a column " + column.name(),
+          "Choose another name.");
+    }
+    if (schema.columns().size() >= TableDefinition.COLUMNS_MAX) {
+      throw new WeirException(
+          ErrorCode.TOO_MANY_COLUMNS,
+          "the table already has the maximum of " + TableDefinition.COLUMNS_MAX + " columns",
+          "Drop a column, or group related columns in a STRUCT.");
+    }
+    return IcebergTypeMapping.declared(column.name(), column.type(), new AtomicInteger());
+  }
+
+  /** Applies the changes in order, as one commit. */
+  CommandResult alterColumns(TableCommand.AlterColumns alter, QueryContext context) {
+    Transaction transaction = load(alter.table(), context).newTransaction();
+    IcebergCatalogCalls.run(
+        "change the columns of " + alter.table(),
+        () -> {
+          alter.changes().forEach(change -> stage(transaction, change));
+          transaction.commitTransaction();
+        });
+    return CommandResults.status("columns changed");
+  }
+
+  private static void stage(Transaction transaction, TableCommand change) {
+    Schema schema = transaction.table().schema();
+    if (change instanceof TableCommand.AddColumn add) {
+      TableCommand.ColumnDefinition column = add.column();
+      if (!add.ifNotExists() || findColumn(schema, column.name()).isEmpty()) {
+        Type type = requireAddable(schema, column);
+        transaction.updateSchema().addColumn(null, column.name(), type, column.comment()).commit();
+      }
+      return;
+    }
+    TableCommand.DropColumn drop = (TableCommand.DropColumn) change;
+    if (!drop.ifExists() || findColumn(schema, drop.column()).isPresent()) {
+      stageDrop(transaction, requireDroppable(transaction.table(), drop.column()));
+    }
+  }
+
+  private static void stageDrop(Transaction transaction, Types.NestedField field) {
+    transaction.updateSchema().deleteColumn(field.name()).commit();
+    transaction.updateProperties().remove(ColumnDefaults.property(field)).commit();
+  }
+
   CommandResult dropColumn(TableCommand.DropColumn drop, QueryContext context) {
     Table table = load(drop.table(), context);
     Optional<Types.NestedField> column = findColumn(table.schema(), drop.column());
     if (column.isEmpty() && drop.ifExists()) {
       return CommandResults.status("column " + drop.column() + " does not exist");
     }
-    Types.NestedField field = requireColumn(table.schema(), drop.column());
+    Types.NestedField field = requireDroppable(table, drop.column());
+    IcebergCatalogCalls.run(
+        "drop the column " + field.name(),
+        () -> {
+          Transaction change = table.newTransaction();
+          stageDrop(change, field);
+          change.commitTransaction();
+        });
+    return CommandResults.status("column " + field.name() + " dropped");
+  }
+
+  private static Types.NestedField requireDroppable(Table table, String column) {
+    Types.NestedField field = requireColumn(table.schema(), column);
     boolean sorted =
         table.sortOrder().fields().stream().anyMatch(f -> f.sourceId() == field.fieldId())
             || table.spec().fields().stream().anyMatch(f -> f.sourceId() == field.fieldId());
@@ -114,15 +163,7 @@ final class ColumnStatements {
           "cannot drop column " + field.name() + ": it is the table's version column",
           "Run ALTER TABLE … SET (version_column = '') first.");
     }
-    IcebergCatalogCalls.run(
-        "drop the column " + field.name(),
-        () -> {
-          Transaction change = table.newTransaction();
-          change.updateSchema().deleteColumn(field.name()).commit();
-          change.updateProperties().remove(ColumnDefaults.property(field)).commit();
-          change.commitTransaction();
-        });
-    return CommandResults.status("column " + field.name() + " dropped");
+    return field;
   }
 
   CommandResult renameColumn(TableCommand.RenameColumn rename, QueryContext context) {

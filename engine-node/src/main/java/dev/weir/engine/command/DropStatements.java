@@ -71,10 +71,9 @@ final class DropStatements {
           "Drop those views first, or use CASCADE to drop them too.");
     }
     views.forEach(view -> TableAccess.requirePrivilege(view, Privilege.DROP, context.caller()));
-    commit(
-        Stream.concat(Stream.of(relation), views.stream()).toList(),
-        drop.purge(),
-        context.caller());
+    send(
+        request(Stream.concat(Stream.of(relation), views.stream()).toList(), context.caller())
+            .setPurge(drop.purge()));
     return CommandResults.status(noun + exact + " dropped" + with(views));
   }
 
@@ -82,10 +81,16 @@ final class DropStatements {
       TableCommand.DropNamespace drop, QueryContext context, Progress progress) {
     Namespace namespace = drop.namespace();
     TableAccess.requireAdmin(context.caller(), "DROP NAMESPACE");
-    List<Relation> contents =
-        drop.cascade() ? dropContents(namespace, context, progress) : List.of();
-    if (dropEmpty(namespace, context.caller())) {
-      return CommandResults.status("namespace " + namespace + " dropped" + with(contents));
+    Contents contents =
+        drop.cascade()
+            ? contents(namespace, context, progress)
+            : new Contents(List.of(), List.of());
+    Caller caller = context.caller();
+    if (caller.inTransaction()
+        ? stage(namespace, contents, caller)
+        : drop(namespace, contents, caller)) {
+      return CommandResults.status(
+          "namespace " + namespace + " dropped" + with(contents.relations()));
     }
     if (!drop.ifExists()) {
       throw TableAccess.namespaceNotFound(namespace);
@@ -93,9 +98,15 @@ final class DropStatements {
     return CommandResults.status("namespace " + namespace + " does not exist");
   }
 
-  /** Drops everything inside a namespace and the views that read it, and returns the relations. */
-  private List<Relation> dropContents(
-      Namespace namespace, QueryContext context, Progress progress) {
+  /**
+   * Everything inside a namespace.
+   *
+   * @param relations its tables and views, and the views elsewhere that read them
+   * @param namespaces children before their parents
+   */
+  private record Contents(List<Relation> relations, List<Namespace> namespaces) {}
+
+  private Contents contents(Namespace namespace, QueryContext context, Progress progress) {
     ListRelationsResponse all = access.list(context.caller(), null);
     List<Relation> relations =
         all.getRelationsList().stream()
@@ -104,14 +115,35 @@ final class DropStatements {
     relations.forEach(relation -> requireNotExternal(relation, context.caller()));
     if (!relations.isEmpty()) {
       relations.addAll(dependents(relations, all, context, progress));
-      commit(relations, false, context.caller());
     }
-    all.getNamespacesList().stream()
-        .map(TableAccess::namespace)
-        .filter(each -> contains(namespace, each) && !each.equals(namespace))
-        .sorted(Comparator.comparingInt(Namespace::length).reversed())
-        .forEach(each -> dropEmpty(each, context.caller()));
-    return relations;
+    return new Contents(
+        relations,
+        all.getNamespacesList().stream()
+            .map(TableAccess::namespace)
+            .filter(each -> contains(namespace, each) && !each.equals(namespace))
+            .sorted(Comparator.comparingInt(Namespace::length).reversed())
+            .toList());
+  }
+
+  /** Drops a namespace outside a transaction, and returns whether it existed. */
+  private boolean drop(Namespace namespace, Contents contents, Caller caller) {
+    if (!contents.relations().isEmpty()) {
+      send(request(contents.relations(), caller));
+    }
+    contents.namespaces().forEach(each -> dropEmpty(each, caller));
+    return dropEmpty(namespace, caller);
+  }
+
+  /** Drops a namespace in the caller's transaction, and returns whether it existed. */
+  private boolean stage(Namespace namespace, Contents contents, Caller caller) {
+    if (!catalogs.namespaces(caller).namespaceExists(namespace)) {
+      return false;
+    }
+    DropRelationsRequest.Builder request = request(contents.relations(), caller);
+    Stream.concat(contents.namespaces().stream(), Stream.of(namespace))
+        .forEach(each -> request.addNamespacesBuilder().addAllLevels(List.of(each.levels())));
+    send(request);
+    return true;
   }
 
   private static boolean contains(Namespace outer, Namespace inner) {
@@ -152,17 +184,18 @@ final class DropStatements {
         .of(relations);
   }
 
-  private void commit(List<Relation> relations, boolean purge, Caller caller) {
+  private static DropRelationsRequest.Builder request(List<Relation> relations, Caller caller) {
     // Iceberg's catalog API can neither retain a table nor drop several relations atomically.
     DropRelationsRequest.Builder request =
-        DropRelationsRequest.newBuilder()
-            .setTenant(caller.tenant())
-            .setUserId(caller.id())
-            .setPurge(purge);
+        DropRelationsRequest.newBuilder().setTenant(caller.tenant()).setUserId(caller.id());
     if (Scopes.has(caller)) {
       request.setScope(Scopes.of(caller));
     }
     relations.forEach(relation -> request.addRelations(relation.toBuilder().clearPolicy()));
+    return request;
+  }
+
+  private void send(DropRelationsRequest.Builder request) {
     var unused = meta.call(stub -> stub.dropRelations(request.build()));
   }
 

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.LogCommand;
@@ -60,6 +61,8 @@ public final class ScopeRules {
           requirePolicyRetained(alter.change(), context, access);
       case TableCommand.RenameColumn rename ->
           access.find(rename.table(), context).ifPresent(ScopeRules::requireUnrestricted);
+      case TableCommand.AlterColumns alter ->
+          alter.changes().forEach(change -> requirePolicyRetained(change, context, access));
       case TableCommand.DropColumn drop ->
           access.find(drop.table(), context).ifPresent(ScopeRules::requireUnrestricted);
       default -> {}
@@ -82,12 +85,12 @@ public final class ScopeRules {
     return switch (command) {
       case TableCommand.Optimize optimize -> false;
       case TableCommand.Vacuum vacuum -> false;
-      case TableCommand.DropNamespace drop -> false;
       case TableCommand.CommentNamespace comment -> false;
       case TableCommand.Undrop undrop -> false;
       case TableCommand.Purge purge -> false;
       case TableCommand other -> true;
       case DataCommand change -> true;
+      case AccessCommand.ChangeGrant grant -> true;
       case ShowCommand show -> true;
       case LogCommand log -> !(log instanceof LogCommand.DiscardRecord);
       case SetCommand set -> true;

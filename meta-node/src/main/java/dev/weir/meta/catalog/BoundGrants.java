@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.CommitFailedException;
@@ -43,7 +44,7 @@ final class BoundGrants {
    */
   static Map<List<String>, List<DropRecord.RoleGrant>> dropAll(
       ConditionalWrite write, CatalogContext context, Set<List<String>> objects) {
-    return moveAll(write, context, objects, Map.of());
+    return moveAll(write, context, objects, Map.of(), Map.of());
   }
 
   /**
@@ -51,12 +52,14 @@ final class BoundGrants {
    * relations can exchange their names.
    *
    * @param renamed the new names by old name
+   * @param roleChanges further changes by role name, applied in order after the moves
    */
   static Map<List<String>, List<DropRecord.RoleGrant>> moveAll(
       ConditionalWrite write,
       CatalogContext context,
       Set<List<String>> objects,
-      Map<List<String>, List<String>> renamed) {
+      Map<List<String>, List<String>> renamed,
+      Map<String, List<UnaryOperator<RoleRecord>>> roleChanges) {
     Map<List<String>, List<DropRecord.RoleGrant>> deleted = new HashMap<>();
     for (StateView.Entry entry : roles(context)) {
       RoleRecord before = CatalogRecords.roleOf(entry);
@@ -78,7 +81,12 @@ final class BoundGrants {
           after.addGrants(grant);
         }
       }
-      put(write, entry, before, after.build());
+      RoleRecord changed = after.build();
+      for (UnaryOperator<RoleRecord> change :
+          roleChanges.getOrDefault(StateKeys.nameOf(entry.key()), List.of())) {
+        changed = change.apply(changed);
+      }
+      put(write, entry, before, changed);
     }
     return deleted;
   }

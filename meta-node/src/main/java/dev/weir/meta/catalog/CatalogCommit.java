@@ -7,12 +7,14 @@ import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.v1.DropRecord;
 import dev.weir.meta.state.v1.NamespaceRecord;
 import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.meta.state.v1.RoleRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.CommitFailedException;
 
@@ -25,6 +27,9 @@ public final class CatalogCommit {
   private final String userId;
   private final List<Change> changes = new ArrayList<>();
   private final List<List<String>> namespaces = new ArrayList<>();
+  private final Set<List<String>> droppedNamespaces = new HashSet<>();
+  private final Map<String, List<UnaryOperator<RoleRecord>>> roleChanges = new HashMap<>();
+  private long catalogVersion;
 
   /**
    * The change of one relation. A name is the namespace's levels followed by the relation's name.
@@ -61,6 +66,21 @@ public final class CatalogCommit {
   }
 
   /**
+   * Drops a namespace, before the new namespaces are created.
+   *
+   * @param version the log entry of the catalog version in which the changes leave it empty
+   */
+  public void dropNamespace(List<String> levels, long version) {
+    droppedNamespaces.add(levels);
+    catalogVersion = version;
+  }
+
+  /** Changes a role, after its grants have followed the renames and drops. */
+  public void changeRole(String role, UnaryOperator<RoleRecord> change) {
+    roleChanges.computeIfAbsent(role, none -> new ArrayList<>()).add(change);
+  }
+
+  /**
    * Commits the changes together with the mutations that {@code write} already has.
    *
    * @return false if a relation, namespace or role changed since it was read
@@ -68,7 +88,10 @@ public final class CatalogCommit {
    */
   public boolean commit(ConditionalWrite write) {
     try {
-      if (!changes.isEmpty() || !namespaces.isEmpty()) {
+      if (!changes.isEmpty()
+          || !namespaces.isEmpty()
+          || !droppedNamespaces.isEmpty()
+          || !roleChanges.isEmpty()) {
         plan(write.changesCatalog());
       }
       write.commit(context.log());
@@ -86,12 +109,26 @@ public final class CatalogCommit {
     return true;
   }
 
-  private void plan(ConditionalWrite write) {
+  private void planNamespaces(ConditionalWrite write) {
+    if (!droppedNamespaces.isEmpty()) {
+      // The log has no condition for "no other key below", so any catalog change means a retry.
+      write.requireUnchanged(
+          StateKeys.catalogVersion(context.tenant()), catalogVersion, CatalogCommit::stale);
+    }
+    droppedNamespaces.forEach(
+        levels -> write.delete(StateKeys.namespace(context.tenant(), levels)));
     for (List<String> levels : namespaces) {
       byte[] key = StateKeys.namespace(context.tenant(), levels);
       requireParent(write, levels);
-      write.requireAbsent(key, CatalogCommit::stale).put(key, NamespaceRecord.getDefaultInstance());
+      if (!droppedNamespaces.contains(levels)) {
+        write.requireAbsent(key, CatalogCommit::stale);
+      }
+      write.put(key, NamespaceRecord.getDefaultInstance());
     }
+  }
+
+  private void plan(ConditionalWrite write) {
+    planNamespaces(write);
     // Mutations apply in order. All old names are deleted first, so that others can take them.
     Set<List<String>> vacated = new HashSet<>();
     for (Change change : changes) {
@@ -117,7 +154,7 @@ public final class CatalogCommit {
   }
 
   private Map<List<String>, List<DropRecord.RoleGrant>> moveGrants(ConditionalWrite write) {
-    Set<List<String>> dropped = new HashSet<>();
+    Set<List<String>> dropped = new HashSet<>(droppedNamespaces);
     Map<List<String>, List<String>> renamed = new HashMap<>();
     for (Change change : changes) {
       if (change.to().isEmpty()) {
@@ -126,9 +163,9 @@ public final class CatalogCommit {
         renamed.put(change.from(), change.to());
       }
     }
-    return dropped.isEmpty() && renamed.isEmpty()
+    return dropped.isEmpty() && renamed.isEmpty() && roleChanges.isEmpty()
         ? Map.of()
-        : BoundGrants.moveAll(write, context, dropped, renamed);
+        : BoundGrants.moveAll(write, context, dropped, renamed, roleChanges);
   }
 
   private void drop(ConditionalWrite write, Change change, List<DropRecord.RoleGrant> grants) {

@@ -31,6 +31,8 @@ final class CatalogOverlay {
   private final TemporaryTables temporary;
   private final SqlTransactionRecord.Builder transaction;
   private final DiscardedFolders discarded;
+  private final DroppedNamespaces droppedNamespaces;
+  private final StagedPrivileges privileges;
 
   /**
    * A relation outside the transaction.
@@ -51,6 +53,16 @@ final class CatalogOverlay {
     this.temporary = temporary;
     this.transaction = transaction;
     this.discarded = discarded;
+    this.droppedNamespaces = new DroppedNamespaces(view, tenant, transaction);
+    this.privileges = new StagedPrivileges(view, tenant, transaction);
+  }
+
+  DroppedNamespaces droppedNamespaces() {
+    return droppedNamespaces;
+  }
+
+  StagedPrivileges privileges() {
+    return privileges;
   }
 
   @Nullable Live findLive(List<String> name) {
@@ -125,10 +137,11 @@ final class CatalogOverlay {
   }
 
   private void requireCapacity() {
-    if (transaction.getRelationsCount() + transaction.getNamespacesCount() >= RELATIONS_MAX) {
+    int namespaces = transaction.getNamespacesCount() + transaction.getDroppedNamespacesCount();
+    if (transaction.getRelationsCount() + namespaces >= RELATIONS_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          "a transaction can use at most " + RELATIONS_MAX + " tables, views and new namespaces",
+          "a transaction can use at most " + RELATIONS_MAX + " tables, views and namespaces",
           "Commit, and continue in another transaction.");
     }
   }
@@ -165,14 +178,30 @@ final class CatalogOverlay {
   List<List<String>> newNamespaces() {
     return transaction.getNamespacesList().stream()
         .map(namespace -> List.<String>copyOf(namespace.getLevelsList()))
-        .filter(levels -> view.find(StateKeys.namespace(tenant, levels)) == null)
+        .filter(levels -> !isCommitted(levels))
         .toList();
   }
 
   boolean hasNamespace(List<String> levels) {
-    return Scopes.isTemporary(levels)
-        || view.find(StateKeys.namespace(tenant, levels)) != null
-        || newNamespaces().contains(levels);
+    return Scopes.isTemporary(levels) || isCommitted(levels) || newNamespaces().contains(levels);
+  }
+
+  private boolean isCommitted(List<String> levels) {
+    return view.find(StateKeys.namespace(tenant, levels)) != null
+        && !droppedNamespaces.contains(levels);
+  }
+
+  void dropNamespace(List<String> levels) {
+    if (Scopes.isTemporary(levels)) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "the namespace of temporary tables cannot be dropped",
+          "Drop its tables, or run DISCARD TEMP after the transaction.");
+    }
+    requireNamespace(levels);
+    requireCapacity();
+    privileges.requireUnaffected(levels);
+    droppedNamespaces.drop(levels);
   }
 
   void createNamespace(List<String> levels) {
@@ -225,6 +254,8 @@ final class CatalogOverlay {
     }
     Relation relation = require(from);
     requireUnused(to);
+    privileges.requireUnaffected(from);
+    privileges.requireUnaffected(to);
     transaction.setRelations(pin(relation), relation.toBuilder().clearName().addAllName(to));
   }
 
@@ -233,6 +264,7 @@ final class CatalogOverlay {
     if (!relation.getStaged().getUuid().equals(uuid)) {
       throw missing(name);
     }
+    privileges.requireUnaffected(name);
     int index = pin(relation);
     if (relation.hasBase()) {
       transaction.setRelations(index, relation.toBuilder().clearName().setPurge(purge));

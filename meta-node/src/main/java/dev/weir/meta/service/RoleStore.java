@@ -180,7 +180,7 @@ public final class RoleStore {
             "Read the role again and repeat your change.");
   }
 
-  private static WeirException noRole(String name) {
+  static WeirException noRole(String name) {
     return new WeirException(ErrorCode.RESOURCE_NOT_FOUND, "role '" + name + "' does not exist");
   }
 

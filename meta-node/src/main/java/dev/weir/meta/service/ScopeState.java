@@ -122,7 +122,13 @@ final class ScopeState {
    */
   void publish(List<RelationRecord> records) {
     CatalogCommit catalog = new CatalogCommit(context, userId);
+    overlay.droppedNamespaces().addTo(catalog);
     overlay.newNamespaces().forEach(catalog::addNamespace);
+    // A grant on a name that has lost its relation would pass to the next relation of that name.
+    overlay.used().stream()
+        .filter(each -> each.getNameCount() > 0 && overlay.privileges().affects(each.getNameList()))
+        .forEach(overlay::requirePresent);
+    overlay.privileges().addTo(catalog);
     List<Relation> changed = overlay.changed();
     List<CatalogOverlay.@Nullable Live> lives =
         changed.stream()

@@ -136,6 +136,7 @@ public final class ScopeStore {
             case PUT -> put(state, name, request);
             case RENAME_TO -> state.overlay().rename(name, ScopedNames.of(request.getRenameTo()));
             case CREATE_NAMESPACE -> state.overlay().createNamespace(ScopedNames.parent(name));
+            case PRIVILEGES -> state.overlay().privileges().add(request.getPrivileges());
             case CHANGE_NOT_SET ->
                 throw new WeirException(ErrorCode.BAD_REQUEST, "the request has no change");
           }
@@ -191,6 +192,9 @@ public final class ScopeStore {
                 .overlay()
                 .drop(ScopedNames.of(relation.getName()), relation.getUuid(), request.getPurge());
           }
+          request
+              .getNamespacesList()
+              .forEach(each -> state.overlay().dropNamespace(List.copyOf(each.getLevelsList())));
           state.changed();
         });
     return DropRelationsResponse.getDefaultInstance();

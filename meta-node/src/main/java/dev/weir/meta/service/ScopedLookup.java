@@ -112,6 +112,9 @@ final class ScopedLookup {
     if (!own.isEmpty()) {
       relations.sort(BY_NAME);
     }
+    List<Namespace> remaining = new ArrayList<>(response.getNamespacesList());
+    remaining.removeIf(each -> overlay.droppedNamespaces().contains(each.getLevelsList()));
+    response.clearNamespaces().addAllNamespaces(remaining);
     List<List<String>> namespaces = new ArrayList<>(overlay.newNamespaces());
     namespaces.removeIf(levels -> !access.canSeeNamespace(levels));
     if (own.stream().anyMatch(each -> Scopes.isTemporary(each.getName().getNamespaceList()))) {

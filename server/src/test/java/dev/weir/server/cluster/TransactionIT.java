@@ -103,7 +103,7 @@ class TransactionIT {
             "OPTIMIZE TABLE undone",
             "CREATE ROLE r",
             "DISCARD TEMP",
-            "DROP NAMESPACE default")) {
+            "DROP NAMESPACE pg_temp")) {
       session.fails(refused, STATEMENT_NOT_SUPPORTED);
     }
     assertThat(session.rows("SELECT k FROM undone ORDER BY k")).isEqualTo("[[1],[2],[3]]");

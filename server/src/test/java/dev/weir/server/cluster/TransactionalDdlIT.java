@@ -1,7 +1,11 @@
 package dev.weir.server.cluster;
 
+import static dev.weir.contracts.error.ErrorCode.ALREADY_EXISTS;
 import static dev.weir.contracts.error.ErrorCode.COMMIT_CONFLICT;
+import static dev.weir.contracts.error.ErrorCode.NAMESPACE_NOT_EMPTY;
+import static dev.weir.contracts.error.ErrorCode.NAMESPACE_NOT_FOUND;
 import static dev.weir.contracts.error.ErrorCode.PERMISSION_DENIED;
+import static dev.weir.contracts.error.ErrorCode.RESOURCE_NOT_FOUND;
 import static dev.weir.contracts.error.ErrorCode.STATEMENT_NOT_SUPPORTED;
 import static dev.weir.contracts.error.ErrorCode.TABLE_NOT_FOUND;
 import static dev.weir.server.cluster.TestingCluster.await;
@@ -14,9 +18,11 @@ import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.SourceColumn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -217,6 +223,7 @@ class TransactionalDdlIT {
     assertThat(session.rows("FROM guarded")).isEqualTo("[[1,0]]");
     session.fails("ALTER TABLE IF EXISTS guarded RENAME COLUMN n TO m", PERMISSION_DENIED);
     session.fails("ALTER TABLE guarded DROP COLUMN n", PERMISSION_DENIED);
+    session.fails("ALTER TABLE guarded ADD m INT, DROP n", PERMISSION_DENIED);
     session.run("ALTER TABLE guarded RENAME TO sandbox.mine");
 
     assertThat(session.rows("FROM sandbox.mine")).isEqualTo("[[1,0]]");
@@ -245,6 +252,106 @@ class TransactionalDdlIT {
         .containsExactly(
             "CREATE TABLE AS: Table default.ghost (pending in transaction " + id + ")",
             "ROLLBACK: Transaction " + id);
+  }
+
+  @Test
+  void shouldTraceLineageThroughTheTemporaryTablesOfATransaction() {
+    create("feed");
+    create("history");
+    begin(
+        "CREATE TEMP TABLE batch AS SELECT k + 10 AS id, n FROM feed",
+        "ALTER TABLE batch RENAME TO delta",
+        "INSERT INTO delta SELECT k + 20, n FROM history",
+        "INSERT INTO history SELECT id, 0 FROM delta",
+        "COMMIT");
+
+    assertThat(written())
+        .contains(
+            new Derivation(
+                "default.history",
+                false,
+                null,
+                List.of("default.feed"),
+                Map.of("k", List.of(new SourceColumn("default.feed", "k")))));
+  }
+
+  @Test
+  void shouldGrantAndRevokeOnCommitOnly() {
+    create("mart");
+    other.run(
+        "CREATE USER cem",
+        "CREATE ROLE sales",
+        "CREATE ROLE audit",
+        "GRANT ROLE audit TO USER cem");
+    TestingSqlSession cem = warehouse.open(warehouse.user("cem"));
+    other.fails("GRANT SELECT ON mart TO audit, nobody", RESOURCE_NOT_FOUND);
+    begin("GRANT SELECT ON mart TO sales, audit", "ROLLBACK");
+    cem.fails("FROM mart", TABLE_NOT_FOUND);
+    cem.run("BEGIN").fails("GRANT SELECT ON mart TO audit", PERMISSION_DENIED);
+    cem.run("ROLLBACK");
+    other.run("GRANT SELECT ON mart TO sales, audit");
+
+    TestingSqlSession swap =
+        begin(
+            "CREATE VIEW mart_tmp AS SELECT 7",
+            "ALTER TABLE mart RENAME TO mart_backup",
+            "ALTER TABLE mart_tmp RENAME TO mart",
+            "REVOKE SELECT ON mart_backup FROM audit",
+            "GRANT SELECT ON weir.default.mart TO sales, audit");
+    swap.fails("DROP VIEW mart", STATEMENT_NOT_SUPPORTED);
+    swap.fails("ALTER VIEW mart RENAME TO elsewhere", STATEMENT_NOT_SUPPORTED);
+    assertThat(cem.rows("SELECT count(*) FROM mart")).isEqualTo("[[2]]");
+    swap.run("COMMIT");
+    assertThat(cem.rows("FROM mart")).isEqualTo("[[7]]");
+    cem.fails("FROM mart_backup", TABLE_NOT_FOUND);
+
+    TestingSqlSession late = begin("GRANT SELECT ON mart_backup TO audit");
+    other.run("DROP TABLE mart_backup");
+    create("mart_backup");
+    late.fails("COMMIT", COMMIT_CONFLICT);
+    TestingSqlSession reused = begin("GRANT SELECT ON mart_backup TO audit");
+    other.run("DROP ROLE audit", "CREATE ROLE audit", "GRANT ROLE audit TO USER cem");
+    reused.run("COMMIT");
+    cem.fails("FROM mart_backup", TABLE_NOT_FOUND);
+  }
+
+  @Test
+  void shouldDropANamespaceOnCommitOnly() {
+    other.run("CREATE SCHEMA review", "CREATE SCHEMA review.deep", "CREATE ROLE reviewers");
+    other.run("CREATE TABLE review.t (a INT)", "GRANT SELECT ON SCHEMA review TO reviewers");
+    TestingSqlSession undone = begin("DROP SCHEMA IF EXISTS missing CASCADE");
+    undone.fails("DROP SCHEMA review", NAMESPACE_NOT_EMPTY);
+    undone.run("DROP SCHEMA review CASCADE");
+    undone.fails("CREATE TABLE review.u (a INT)", NAMESPACE_NOT_FOUND);
+    assertThat(undone.rows("SHOW SCHEMAS")).doesNotContain("review");
+    undone.run("ROLLBACK");
+
+    TestingSqlSession overtaken = begin("DROP SCHEMA review CASCADE");
+    other.run("CREATE TABLE review.deep.late (a INT)");
+    overtaken.fails("COMMIT", COMMIT_CONFLICT);
+    assertThat(other.rows("FROM review.t, review.deep.late")).isEqualTo("[]");
+
+    begin("DROP SCHEMA review CASCADE", "CREATE SCHEMA review", "CREATE VIEW review.t AS SELECT 1")
+        .run("CREATE SCHEMA review.brief", "DROP SCHEMA review.brief", "COMMIT");
+    assertThat(other.rows("FROM review.t")).isEqualTo("[[1]]");
+    assertThat(other.rows("SHOW SCHEMAS")).doesNotContain("deep", "brief");
+    assertThat(other.rows("SHOW GRANTS")).doesNotContain("reviewers");
+    begin("DROP SCHEMA review CASCADE", "COMMIT");
+    assertThat(other.rows("SHOW SCHEMAS")).doesNotContain("review");
+  }
+
+  @Test
+  void shouldApplyAllColumnChangesOfAStatementOrNone() {
+    create("evolving");
+    TestingSqlSession session = begin();
+    session.fails("ALTER TABLE evolving ADD a INT, DROP k", STATEMENT_NOT_SUPPORTED);
+    session.fails("ALTER TABLE evolving DROP n, ADD a INT, ADD A INT", ALREADY_EXISTS);
+    assertThat(session.rows("FROM evolving WHERE k = 1")).isEqualTo("[[1,10]]");
+    session.run("ALTER TABLE evolving ADD COLUMN a INT, DROP COLUMN n, ADD n TEXT", "COMMIT");
+    other.run("ALTER TABLE evolving ADD IF NOT EXISTS a INT, DROP IF EXISTS b, DROP a");
+
+    assertThat(other.rows("SELECT *, typeof(n) FROM evolving WHERE k = 1"))
+        .isEqualTo("[[1,null,VARCHAR]]");
   }
 
   private List<Derivation> written() {

@@ -52,7 +52,7 @@ public sealed interface AccessCommand extends Command {
       Set<Privilege> privileges,
       List<String> object,
       boolean objectIsTable,
-      String role)
+      List<String> roles)
       implements AccessCommand {
     @Override
     public String kind() {

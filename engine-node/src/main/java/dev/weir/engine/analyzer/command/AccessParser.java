@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.sql.Token;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -76,10 +77,13 @@ final class AccessParser {
           "privileges can only be granted to roles, not to users",
           "Use a role: CREATE ROLE r, GRANT … TO ROLE r, GRANT ROLE r TO USER u.");
     }
-    reader.expect("ROLE");
-    String role = reader.name("the name of a role");
+    reader.accept("ROLE");
+    List<String> roles = new ArrayList<>();
+    do {
+      roles.add(reader.name("the name of a role"));
+    } while (reader.accept(','));
     return new AccessCommand.ChangeGrant(
-        grant, privileges, object, !everything && !namespace, role);
+        grant, privileges, object, !everything && !namespace, List.copyOf(roles));
   }
 
   private static Set<Privilege> privileges(TokenReader reader) {

@@ -3,11 +3,16 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.engine.analyzer.command.TableCommand.Dependents;
 import dev.weir.sql.SqlType;
 import dev.weir.sql.Token;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Parses ALTER, COMMENT ON, DROP and OPTIMIZE. Stateless. */
 final class AlterParser {
+
+  /** Maximum number of changes in one ALTER TABLE. Each adds a schema to the table's metadata. */
+  private static final int CHANGES_MAX = 200;
 
   private AlterParser() {}
 
@@ -106,8 +111,36 @@ final class AlterParser {
     boolean view = reader.expectOneOf("TABLE", "VIEW").equals("VIEW");
     boolean ifExists = reader.accept("IF", "EXISTS");
     TableIdentifier name = reader.tableName("the name of a table or view");
+    Token first = reader.peek();
     TableCommand change = change(reader, name, view);
+    if (reader.peek().isSymbol(',')) {
+      List<TableCommand> changes = new ArrayList<>(List.of(combinable(reader, first, change)));
+      while (reader.accept(',')) {
+        if (changes.size() == CHANGES_MAX) {
+          throw reader.error(
+              reader.peek(),
+              "ALTER TABLE has at most " + CHANGES_MAX + " changes",
+              "Use several statements.");
+        }
+        changes.add(combinable(reader, reader.peek(), change(reader, name, view)));
+      }
+      change = new TableCommand.AlterColumns(name, List.copyOf(changes));
+    }
     return ifExists ? new TableCommand.AlterIfExists(name, change) : change;
+  }
+
+  private static TableCommand combinable(TokenReader reader, Token at, TableCommand change) {
+    if (change instanceof TableCommand.DropColumn
+        || (change instanceof TableCommand.AddColumn add
+            && !add.column().required()
+            && add.column().defaultSql() == null)) {
+      return change;
+    }
+    throw CommandParser.notSupported(
+        reader,
+        at,
+        "only DROP COLUMN, and ADD COLUMN without NOT NULL or DEFAULT, can be combined with other changes",
+        "Use one statement per change, in a transaction if they must commit together.");
   }
 
   private static TableCommand change(TokenReader reader, TableIdentifier name, boolean view) {

@@ -178,6 +178,18 @@ public sealed interface TableCommand extends Command {
     }
   }
 
+  /**
+   * A parsed {@code ALTER TABLE} statement with several changes.
+   *
+   * @param changes each is a {@link DropColumn}, or an {@link AddColumn} that needs no backfill
+   */
+  record AlterColumns(TableIdentifier table, List<TableCommand> changes) implements TableCommand {
+    @Override
+    public String kind() {
+      return "ALTER TABLE";
+    }
+  }
+
   /** A parsed {@code ALTER TABLE … RENAME COLUMN … TO …} statement. */
   record RenameColumn(TableIdentifier table, String column, String newName)
       implements TableCommand {

@@ -219,6 +219,8 @@ class CommandParserTest {
         "CREATE INDEX i ON t (a)",
         "CREATE TABLE t (a INT, UNIQUE (a))",
         "ALTER TABLE t DROP COLUMN a CASCADE",
+        "ALTER TABLE t DROP a, ADD b INT DEFAULT 1",
+        "ALTER TABLE t RENAME TO u, DROP a",
         "INSERT INTO t VALUES (1) RETURNING a",
         "UPDATE t SET (a, b) = (SELECT 1, 2)",
         "WITH t AS (SELECT 1) DELETE FROM t",
