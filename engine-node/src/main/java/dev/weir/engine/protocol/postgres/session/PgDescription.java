@@ -1,0 +1,14 @@
+package dev.weir.engine.protocol.postgres.session;
+
+import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.engine.protocol.postgres.type.PgType;
+import java.util.List;
+
+/**
+ * The parameters and result of a statement, determined without running it.
+ *
+ * @param parameterTypes the inferred types of {@code $1}, {@code $2} and so on; missing entries are
+ *     {@code text}
+ * @param columns the result columns; ignored if the statement's kind returns no rows
+ */
+public record PgDescription(List<PgType> parameterTypes, List<PgColumn> columns) {}

@@ -1,0 +1,28 @@
+package dev.weir.engine.protocol.postgres.session;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One statement of a PostgreSQL client.
+ *
+ * @param sql the statement without a semicolon. A parameter whose type has no Java value in {@code
+ *     QueryRequest}, such as an array, appears as {@code CAST($1 AS BIGINT[])} and has a string
+ *     value
+ * @param parameters the values of {@code $1}, {@code $2} and so on, of the types that {@code
+ *     QueryRequest} accepts; empty unless the statement is being executed
+ * @param onCancel registers the action that stops the statement. The action is called on another
+ *     thread, or immediately if the statement is already cancelled, and must not block
+ */
+public record PgRequest(
+    String sql, List<@Nullable Object> parameters, PgSession session, Consumer<Runnable> onCancel) {
+
+  public PgRequest withSql(String replacement) {
+    return new PgRequest(replacement, parameters, session, onCancel);
+  }
+
+  public PgRequest withParameters(List<@Nullable Object> replacement) {
+    return new PgRequest(sql, replacement, session, onCancel);
+  }
+}
