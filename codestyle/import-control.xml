@@ -151,10 +151,14 @@
     <allow pkg="(dev.weir.engine|org.apache.arrow|org.duckdb)" regex="true" local-only="true"/>
     <subpackage name="protocol">
       <allow pkg="dev.weir.engine.(protocol|gateway|stream|analyzer|execution|load|write|result)" regex="true"/>
-      <subpackage name="flight">
+      <subpackage name="(flight|postgres|driver)" regex="true">
         <!-- Decides whether a statement begins the transaction of a driver without autocommit. -->
         <allow class="dev.weir.engine.transaction.ScopeRules"/>
         <allow pkg="(org.apache.arrow|io.netty)" regex="true"/>
+        <!-- Queries on PostgreSQL's system catalog run in a database of their own. -->
+        <subpackage name="catalog">
+          <allow pkg="org.duckdb"/>
+        </subpackage>
       </subpackage>
       <subpackage name="rest">
         <allow pkg="(jakarta|io.smallrye|org.eclipse.microprofile)" regex="true"/>
