@@ -9,6 +9,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.testing.TestingMySqlServer;
 import dev.weir.engine.testing.TestingNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,13 +76,21 @@ class MySqlTablesIT {
   };
 
   @TempDir static Path folder;
-  private static TestingMariaDb mariaDb;
+  private static TestingMySqlServer mariaDb;
   private static TestingNode node;
 
   @BeforeAll
   static void start() throws Exception {
-    mariaDb = TestingMariaDb.start(folder.resolve("mariadb"));
+    mariaDb = TestingMySqlServer.startMariaDb(folder.resolve("mariadb"));
     mariaDb.run(
+        "",
+        """
+        CREATE DATABASE shop CHARACTER SET utf8mb4;
+        CREATE USER '%s'@'%%' IDENTIFIED BY '%s';
+        GRANT SELECT ON shop.* TO '%1$s'@'%%'"""
+            .formatted(TestingPostgres.USER, TestingPostgres.PASSWORD));
+    mariaDb.run(
+        "shop",
         """
         SET sql_mode = 'ALLOW_INVALID_DATES', time_zone = '+02:00';
         CREATE TABLE kinds (id int PRIMARY KEY, name varchar(20), old varchar(20) CHARACTER SET latin1, short char(4),
@@ -202,6 +211,7 @@ class MySqlTablesIT {
   @Test
   void shouldFollowChangedColumns() throws Exception {
     mariaDb.run(
+        "shop",
         """
         ALTER TABLE drifts MODIFY b decimal(5,2) FIRST, MODIFY a bigint unsigned, ADD c time;
         UPDATE drifts SET a = 18446744073709551614, b = 2.45, c = '838:59:59'""");
@@ -249,13 +259,13 @@ class MySqlTablesIT {
     String running =
         "SELECT count(*) FROM information_schema.processlist WHERE user = 'reader' AND command = 'Query'";
     QueryHandle query = node.gateway().submit(request("SELECT nothing FROM erp.shop.slow"));
-    while (!mariaDb.queryValue(running).equals("1")) {
+    while (!mariaDb.queryValue("shop", running).equals("1")) {
       assertThat(query.status().state().isFinal()).isFalse();
       Thread.onSpinWait();
     }
     query.cancel();
     assertThat(query.await().state()).isEqualTo(QueryState.CANCELLED);
-    while (!mariaDb.queryValue(running).equals("0")) {
+    while (!mariaDb.queryValue("shop", running).equals("0")) {
       Thread.onSpinWait();
     }
   }

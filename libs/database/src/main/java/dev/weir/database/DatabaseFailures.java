@@ -5,6 +5,9 @@ import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.sql.SQLException;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.mariadb.jdbc.export.MaxAllowedPacketException;
 
 /** Translates JDBC failures of the metadata database to {@link WeirException}. */
 final class DatabaseFailures {
@@ -18,7 +21,22 @@ final class DatabaseFailures {
   private static final int H2_READ_ONLY = 90097;
   private static final int H2_CANNOT_OPEN = 8000;
 
+  // Error codes of MySQL and MariaDB.
+  private static final int MYSQL_DISK_FULL = 1021;
+  private static final int MYSQL_TABLE_FULL = 1114;
+  private static final int MYSQL_DEADLOCK = 1213;
+
   private DatabaseFailures() {}
+
+  /** Returns whether InnoDB has rolled back the transaction to resolve a deadlock. */
+  static boolean isInnoDbDeadlock(SQLException failure) {
+    return failure.getErrorCode() == MYSQL_DEADLOCK;
+  }
+
+  private static boolean isPacketTooLarge(SQLException failure) {
+    return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+        .anyMatch(MaxAllowedPacketException.class::isInstance);
+  }
 
   static WeirException translate(SQLException failure) {
     if (isDiskFull(failure)) {
@@ -26,6 +44,13 @@ final class DatabaseFailures {
           ErrorCode.DISK_FULL,
           "The metadata database cannot write: the disk is full. Nothing was changed.",
           "Free up disk space and try again.",
+          failure);
+    }
+    if (isPacketTooLarge(failure)) {
+      return new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "The metadata database cannot store a value: it exceeds the server's max_allowed_packet.",
+          "Store less data, or set max_allowed_packet to 128M on the database server and restart Weir.",
           failure);
     }
     if (failure.getSQLState() != null && failure.getSQLState().startsWith("23")) {
@@ -72,7 +97,9 @@ final class DatabaseFailures {
   }
 
   private static boolean isDiskFull(SQLException failure) {
-    if ("53100".equals(failure.getSQLState())) {
+    if ("53100".equals(failure.getSQLState())
+        || failure.getErrorCode() == MYSQL_DISK_FULL
+        || failure.getErrorCode() == MYSQL_TABLE_FULL) {
       return true;
     }
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

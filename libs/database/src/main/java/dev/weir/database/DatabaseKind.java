@@ -1,29 +1,21 @@
 package dev.weir.database;
 
+import dev.weir.contracts.config.MySqlUrl;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import java.nio.file.Path;
-import java.util.Map;
 
-/**
- * The supported metadata database products, detected from the JDBC URL, and their SQL dialect
- * differences.
- */
+/** The supported metadata database products, detected from the JDBC URL. */
 public enum DatabaseKind {
   /** Embedded and file-based; only one process can open it at a time. */
-  H2("jdbc:h2:", "org.h2.Driver", "CLOB", "BLOB"),
-  POSTGRESQL("jdbc:postgresql:", ReloadingPostgresDriver.class.getName(), "TEXT", "BYTEA");
+  H2("org.h2.Driver"),
+  POSTGRESQL(ReloadingPostgresDriver.class.getName()),
+  /** MySQL or MariaDB. */
+  MYSQL(ReloadingMySqlDriver.class.getName());
 
-  private final String urlPrefix;
   private final String driver;
-  private final String textType;
-  private final String bytesType;
 
-  DatabaseKind(String urlPrefix, String driver, String textType, String bytesType) {
-    this.urlPrefix = urlPrefix;
+  DatabaseKind(String driver) {
     this.driver = driver;
-    this.textType = textType;
-    this.bytesType = bytesType;
   }
 
   /**
@@ -45,47 +37,24 @@ public enum DatabaseKind {
   }
 
   /**
-   * Returns the driver properties that verify the server's certificate against the CAs in a file.
-   *
-   * @throws WeirException INVALID_CONFIGURATION for any database other than PostgreSQL
-   */
-  Map<String, String> tlsProperties(Path caFile) {
-    if (this != POSTGRESQL) {
-      throw new WeirException(
-          ErrorCode.INVALID_CONFIGURATION,
-          "The metadata database cannot be used: a custom CA is supported only for "
-              + "PostgreSQL.",
-          "Remove ca.crt from the database's Secret, and configure TLS trust in the "
-              + "JDBC URL.");
-    }
-    return Map.of("sslmode", "verify-full", "sslrootcert", caFile.toString());
-  }
-
-  /** Returns the column type for strings of unlimited length. */
-  String textType() {
-    return textType;
-  }
-
-  /** Returns the column type for binary data of unlimited length. */
-  String bytesType() {
-    return bytesType;
-  }
-
-  /**
    * Returns the product that a JDBC URL refers to.
    *
    * @throws WeirException INVALID_CONFIGURATION if the product is not supported
    */
   static DatabaseKind of(String url) {
-    for (DatabaseKind kind : values()) {
-      if (url.startsWith(kind.urlPrefix)) {
-        return kind;
-      }
+    if (url.startsWith("jdbc:h2:")) {
+      return H2;
+    }
+    if (url.startsWith("jdbc:postgresql:")) {
+      return POSTGRESQL;
+    }
+    if (MySqlUrl.hasScheme(url)) {
+      return MYSQL;
     }
     throw new WeirException(
         ErrorCode.INVALID_CONFIGURATION,
-        "The metadata database cannot be used: its URL is not a PostgreSQL or H2 JDBC " + "URL.",
-        "Use jdbc:postgresql://host:5432/database. To query tables in other databases, "
-            + "create a Connection.");
+        "The metadata database cannot be used: its URL is not a JDBC URL of PostgreSQL, MySQL, MariaDB or H2.",
+        "Use jdbc:postgresql://host:5432/database or jdbc:mysql://host:3306/database. To query"
+            + " tables in other databases, create a Connection.");
   }
 }

@@ -115,10 +115,18 @@ public final class JdbcStatements {
   }
 
   /**
-   * Returns the transaction's start time in epoch milliseconds, from the database's clock, which
-   * all processes share.
+   * Returns the time in epoch milliseconds from the database's clock, which all processes share. It
+   * is the start of the transaction, or in MySQL of this statement.
    */
   public static long now(Connection connection) throws SQLException {
+    if (connection.isWrapperFor(org.mariadb.jdbc.Connection.class)) {
+      // MySQL's CURRENT_TIMESTAMP has whole seconds and no time zone.
+      return find(
+              connection,
+              "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(3)) DIV 1000",
+              row -> row.getLong(1))
+          .orElseThrow();
+    }
     return find(
             connection,
             "SELECT CURRENT_TIMESTAMP",

@@ -16,8 +16,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationVersion;
 import org.jspecify.annotations.Nullable;
 
@@ -27,30 +25,30 @@ import org.jspecify.annotations.Nullable;
  * WeirException}. Thread-safe.
  */
 public final class MetadataDatabase implements AutoCloseable {
-  private static final String MIGRATIONS = "classpath:dev/weir/database/migration";
   private static final Duration CONNECTION_WAIT_MAX = Duration.ofSeconds(30);
   private static final int VALIDATION_TIMEOUT_SECONDS = 5;
+  private static final int DEADLOCK_ATTEMPTS_MAX = 10;
 
   private final AgroalDataSource dataSource;
   private final DatabaseKind kind;
-  private final @Nullable PostgresMonitor monitor;
-  private final boolean proxied;
+  private final @Nullable ServerConnections server;
+  private final @Nullable ServerMonitor monitor;
 
   private MetadataDatabase(
       AgroalDataSource dataSource,
       DatabaseKind kind,
-      @Nullable PostgresMonitor monitor,
-      boolean proxied) {
+      @Nullable ServerConnections server,
+      @Nullable ServerMonitor monitor) {
     this.dataSource = dataSource;
     this.kind = kind;
+    this.server = server;
     this.monitor = monitor;
-    this.proxied = proxied;
   }
 
   /** A unit of work in a transaction. An exception rolls the transaction back. */
   @FunctionalInterface
   public interface Work<T> {
-    /** Runs the work. It must not commit or roll back. */
+    /** Runs the work. It must not commit or roll back, and may run again after a deadlock. */
     T run(Connection connection) throws SQLException;
   }
 
@@ -72,29 +70,82 @@ public final class MetadataDatabase implements AutoCloseable {
   private static MetadataDatabase open(DatabaseConfig config, MigrationVersion schema) {
     DatabaseKind kind = DatabaseKind.of(config.url());
     try {
-      if (kind != DatabaseKind.POSTGRESQL) {
-        Map<String, String> trust =
-            config.caFile() == null ? Map.of() : kind.tlsProperties(config.caFile());
-        return new MetadataDatabase(
-            migrated(pool(config, kind, trust), kind, schema), kind, null, false);
-      }
-      PostgresConnections connections = PostgresConnections.discover(config);
-      PostgresMonitor monitor = new PostgresMonitor(connections);
-      // Migrate without the socket timeout, because migrating a large table may take longer than
-      // that.
-      Map<String, String> untimed = new HashMap<>(connections.properties());
-      untimed.remove("socketTimeout");
-      migrated(pool(config, kind, untimed), kind, schema).close();
-      AgroalDataSource dataSource = pool(config, kind, connections.properties(), monitor);
-      monitor.start();
-      return new MetadataDatabase(dataSource, kind, monitor, connections.isProxied());
+      return switch (kind) {
+        case H2 -> openEmbedded(config, schema);
+        case POSTGRESQL ->
+            openServer(
+                config,
+                kind,
+                PostgresConnections.discover(config),
+                SchemaMigrations.POSTGRESQL,
+                schema);
+        case MYSQL -> {
+          MySqlConnections server = MySqlConnections.discover(config);
+          yield openServer(
+              config, kind, server, SchemaMigrations.mySql(server.collation()), schema);
+        }
+      };
     } catch (SQLException e) {
       throw DatabaseFailures.translate(e);
     }
   }
 
-  /** Runs {@code work} in a transaction and commits it. */
+  private static MetadataDatabase openEmbedded(DatabaseConfig config, MigrationVersion schema)
+      throws SQLException {
+    if (config.caFile() != null) {
+      throw new WeirException(
+          ErrorCode.INVALID_CONFIGURATION,
+          "The metadata database cannot be used: H2 does not support a custom CA.",
+          "Remove ca.crt from the database's Secret.");
+    }
+    AgroalDataSource dataSource = pool(config, DatabaseKind.H2, Map.of());
+    try {
+      SchemaMigrations.H2.apply(dataSource, schema);
+    } catch (SQLException | RuntimeException e) {
+      dataSource.close();
+      throw e;
+    }
+    return new MetadataDatabase(dataSource, DatabaseKind.H2, null, null);
+  }
+
+  private static MetadataDatabase openServer(
+      DatabaseConfig config,
+      DatabaseKind kind,
+      ServerConnections server,
+      SchemaMigrations migrations,
+      MigrationVersion schema)
+      throws SQLException {
+    // Migrate without the socket timeout, because migrating a large table may take longer than
+    // that.
+    Map<String, String> untimed = new HashMap<>(server.properties());
+    untimed.remove(ServerConnections.SOCKET_TIMEOUT);
+    try (AgroalDataSource migrating = pool(config, kind, untimed)) {
+      migrations.apply(migrating, schema);
+    }
+    ServerMonitor monitor = new ServerMonitor(server);
+    AgroalDataSource dataSource = pool(config, kind, server.properties(), monitor);
+    monitor.start();
+    return new MetadataDatabase(dataSource, kind, server, monitor);
+  }
+
+  /**
+   * Runs {@code work} in a transaction and commits it. InnoDB also locks rows and gaps that a
+   * statement only examines, so transactions on different rows can deadlock. It then rolls one of
+   * them back, which runs again.
+   */
   public <T> T transact(Work<T> work) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return transactOnce(work);
+      } catch (SQLException e) {
+        if (attempt == DEADLOCK_ATTEMPTS_MAX || !DatabaseFailures.isInnoDbDeadlock(e)) {
+          throw DatabaseFailures.translate(e);
+        }
+      }
+    }
+  }
+
+  private <T> T transactOnce(Work<T> work) throws SQLException {
     try (Connection connection = connect()) {
       connection.setAutoCommit(false);
       try {
@@ -105,8 +156,6 @@ public final class MetadataDatabase implements AutoCloseable {
         rollBack(connection, e);
         throw e;
       }
-    } catch (SQLException e) {
-      throw DatabaseFailures.translate(e);
     }
   }
 
@@ -139,15 +188,15 @@ public final class MetadataDatabase implements AutoCloseable {
   }
 
   /**
-   * Checks readiness without waiting for a PostgreSQL server or for a pooled connection.
+   * Checks readiness without waiting for the server or for a pooled connection.
    *
    * @return the name of the database product
    * @throws WeirException if the database cannot be used
    */
   public String checkReady() {
     requireAvailable();
-    return kind == DatabaseKind.POSTGRESQL
-        ? "PostgreSQL"
+    return server != null
+        ? server.product()
         : transact(connection -> connection.getMetaData().getDatabaseProductName());
   }
 
@@ -156,7 +205,7 @@ public final class MetadataDatabase implements AutoCloseable {
    * cannot be used.
    */
   public boolean isProxied() {
-    return proxied;
+    return server != null && server.isProxied();
   }
 
   /**
@@ -207,7 +256,7 @@ public final class MetadataDatabase implements AutoCloseable {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "The metadata database runs on a separate server, so Weir cannot back it up.",
-          "Use the database's own backup tools, such as pg_dump.");
+          "Use the database's own backup tools, such as pg_dump or mysqldump.");
     }
     boolean unused =
         transact(
@@ -259,44 +308,5 @@ public final class MetadataDatabase implements AutoCloseable {
                               return factory;
                             }));
     return AgroalDataSource.from(supplier, listeners);
-  }
-
-  /** Migrates the database, and closes the pool if that fails. */
-  private static AgroalDataSource migrated(
-      AgroalDataSource dataSource, DatabaseKind kind, MigrationVersion schema) {
-    try {
-      migrate(dataSource, kind, schema);
-      return dataSource;
-    } catch (RuntimeException e) {
-      dataSource.close();
-      throw e;
-    }
-  }
-
-  private static void migrate(
-      AgroalDataSource dataSource, DatabaseKind kind, MigrationVersion schema) {
-    try {
-      // Connect first, because Flyway would hide the cause of a connection failure.
-      dataSource.getConnection().close();
-      Flyway.configure(MetadataDatabase.class.getClassLoader())
-          .dataSource(dataSource)
-          .locations(MIGRATIONS)
-          .target(schema)
-          // Make Flyway reject a schema that a newer Weir version has migrated. Flyway accepts such
-          // a schema by default, but this version cannot use it.
-          .ignoreMigrationPatterns(new String[0])
-          .placeholders(Map.of("text", kind.textType(), "bytes", kind.bytesType()))
-          .load()
-          .migrate();
-    } catch (SQLException e) {
-      throw DatabaseFailures.translate(e);
-    } catch (FlywayException e) {
-      throw new WeirException(
-          ErrorCode.DATA_FOLDER_UNUSABLE,
-          "The metadata database cannot be migrated to this version's schema: " + e.getMessage(),
-          "The database was written by a newer version or modified manually. Start the "
-              + "version that wrote it, or restore a backup.",
-          e);
-    }
   }
 }

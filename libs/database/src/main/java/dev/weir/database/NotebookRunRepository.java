@@ -138,9 +138,8 @@ public final class NotebookRunRepository {
               return JdbcStatements.update(
                   connection,
                   "INSERT INTO notebook_run_history (tenant, kind, slug, job, started_at, ended_at,"
-                      + " failure, failure_access) SELECT tenant, kind, slug, CAST(? AS VARCHAR),"
-                      + " CAST(? AS BIGINT), CAST(? AS BIGINT), CAST(? AS VARCHAR),"
-                      + " CAST(? AS VARCHAR) FROM content"
+                      + " failure, failure_access) SELECT tenant, kind, slug, ?, ?, ?, ?, ?"
+                      + " FROM content"
                       + HISTORY_KEY,
                   run.job(),
                   run.startedEpochMillis(),

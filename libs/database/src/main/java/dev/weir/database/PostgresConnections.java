@@ -2,22 +2,23 @@ package dev.weir.database;
 
 import dev.weir.contracts.config.DatabaseConfig;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Properties;
 import org.postgresql.PGConnection;
 
 /**
  * The driver properties of connections to PostgreSQL. A parameter of the JDBC URL overrides the
  * property of the same name. Immutable.
  */
-final class PostgresConnections {
+final class PostgresConnections implements ServerConnections {
   private static final int CONNECT_TIMEOUT_SECONDS = 3;
   private static final int LOGIN_TIMEOUT_SECONDS = 5;
 
   /**
-   * Socket timeout, as a last resort when a single connection is lost. {@link PostgresMonitor}
+   * Socket timeout, as a last resort when a single connection is lost. {@link ServerMonitor}
    * detects the loss of the whole server sooner.
    */
   private static final int SOCKET_TIMEOUT_SECONDS = 120;
@@ -43,19 +44,21 @@ final class PostgresConnections {
     }
   }
 
-  /**
-   * Returns whether a pooler such as PgBouncer may give each transaction a different server
-   * session.
-   */
-  boolean isProxied() {
+  @Override
+  public String product() {
+    return "PostgreSQL";
+  }
+
+  @Override
+  public boolean isProxied() {
     return proxied;
   }
 
-  /** Returns the driver properties, without credentials. */
-  Map<String, String> properties() {
+  @Override
+  public Map<String, String> properties() {
     Map<String, String> properties = new HashMap<>();
     properties.put("connectTimeout", Integer.toString(CONNECT_TIMEOUT_SECONDS));
-    properties.put("socketTimeout", Integer.toString(SOCKET_TIMEOUT_SECONDS));
+    properties.put(SOCKET_TIMEOUT, Integer.toString(SOCKET_TIMEOUT_SECONDS));
     // Limit the login time. The pool opens all connections on one thread, so a login that hangs
     // would block all others.
     properties.put("loginTimeout", Integer.toString(LOGIN_TIMEOUT_SECONDS));
@@ -69,31 +72,31 @@ final class PostgresConnections {
       properties.put("prepareThreshold", "0");
     }
     if (config.caFile() != null) {
-      properties.putAll(DatabaseKind.POSTGRESQL.tlsProperties(config.caFile()));
+      properties.put("sslmode", "verify-full");
+      properties.put("sslrootcert", config.caFile().toString());
     }
     if (config.secretFolder() != null) {
-      properties.put(ReloadingPostgresDriver.SECRET_FOLDER, config.secretFolder().toString());
+      properties.put(MountedLogin.SECRET_FOLDER, config.secretFolder().toString());
     }
     return properties;
   }
 
-  /** Opens a connection outside the pool. */
-  Connection open() throws SQLException {
-    Properties properties = new Properties();
-    properties.putAll(properties());
+  @Override
+  public Connection open() throws SQLException {
+    Map<String, String> properties = properties();
     // Use a short socket timeout, so that the driver's login thread ends after a login times out.
     // This is safe because these connections run only trivial statements.
-    properties.put("socketTimeout", Integer.toString(LOGIN_TIMEOUT_SECONDS));
-    if (config.user() != null) {
-      properties.put("user", config.user());
+    properties.put(SOCKET_TIMEOUT, Integer.toString(LOGIN_TIMEOUT_SECONDS));
+    return ServerConnections.open(new ReloadingPostgresDriver(), config, properties);
+  }
+
+  @Override
+  public void probe(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT pg_is_in_recovery()")) {
+      if (row.next() && row.getBoolean(1)) {
+        throw new SQLException("The PostgreSQL server is a read-only standby.");
+      }
     }
-    if (config.password() != null) {
-      properties.put("password", config.password());
-    }
-    Connection connection = new ReloadingPostgresDriver().connect(config.url(), properties);
-    if (connection == null) {
-      throw new SQLException("The JDBC URL is not valid.");
-    }
-    return connection;
   }
 }

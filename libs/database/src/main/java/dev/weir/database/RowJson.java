@@ -43,7 +43,7 @@ final class RowJson {
         case Types.SMALLINT, Types.INTEGER, Types.BIGINT -> json.put(name, row.getLong(i));
         case Types.FLOAT, Types.DOUBLE -> json.put(name, row.getDouble(i));
         case Types.BOOLEAN, Types.BIT -> json.put(name, row.getBoolean(i));
-        case Types.BINARY, Types.VARBINARY, Types.BLOB ->
+        case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB ->
             json.putObject(name).put(BINARY, row.getBytes(i));
         default -> json.put(name, row.getString(i));
       }

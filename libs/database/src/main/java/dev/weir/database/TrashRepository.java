@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -168,23 +169,33 @@ public final class TrashRepository {
       Connection connection, TrashEntry entry, String slug, UnaryOperator<String> rename)
       throws SQLException {
     ContentKey key = new ContentKey(entry.key().tenant(), entry.key().kind(), slug);
-    String sql = "SELECT ordinal, source_table, row_json FROM trash_row" + BY_ID + " ORDER BY 1";
-    try (PreparedStatement select = connection.prepareStatement(sql);
-        ResultSet rows = stream(select, List.of(key.tenant(), entry.id()))) {
-      while (rows.next()) {
-        ObjectNode row = RowJson.parse(rows.getString(3));
-        if (row.has("slug") && !key.equals(entry.key())) {
-          row.put("slug", slug);
-          if (row.has("resource")) {
-            row.put("resource", rename.apply(row.path("resource").asText()));
-          }
+    // One query for each row, because MySQL's driver reads the rest of a streamed result into
+    // memory
+    // before it runs another statement.
+    for (int ordinal = 0; ; ordinal++) {
+      Optional<Map.Entry<String, String>> stored =
+          JdbcStatements.find(
+              connection,
+              "SELECT source_table, row_json FROM trash_row" + BY_ID + " AND ordinal = ?",
+              found -> Map.entry(found.getString(1), found.getString(2)),
+              key.tenant(),
+              entry.id(),
+              ordinal);
+      if (stored.isEmpty()) {
+        return;
+      }
+      ObjectNode row = RowJson.parse(stored.get().getValue());
+      if (row.has("slug") && !key.equals(entry.key())) {
+        row.put("slug", slug);
+        if (row.has("resource")) {
+          row.put("resource", rename.apply(row.path("resource").asText()));
         }
-        RowJson.insert(connection, rows.getString(2), row);
-        if (rows.getInt(1) == 0) {
-          // The object's own row has claimed the slug. Work that was running when an earlier object
-          // of this name was deleted may have left rows behind.
-          ContentTable.deleteDependents(connection, key);
-        }
+      }
+      RowJson.insert(connection, stored.get().getKey(), row);
+      if (ordinal == 0) {
+        // The object's own row has claimed the slug. Work that was running when an earlier object
+        // of this name was deleted may have left rows behind.
+        ContentTable.deleteDependents(connection, key);
       }
     }
   }

@@ -7,7 +7,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Map;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Test;
 
@@ -51,8 +50,7 @@ class AuthorMigrationIT {
     Flyway.configure()
         .dataSource(url, "", "")
         .locations("classpath:dev/weir/database/migration")
-        .placeholders(
-            Map.of("text", DatabaseKind.H2.textType(), "bytes", DatabaseKind.H2.bytesType()))
+        .placeholders(SchemaMigrations.H2.placeholders())
         .target(version)
         .load()
         .migrate();

@@ -90,7 +90,7 @@ class H2MetadataIT extends MetadataContractTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"jdbc:sqlite:x", "jdbc:mysql://x/y"})
+  @ValueSource(strings = {"jdbc:sqlite:x", "jdbc:oracle:thin:@x/y"})
   void shouldRejectAnUnsupportedDatabaseProduct(String url) {
     assertThatThrownBy(() -> MetadataDatabase.open(new DatabaseConfig(url, null, "pw", null, 1)))
         .isInstanceOfSatisfying(

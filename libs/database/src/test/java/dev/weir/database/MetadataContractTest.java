@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -247,6 +248,53 @@ abstract class MetadataContractTest {
     assertThat(console.listTitles("default"))
         .extracting(StoredQuery::statement, StoredQuery::sharing)
         .containsExactly(tuple("", bob));
+  }
+
+  @Test
+  void shouldDistinguishKeysByCaseAccentsTrailingSpacesAndTheirLastCharacter() {
+    String longest = "🙂日".repeat(100);
+    List<String> slugs = List.of("a", "A", "á", "a ", "🙂", "🙃", longest + "x", longest + "y");
+    List<Caller> users =
+        Stream.of("u".repeat(279) + "1", "u".repeat(279) + "2", "Ada", "ada ")
+            .map(id -> new Caller("default", id, "", List.of(), false))
+            .toList();
+
+    for (Caller user : users) {
+      slugs.forEach(slug -> marks().addFavorite(user, ContentKind.DASHBOARD, slug, 1));
+      marks().addFavorite(user, ContentKind.DASHBOARD, "a", 1); // changes no column
+    }
+    marks().removeFavorite(users.getFirst(), ContentKind.DASHBOARD, "a");
+
+    assertThat(marks().listFavorites(ADA)).isEmpty();
+    assertThat(marks().listFavorites(users.getFirst())).hasSize(slugs.size() - 1);
+    assertThat(marks().listFavorites(users.get(1)))
+        .extracting(MarkedContent::slug)
+        .containsExactlyInAnyOrderElementsOf(slugs);
+  }
+
+  @Test
+  void shouldReadTheClockInMillisecondsOfUtc() {
+    long before = System.currentTimeMillis();
+    long now = database.transact(JdbcStatements::now);
+
+    assertThat(now).isBetween(before, System.currentTimeMillis());
+  }
+
+  @Test
+  void shouldSeeTheCommitsOfOtherTransactions() {
+    String count = "SELECT COUNT(*) FROM favourite";
+    List<Integer> counts =
+        database.transact(
+            connection -> {
+              int before =
+                  JdbcStatements.find(connection, count, row -> row.getInt(1)).orElseThrow();
+              marks().addFavorite(ADA, ContentKind.DASHBOARD, "a", 1);
+              return List.of(
+                  before,
+                  JdbcStatements.find(connection, count, row -> row.getInt(1)).orElseThrow());
+            });
+
+    assertThat(counts).containsExactly(0, 1);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.weir.operator.warehouse;
 
+import dev.weir.contracts.config.MySqlUrl;
 import dev.weir.contracts.config.RedisConfig;
 import dev.weir.contracts.config.SearchConfig;
 import dev.weir.contracts.error.WeirException;
@@ -10,6 +11,7 @@ import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.warehouse.WarehouseSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ final class WarehouseValidation {
   private static final int NAME_MAX = 40;
 
   private static final Pattern NAME = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
-  private static final Pattern DATABASE_URL = Pattern.compile("jdbc:postgresql://.+");
+  private static final Pattern POSTGRES_URL = Pattern.compile("jdbc:postgresql://.+");
 
   private WarehouseValidation() {}
 
@@ -43,10 +45,9 @@ final class WarehouseValidation {
     }
     WarehouseSpec spec = warehouse.getSpec();
     ExternalService database = spec.database() == null ? null : spec.database().external();
-    if (database != null && !DATABASE_URL.matcher(database.url()).matches()) {
-      problems.add(
-          "spec.database.external.url: not a PostgreSQL JDBC URL; for example: "
-              + "jdbc:postgresql://postgres.analytics:5432/weir");
+    if (database != null) {
+      findUrlProblem(database.url())
+          .ifPresent(problem -> problems.add("spec.database.external.url: " + problem));
     }
     ExternalService redis = spec.redis() == null ? null : spec.redis().external();
     if (redis != null && !isParseable(() -> RedisConfig.parse(redis.url()))) {
@@ -67,6 +68,22 @@ final class WarehouseValidation {
       problems.addAll(missingInProduction(spec));
     }
     return problems;
+  }
+
+  private static Optional<String> findUrlProblem(String databaseUrl) {
+    if (!MySqlUrl.hasScheme(databaseUrl)) {
+      return POSTGRES_URL.matcher(databaseUrl).matches()
+          ? Optional.empty()
+          : Optional.of(
+              "not a JDBC URL of PostgreSQL, MySQL or MariaDB; for example: "
+                  + "jdbc:postgresql://postgres.analytics:5432/weir or jdbc:mysql://mysql.analytics:3306/weir");
+    }
+    try {
+      var unused = MySqlUrl.normalize(databaseUrl);
+      return Optional.empty();
+    } catch (WeirException e) {
+      return Optional.of(e.getMessage() + " " + e.hint());
+    }
   }
 
   private static boolean isParseable(Supplier<?> config) {

@@ -6,6 +6,7 @@ import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.GoldenYaml;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class WarehouseValidationTest {
@@ -68,8 +69,32 @@ class WarehouseValidationTest {
   }
 
   @Test
-  void shouldRejectANonPostgresDatabaseUrl() {
-    for (String url : List.of("jdbc:h2:mem:x", "jdbc:mysql://db/weir")) {
+  void shouldAcceptOnlyMySqlUrlsThatTheDriverHonors() {
+    Function<String, List<String>> problems =
+        url ->
+            WarehouseValidation.problems(
+                warehouse("a", "{database: {external: {url: '" + url + "'}}}"));
+
+    assertThat(problems.apply("jdbc:mysql://db/weir")).isEmpty();
+    assertThat(problems.apply("jdbc:mariadb://[fd00::1]:3307/weir?sslMode=disable")).isEmpty();
+    for (String url :
+        List.of("jdbc:mysql://db", "jdbc:mysql://a,b/weir", "jdbc:mariadb:sequential://a/weir")) {
+      assertThat(problems.apply(url))
+          .singleElement()
+          .asString()
+          .contains("one server and a database");
+    }
+    assertThat(problems.apply("jdbc:mysql://db/weir?password=hidden&requireSSL=true"))
+        .singleElement()
+        .asString()
+        .startsWith("spec.database.external.url:")
+        .contains("'requireSSL'", "sslMode")
+        .doesNotContain("hidden");
+  }
+
+  @Test
+  void shouldRejectAnUnsupportedDatabaseUrl() {
+    for (String url : List.of("jdbc:h2:mem:x", "jdbc:sqlserver://db")) {
       assertThat(
               WarehouseValidation.problems(
                   warehouse("a", "{database: {external: {url: '" + url + "'}}}")))

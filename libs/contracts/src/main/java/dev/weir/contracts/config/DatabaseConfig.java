@@ -6,13 +6,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connection settings of the metadata database.
  *
- * @param url JDBC URL: H2 in standalone mode, PostgreSQL in a cluster
+ * @param url JDBC URL: H2 in standalone mode; PostgreSQL, MySQL or MariaDB in a cluster
  * @param user user name; null to send none
  * @param password password; null to send none
  * @param caFile PEM file of the CAs that verify the server; null to use the TLS settings of the URL
  * @param connectionsMax size of the connection pool, at least 1
  * @param secretFolder a mounted Secret whose current {@code username} and {@code password} override
- *     the given ones for each new connection to PostgreSQL; null for none
+ *     the given ones for each new connection to a server; null for none
  */
 public record DatabaseConfig(
     String url,

@@ -21,16 +21,19 @@ public final class TrinoInstallation {
 
   /** Returns the installation directory. */
   public static Path load() throws IOException, InterruptedException {
-    String xdg = System.getenv("XDG_CACHE_HOME");
-    Path cache =
-        xdg == null || xdg.isBlank()
-            ? Path.of(System.getProperty("user.home"), ".cache")
-            : Path.of(xdg);
-    Path directory = cache.resolve("weir").resolve("trino-" + TrinoProperties.VERSION);
+    Path directory = cache().resolve("trino-" + TrinoProperties.VERSION);
     if (!Files.exists(directory)) {
       download(directory);
     }
     return directory;
+  }
+
+  /** Returns the directory in which tests cache installed programs. */
+  static Path cache() {
+    String xdg = System.getenv("XDG_CACHE_HOME");
+    return xdg == null || xdg.isBlank()
+        ? Path.of(System.getProperty("user.home"), ".cache", "weir")
+        : Path.of(xdg, "weir");
   }
 
   private static void download(Path directory) throws IOException, InterruptedException {

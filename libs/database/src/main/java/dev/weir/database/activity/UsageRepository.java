@@ -88,7 +88,7 @@ public final class UsageRepository {
     for (Dimension dimension : dimensions) {
       boolean named = dimension == Dimension.ORIGIN_NAME || filter.originName() != null;
       selects.add(
-          "SELECT '%s', CAST(%s AS VARCHAR), %s FROM %s WHERE %s GROUP BY %s"
+          "SELECT '%s', CONCAT(%s, ''), %s FROM %s WHERE %s GROUP BY %s"
               .formatted(
                   dimension.name(),
                   dimension.column,
@@ -139,7 +139,9 @@ public final class UsageRepository {
     terms.put("used_day <= ?", filter.to().toEpochDay());
     terms.put("principal = ?", filter.userId());
     // An ID is the name, optionally followed by U+001F and a generation.
-    terms.put("POSITION(CAST(? AS VARCHAR) || CHR(31) IN principal || CHR(31)) = 1", filter.user());
+    terms.put(
+        "POSITION(? IN CONCAT(principal, '\u001f')) = 1",
+        filter.user() == null ? null : filter.user() + '\u001f');
     terms.put("cluster_name = ?", filter.cluster());
     terms.put("origin = ?", filter.origin() == null ? null : filter.origin().name());
     terms.put("origin_name = ?", filter.originName());

@@ -125,7 +125,7 @@ public final class DatabaseDump {
             case Types.SMALLINT, Types.INTEGER, Types.BIGINT -> row.getLong(i);
             case Types.FLOAT, Types.DOUBLE -> row.getDouble(i);
             case Types.BOOLEAN, Types.BIT -> row.getBoolean(i);
-            case Types.BINARY, Types.VARBINARY, Types.BLOB -> row.getBytes(i);
+            case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> row.getBytes(i);
             default -> row.getString(i);
           };
       if (row.wasNull()) {

@@ -231,7 +231,7 @@ public final class DatabaseRestore {
                       rows.accept(table, row);
                     }
                   });
-              rows.finish();
+              rows.finish(database.kind());
               return true;
             } catch (IOException e) {
               throw new UncheckedIOException(e);

@@ -2,6 +2,7 @@ package dev.weir.database.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.database.DatabaseKind;
 import dev.weir.database.backup.TableLayout.Column;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -75,7 +76,7 @@ final class RowInserter implements DatabaseDump.RowConsumer, AutoCloseable {
       case Types.SMALLINT, Types.INTEGER, Types.BIGINT -> insert.setLong(index, value.asLong());
       case Types.FLOAT, Types.DOUBLE -> insert.setDouble(index, value.asDouble());
       case Types.BOOLEAN, Types.BIT -> insert.setBoolean(index, value.asBoolean());
-      case Types.BINARY, Types.VARBINARY, Types.BLOB ->
+      case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB ->
           insert.setBytes(index, Base64.getDecoder().decode(value.asText()));
       default -> insert.setString(index, value.asText());
     }
@@ -93,8 +94,11 @@ final class RowInserter implements DatabaseDump.RowConsumer, AutoCloseable {
    * Inserts the remaining rows, and makes identity columns continue after the inserted values. Call
    * it last, because H2 commits the transaction when a table is altered.
    */
-  void finish() throws SQLException {
+  void finish(DatabaseKind kind) throws SQLException {
     flush();
+    if (kind == DatabaseKind.MYSQL) {
+      return; // AUTO_INCREMENT follows inserted values
+    }
     for (TableLayout table : tables.values()) {
       for (Column column : table.columns().stream().filter(Column::identity).toList()) {
         long last =

@@ -22,6 +22,9 @@ import java.util.TreeSet;
 record TableLayout(String storedName, List<Column> columns) {
   private static final String MIGRATION_HISTORY = "flyway_schema_history";
 
+  /** Marks the columns that exist only in MySQL, for keys that are too long for InnoDB. */
+  private static final String INTERNAL_PREFIX = "_";
+
   /**
    * A column of a table.
    *
@@ -86,7 +89,8 @@ record TableLayout(String storedName, List<Column> columns) {
     try (ResultSet each = metadata.getColumns(null, connection.getSchema(), table, "%")) {
       while (each.next()) {
         // The table name is a pattern, in which an underscore matches any character.
-        if (each.getString("TABLE_NAME").equals(table)) {
+        if (each.getString("TABLE_NAME").equals(table)
+            && !each.getString("COLUMN_NAME").startsWith(INTERNAL_PREFIX)) {
           columns.add(
               new Column(
                   each.getString("COLUMN_NAME"),
@@ -104,7 +108,7 @@ record TableLayout(String storedName, List<Column> columns) {
     return (int)
         number(
             connection,
-            "SELECT MAX(CAST(\"version\" AS INTEGER)) FROM " + quote(MIGRATION_HISTORY));
+            "SELECT MAX(CAST(\"version\" AS DECIMAL(10))) FROM " + quote(MIGRATION_HISTORY));
   }
 
   /** Runs a query that returns one number. NULL is returned as 0. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.testing.TestingMySqlServer;
 import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.backup.DatabaseRestore.Placement;
@@ -21,6 +22,7 @@ import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,13 +33,18 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests dumps and restores between H2 and PostgreSQL. */
+/** Tests dumps and restores between H2 and the database servers. */
 class DatabaseDumpIT {
   private static final Placement IN_PLACE = new Placement(null, null);
   private static EmbeddedPostgres server;
+  @TempDir static Path serverFolder;
+  private static final Map<String, TestingMySqlServer> INNODB = new HashMap<>();
 
   private final List<MetadataDatabase> opened = new ArrayList<>();
   @TempDir Path temp;
@@ -50,6 +57,7 @@ class DatabaseDumpIT {
   @AfterAll
   static void stopServer() throws IOException {
     server.close();
+    INNODB.values().forEach(TestingMySqlServer::close);
   }
 
   @AfterEach
@@ -58,7 +66,15 @@ class DatabaseDumpIT {
   }
 
   @Test
-  void shouldCopyEveryColumnOfEveryTableInBothDirections() throws Exception {
+  @Tag("long")
+  void shouldDumpAndRestoreMySql() throws Exception {
+    shouldCopyEveryColumnOfEveryTableInBothDirections("MySQL");
+    shouldDumpOnePointInTimeWhileRowsAreWritten("MySQL");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PostgreSQL", "MariaDB"})
+  void shouldCopyEveryColumnOfEveryTableInBothDirections(String product) throws Exception {
     // Given a row in every table of the schema
     MetadataDatabase source = h2();
     Map<String, TableLayout> tables = source.transact(TableLayout::list);
@@ -67,13 +83,13 @@ class DatabaseDumpIT {
     update(source, "UPDATE notebook_run SET failure = NULL, document = ?", "日🙂\n".repeat(500_000));
 
     // When
-    MetadataDatabase postgres = postgres();
-    DatabaseRestore restore = prepare(postgres, dump(source), IN_PLACE);
+    MetadataDatabase copy = open(product);
+    DatabaseRestore restore = prepare(copy, dump(source), IN_PLACE);
     assertThat(restore.isTargetEmpty()).isTrue();
     assertThat(restore.isLoaded()).isFalse();
     restore.load();
     MetadataDatabase back = h2();
-    prepare(back, dump(postgres), IN_PLACE).load();
+    prepare(back, dump(copy), IN_PLACE).load();
 
     // Then
     assertThat(restore.isLoaded()).isTrue();
@@ -82,35 +98,35 @@ class DatabaseDumpIT {
     assertThat(rows(source)).hasSize(tables.size() - 3).containsKeys("audit_log", "notebook_edit");
     assertThat(rows(back).equals(rows(source))).isTrue();
     assertThat(strings(back, "SELECT secret_hash FROM browser_session")).isEmpty();
-    for (MetadataDatabase restored : List.of(postgres, back)) {
+    for (MetadataDatabase restored : List.of(copy, back)) {
       update(restored, "INSERT INTO topic_message (topic, message, created_at) VALUES ('', '', 0)");
       assertThat(strings(restored, "SELECT id FROM topic_message ORDER BY 1"))
           .containsExactly("7", "8");
     }
   }
 
-  @Test
-  void shouldDumpOnePointInTimeWhileRowsAreWritten() throws Exception {
-    for (MetadataDatabase source : List.of(h2(), postgres())) {
-      // Given transactions that each write to the first and the last table of a dump
-      AtomicBoolean stopped = new AtomicBoolean();
-      CompletableFuture<Void> writer =
-          CompletableFuture.runAsync(
-              () -> {
-                while (!stopped.get()) {
-                  source.transact(DatabaseDumpIT::insertPair);
-                }
-              });
-      try {
-        for (int written = 0, dumps = 0; written == 0 || dumps < 5; dumps++) {
-          Map<String, List<String>> rows = rows(source);
-          written = rows.getOrDefault("audit_log", List.of()).size();
-          assertThat(rows.getOrDefault("use_log", List.of())).hasSize(written);
-        }
-      } finally {
-        stopped.set(true);
-        writer.join();
+  @ParameterizedTest
+  @ValueSource(strings = {"H2", "PostgreSQL", "MariaDB"})
+  void shouldDumpOnePointInTimeWhileRowsAreWritten(String product) throws Exception {
+    MetadataDatabase source = open(product);
+    // Given transactions that each write to the first and the last table of a dump
+    AtomicBoolean stopped = new AtomicBoolean();
+    CompletableFuture<Void> writer =
+        CompletableFuture.runAsync(
+            () -> {
+              while (!stopped.get()) {
+                source.transact(DatabaseDumpIT::insertPair);
+              }
+            });
+    try {
+      for (int written = 0, dumps = 0; written == 0 || dumps < 5; dumps++) {
+        Map<String, List<String>> rows = rows(source);
+        written = rows.getOrDefault("audit_log", List.of()).size();
+        assertThat(rows.getOrDefault("use_log", List.of())).hasSize(written);
       }
+    } finally {
+      stopped.set(true);
+      writer.join();
     }
   }
 
@@ -254,6 +270,28 @@ class DatabaseDumpIT {
   private static List<String> strings(MetadataDatabase database, String sql) {
     return database.transact(
         connection -> JdbcStatements.list(connection, sql, row -> row.getString(1)));
+  }
+
+  private MetadataDatabase open(String product) throws Exception {
+    return switch (product) {
+      case "H2" -> h2();
+      case "PostgreSQL" -> postgres();
+      default -> innoDb(product);
+    };
+  }
+
+  private MetadataDatabase innoDb(String product) throws Exception {
+    if (!INNODB.containsKey(product)) {
+      Path folder = serverFolder.resolve(product);
+      INNODB.put(
+          product,
+          product.equals("MySQL")
+              ? TestingMySqlServer.startMySql(folder)
+              : TestingMySqlServer.startMariaDb(folder));
+    }
+    TestingMySqlServer started = INNODB.get(product);
+    opened.add(MetadataDatabase.open(started.config(started.createDatabase())));
+    return opened.getLast();
   }
 
   private MetadataDatabase h2() {

@@ -32,9 +32,9 @@ public final class DatabaseCoordination implements Coordination {
    * @param listeners the subscribers in this process
    */
   DatabaseCoordination(MetadataDatabase database, QueueLimits limits, InProcessTopics listeners) {
-    if (database.kind() != DatabaseKind.POSTGRESQL) {
+    if (database.kind() == DatabaseKind.H2) {
       this.topics = listeners;
-    } else if (database.isProxied()) {
+    } else if (database.kind() == DatabaseKind.MYSQL || database.isProxied()) {
       this.topics = new PolledTopics(database, listeners);
     } else {
       this.topics = new PostgresTopics(database, listeners);

@@ -307,7 +307,6 @@ final class DatabaseJobQueue implements JobQueue, AutoCloseable {
 
   private Optional<Claim> tryClaim(Set<String> kinds, String worker) {
     long started = System.nanoTime();
-    List<Object> values = new ArrayList<>(kinds);
     String placeholders = String.join(", ", Collections.nCopies(kinds.size(), "?"));
     return transactObserved(
         connection -> {
@@ -315,6 +314,7 @@ final class DatabaseJobQueue implements JobQueue, AutoCloseable {
           if (grace.isOver(started)) {
             expiredClaims.recover(connection, now);
           }
+          List<Object> values = new ArrayList<>(kinds);
           values.addFirst(now);
           List<String> candidates =
               JdbcStatements.list(

@@ -1,6 +1,7 @@
 package dev.weir.queue.database;
 
 import dev.weir.contracts.error.WeirException;
+import dev.weir.database.DatabaseKind;
 import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.queue.InProcessTopics;
@@ -9,15 +10,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers messages through a table that every process polls. Used for PostgreSQL behind a
- * connection pooler, because PgBouncer in transaction mode accepts LISTEN but delivers no
- * notifications. Thread-safe.
+ * Delivers messages through a table that every process polls. Used for MySQL, which has no
+ * notifications, and for PostgreSQL behind a connection pooler, because PgBouncer in transaction
+ * mode accepts LISTEN but delivers no notifications. Thread-safe.
  */
 final class PolledTopics implements Topics, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PolledTopics.class);
@@ -25,13 +27,16 @@ final class PolledTopics implements Topics, AutoCloseable {
   private static final long RETENTION_MILLIS = TimeUnit.MINUTES.toMillis(2);
   private static final int BATCH_MAX = 500;
 
-  /** One in this many messages triggers the deletion of expired messages. */
+  /** On average, one in this many messages triggers the deletion of expired messages. */
   private static final int SWEEP_EVERY = 100;
 
   /**
    * Key of the PostgreSQL advisory lock that serializes publishers. The value is "weir" in ASCII.
    */
   private static final long PUBLISH_LOCK = 0x77656972L;
+
+  /** The row of {@code held_lock} that does the same in MySQL. No lock of Weir has this name. */
+  private static final String PUBLISH_LOCK_ROW = "#topics";
 
   private final MetadataDatabase database;
   private final InProcessTopics listeners;
@@ -55,29 +60,40 @@ final class PolledTopics implements Topics, AutoCloseable {
     database.transact(connection -> insert(connection, topic, message));
   }
 
-  private static long insert(Connection connection, String topic, String message)
-      throws SQLException {
-    // Commit asynchronously. Messages need not survive a crash, and a synchronous commit would hold
-    // the publish lock during the disk flush.
-    JdbcStatements.update(connection, "SET LOCAL synchronous_commit = off");
+  private int insert(Connection connection, String topic, String message) throws SQLException {
     long now = JdbcStatements.now(connection);
-    // Serialize publishers, so that message IDs become visible in order. Otherwise a reader could
-    // skip a message with a lower ID that commits late.
-    JdbcStatements.list(connection, "SELECT pg_advisory_xact_lock(?)", row -> true, PUBLISH_LOCK);
-    long id =
-        JdbcStatements.find(
-                connection,
-                "INSERT INTO topic_message (topic, message, created_at) VALUES (?, ?, ?) RETURNING id",
-                row -> row.getLong(1),
-                topic,
-                message,
-                now)
-            .orElseThrow();
-    if (id % SWEEP_EVERY == 0) {
+    lockPublishers(connection);
+    int inserted =
+        JdbcStatements.update(
+            connection,
+            "INSERT INTO topic_message (topic, message, created_at) VALUES (?, ?, ?)",
+            topic,
+            message,
+            now);
+    if (ThreadLocalRandom.current().nextInt(SWEEP_EVERY) == 0) {
       JdbcStatements.update(
           connection, "DELETE FROM topic_message WHERE created_at < ?", now - RETENTION_MILLIS);
     }
-    return id;
+    return inserted;
+  }
+
+  /**
+   * Serializes publishers until they commit, so that message IDs become visible in order. Otherwise
+   * a reader could skip a message with a lower ID that commits late.
+   */
+  private void lockPublishers(Connection connection) throws SQLException {
+    if (database.kind() == DatabaseKind.MYSQL) {
+      JdbcStatements.update(
+          connection,
+          "INSERT INTO held_lock (name, holder, held_until) VALUES (?, '', 0)"
+              + " ON DUPLICATE KEY UPDATE held_until = 0",
+          PUBLISH_LOCK_ROW);
+      return;
+    }
+    // Commit asynchronously. Messages need not survive a crash, and a synchronous commit would hold
+    // the publish lock during the disk flush.
+    JdbcStatements.update(connection, "SET LOCAL synchronous_commit = off");
+    JdbcStatements.list(connection, "SELECT pg_advisory_xact_lock(?)", row -> true, PUBLISH_LOCK);
   }
 
   @Override

@@ -2,36 +2,36 @@ package dev.weir.database;
 
 import io.agroal.api.AgroalDataSourceListener;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects a PostgreSQL restart or failover over a connection of its own, outside the pool.
- * Thread-safe.
+ * Detects a restart or failover of the database server over a connection of its own, outside the
+ * pool. Thread-safe.
  *
  * <p>Packets to a deleted pod are dropped without resetting the connection. A running statement
  * would thus wait for its socket timeout, which is long in order to allow slow statements. When a
  * probe fails, the monitor therefore aborts every pooled connection, idle or in use.
  */
-final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PostgresMonitor.class);
+final class ServerMonitor implements AgroalDataSourceListener, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ServerMonitor.class);
   private static final long INTERVAL_MILLIS = 1_000;
   private static final int PROBE_TIMEOUT_MILLIS = 5_000;
 
-  private final PostgresConnections connections;
+  private final ServerConnections connections;
   private final Set<Connection> pooled = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile @Nullable SQLException outage;
 
-  PostgresMonitor(PostgresConnections connections) {
+  ServerMonitor(ServerConnections connections) {
     this.connections = connections;
   }
 
@@ -64,7 +64,7 @@ final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
       try (Connection connection = connections.open()) {
         connection.setNetworkTimeout(Runnable::run, PROBE_TIMEOUT_MILLIS);
         do {
-          probe(connection);
+          connections.probe(connection);
           wasConnected = true;
           markAvailable();
         } while (!isClosedWithin(INTERVAL_MILLIS));
@@ -74,15 +74,6 @@ final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
       // Reconnect without delay the first time, because the server may be healthy and a proxy may
       // have closed only this connection.
     } while (!isClosedWithin(wasConnected ? 0 : INTERVAL_MILLIS));
-  }
-
-  private static void probe(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SELECT pg_is_in_recovery()")) {
-      if (row.next() && row.getBoolean(1)) {
-        throw new SQLException("The PostgreSQL server is a read-only standby.");
-      }
-    }
   }
 
   private void markAvailable() {
@@ -99,13 +90,19 @@ final class PostgresMonitor implements AgroalDataSourceListener, AutoCloseable {
           .log("the metadata DB is unavailable");
     }
     outage = failure;
-    for (Connection connection : pooled) {
-      try {
-        // The pool evicts the aborted connection at its next validation.
-        connection.abort(Runnable::run);
-      } catch (SQLException e) {
-        LOG.debug("a pooled connection to the metadata DB could not be aborted", e);
-      }
+    // Abort in parallel, because MariaDB's driver first tries to reach the server to end a running
+    // statement.
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      pooled.forEach(connection -> threads.execute(() -> abort(connection)));
+    }
+  }
+
+  private static void abort(Connection connection) {
+    try {
+      // The pool evicts the aborted connection at its next validation.
+      connection.abort(Runnable::run);
+    } catch (SQLException e) {
+      LOG.debug("a pooled connection to the metadata DB could not be aborted", e);
     }
   }
 

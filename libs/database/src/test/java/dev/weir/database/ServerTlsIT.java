@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.testing.TestingMySqlServer;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,13 +17,16 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.sql.ResultSet;
 import java.util.Base64;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests TLS to a PostgreSQL server whose certificate has a private CA. */
-class PostgresTlsIT {
+/** Tests TLS to a database server whose certificate has a private CA. */
+class ServerTlsIT {
   private static final String PASSWORD = "of-the-key-store";
 
   @TempDir static Path folder;
@@ -128,6 +132,62 @@ class PostgresTlsIT {
     assertThatThrownBy(() -> MetadataDatabase.open(config(another)))
         .isInstanceOfSatisfying(
             WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
+  }
+
+  @Test
+  @Tag("long")
+  void shouldVerifyMariaDbAndOutlastItsRestartAndDemotion() throws Exception {
+    try (TestingMySqlServer mariaDb =
+        TestingMySqlServer.startMariaDb(
+            folder.resolve("mariadb"),
+            "--ssl-cert=" + caFile,
+            "--ssl-key=" + folder.resolve("server.key"))) {
+      String url = "jdbc:mariadb://127.0.0.1:" + mariaDb.port() + "/" + mariaDb.createDatabase();
+      String owner = TestingMySqlServer.OWNER;
+      Path another = certificate(newKeys("third"), "third");
+      assertThatThrownBy(
+              () -> MetadataDatabase.open(new DatabaseConfig(url, owner, owner, another, 2)))
+          .isInstanceOfSatisfying(
+              WeirException.class, e -> assertThat(e.code()).isEqualTo(ErrorCode.UNAVAILABLE));
+
+      try (MetadataDatabase database =
+          MetadataDatabase.open(new DatabaseConfig(url, owner, owner, caFile, 2))) {
+        assertThat(cipher(database)).isNotEmpty();
+
+        mariaDb.run("", "SET GLOBAL read_only = ON");
+        awaitStatus(database, "read-only");
+        mariaDb.close();
+        awaitStatus(database, "refused");
+        mariaDb.start();
+        awaitStatus(database, "ready: MariaDB");
+
+        assertThat(cipher(database)).isNotEmpty();
+      }
+    }
+  }
+
+  private static String cipher(MetadataDatabase database) {
+    return database.transact(
+        connection ->
+            JdbcStatements.find(
+                    connection, "SHOW STATUS LIKE 'Ssl_cipher'", row -> row.getString(2))
+                .orElseThrow());
+  }
+
+  private static void awaitStatus(MetadataDatabase database, String expected) {
+    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+    while (!status(database).contains(expected) && System.nanoTime() < deadline) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+    }
+    assertThat(status(database)).contains(expected);
+  }
+
+  private static String status(MetadataDatabase database) {
+    try {
+      return "ready: " + database.checkReady();
+    } catch (WeirException e) {
+      return e.getMessage();
+    }
   }
 
   @Test
