@@ -73,8 +73,8 @@ spec:
                 minLength: 1
                 type: string
               jdbcUrl:
-                description: JDBC URL without user name and password. Only for type
-                  Jdbc.
+                description: JDBC URL of one server, without options and credentials.
+                  Only for type Jdbc.
                 maxLength: 2000
                 pattern: ^jdbc:[a-z0-9]+:.+
                 type: string
@@ -134,7 +134,7 @@ spec:
                 type: integer
               type:
                 description: Type of the external database. MySQL includes MariaDB.
-                  Jdbc is not implemented yet.
+                  Jdbc uses a driver that you supply.
                 enum:
                 - Jdbc
                 - MySQL

@@ -182,9 +182,10 @@ spec:
                     type: string
                 type: object
               database:
-                description: The metadata DB, a PostgreSQL database for dashboards,
-                  notebooks and other web app data. Defaults to a managed database
-                  on Kubernetes and to an embedded one in standalone mode.
+                description: The metadata DB, a PostgreSQL, MySQL or MariaDB database
+                  for dashboards, notebooks and other web app data. Defaults to a
+                  managed database on Kubernetes and to an embedded one in standalone
+                  mode.
                 properties:
                   external:
                     description: Uses an existing service. Mutually exclusive with

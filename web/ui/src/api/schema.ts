@@ -233,9 +233,11 @@ export interface ComputeResponse {
 
 export interface ConnectionProperties {
   type: string;
-  host: string;
+  host?: string | null;
   port?: number | null;
-  database: string;
+  database?: string | null;
+  jdbcUrl?: string | null;
+  driverClass?: string | null;
   schemas?: string[] | null;
   properties?: Record<string, string> | null;
   requireTls?: boolean | null;
@@ -1576,8 +1578,8 @@ export interface RowsResponse {
   stats: QueryStats;
   queryId: string;
   freshness: Freshness;
-  ignoredFilters?: string[] | null;
   ignoredCrossFilters?: string[] | null;
+  ignoredFilters?: string[] | null;
 }
 
 export interface SavedQueryRequest {

@@ -81,20 +81,34 @@ export function ConnectionDialog({
             <option>PostgreSQL</option>
             <option value="MySQL">MySQL or MariaDB</option>
             <option>Trino</option>
+            <option value="Jdbc">Other, with a JDBC driver</option>
           </select>
         </Field>
-        <Field label="Host">{input('host', { required: true })}</Field>
-        <Field label="Port">
-          {input('port', {
-            type: 'number',
-            min: 1,
-            max: 65_535,
-            placeholder: String(DEFAULT_PORTS[form.type]?.(form.requireTls)),
-          })}
-        </Field>
-        <Field label={form.type === 'Trino' ? 'Catalog' : 'Database'}>
-          {input('database', { required: true })}
-        </Field>
+        {form.type === 'Jdbc' ? (
+          <>
+            <Field label="JDBC URL" hint="One server, without options or credentials.">
+              {input('jdbcUrl', { required: true, placeholder: 'jdbc:db2://host:50000/database' })}
+            </Field>
+            <Field label="Driver class" hint="The driver must be in the server's drivers directory.">
+              {input('driverClass', { required: true })}
+            </Field>
+          </>
+        ) : (
+          <>
+            <Field label="Host">{input('host', { required: true })}</Field>
+            <Field label="Port">
+              {input('port', {
+                type: 'number',
+                min: 1,
+                max: 65_535,
+                placeholder: String(DEFAULT_PORTS[form.type]?.(form.requireTls)),
+              })}
+            </Field>
+            <Field label={form.type === 'Trino' ? 'Catalog' : 'Database'}>
+              {input('database', { required: true })}
+            </Field>
+          </>
+        )}
         <Checkbox checked={form.requireTls} onChange={(requireTls) => set({ requireTls })}>
           Require TLS
         </Checkbox>
@@ -111,7 +125,7 @@ export function ConnectionDialog({
       </div>
       <p className={connection && !keeps ? 'admin-note' : 'sm mut'} role="status">
         {connection && !keeps
-          ? 'The type, host, port or TLS setting has changed. Enter the database user and password again.'
+          ? `The type, ${form.type === 'Jdbc' ? 'URL, driver' : 'host, port'} or TLS setting has changed. Enter the database user and password again.`
           : 'The user and password are stored encrypted and never shown again. Use a user that can only read.'}
       </p>
       <details>

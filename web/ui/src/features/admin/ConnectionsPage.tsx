@@ -49,8 +49,8 @@ export function ConnectionsPage() {
       {connections.isPending && <Loading />}
       {connections.data && rows.length === 0 && (
         <p className="mut">
-          No connections yet. A connection adds the tables of a PostgreSQL, MySQL or Trino database to the
-          catalog.
+          No connections yet. A connection adds the tables of a PostgreSQL, MySQL, Trino or other database to
+          the catalog.
         </p>
       )}
       {rows.length > 0 && (
@@ -101,7 +101,7 @@ function ConnectionRow({ connection, autoTest, onOpen }: ConnectionRowProps) {
         <b>{name}</b>
       </td>
       <td className="wrap">
-        {settings.type}: {settings.database} at {settings.host}
+        {settings.type}: {settings.jdbcUrl ?? `${settings.database} at ${settings.host}`}
       </td>
       <td className="wrap t2">
         {editable

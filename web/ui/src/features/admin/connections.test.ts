@@ -27,3 +27,14 @@ it('should export a reference to a secret in place of stored credentials', () =>
     spec: { catalogName: 'crm_eu', secretRef: { name: 'crm-eu-credentials' } },
   });
 });
+
+it('should keep a JDBC connection intact, and send only the fields of the chosen type', () => {
+  const settings = { type: 'Jdbc', jdbcUrl: 'jdbc:db2://db.example/erp', driverClass: 'com.example.Driver' };
+  const erp: Connection = { name: 'erp', editable: true, settings };
+  const form = { ...formOf(erp), host: 'typed.example' };
+  expect(requestOf(form).settings).toMatchObject(settings);
+  expect(requestOf(form).settings).not.toHaveProperty('host');
+  expect(requestOf({ ...form, type: 'MySQL' }).settings).not.toHaveProperty('jdbcUrl');
+  expect(changesDestination(form, erp)).toBe(false);
+  expect(changesDestination({ ...form, jdbcUrl: 'jdbc:db2://other.example/erp' }, erp)).toBe(true);
+});

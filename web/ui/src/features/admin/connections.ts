@@ -7,6 +7,8 @@ export interface ConnectionForm {
   host: string;
   port: string;
   database: string;
+  jdbcUrl: string;
+  driverClass: string;
   username: string;
   password: string;
   requireTls: boolean;
@@ -32,6 +34,8 @@ export function formOf(connection: Connection | null): ConnectionForm {
     host: settings?.host ?? '',
     port: String(settings?.port ?? ''),
     database: settings?.database ?? '',
+    jdbcUrl: settings?.jdbcUrl ?? '',
+    driverClass: settings?.driverClass ?? '',
     username: '',
     password: '',
     requireTls: settings?.requireTls ?? true,
@@ -46,16 +50,21 @@ export function formOf(connection: Connection | null): ConnectionForm {
 /** Returns whether the form would send the stored password to another server, or in another way. */
 export function changesDestination(form: ConnectionForm, stored: Connection): boolean {
   const before = formOf(stored);
-  return (['type', 'host', 'port', 'requireTls'] as const).some((field) => form[field] !== before[field]);
+  const server = form.type === 'Jdbc' ? (['jdbcUrl', 'driverClass'] as const) : (['host', 'port'] as const);
+  return (['type', 'requireTls', ...server] as const).some((field) => form[field] !== before[field]);
 }
 
 /** Builds the request. Without a user name and password, the server keeps the stored ones. */
 export function requestOf(form: ConnectionForm): ConnectionRequest {
   const settings: ConnectionProperties = {
     type: form.type,
-    host: form.host.trim(),
-    ...(form.port && { port: Number(form.port) }),
-    database: form.database.trim(),
+    ...(form.type === 'Jdbc'
+      ? { jdbcUrl: form.jdbcUrl.trim(), driverClass: form.driverClass.trim() }
+      : {
+          host: form.host.trim(),
+          ...(form.port && { port: Number(form.port) }),
+          database: form.database.trim(),
+        }),
     schemas: form.schemas,
     properties: Object.fromEntries(
       form.properties.map((pair) => {

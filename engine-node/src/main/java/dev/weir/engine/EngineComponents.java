@@ -139,7 +139,7 @@ final class EngineComponents implements AutoCloseable {
             scans,
             hot,
             new ExternalTableFetcher(
-                duck, new ConnectionStore(store), new ExternalDatabases(config.secretsFolder())),
+                duck, new ConnectionStore(store), new ExternalDatabases(config)),
             caches);
     EngineMetrics.watchConnections(metrics, duck::borrowedCount);
     BytesReadEstimator bytesRead =

@@ -29,7 +29,7 @@ public record ConnectionSpec(
         ObjectRef warehouseRef,
     @Required
         @JsonPropertyDescription(
-            "Type of the external database. MySQL includes MariaDB. Jdbc is not implemented yet.")
+            "Type of the external database. MySQL includes MariaDB. Jdbc uses a driver that you supply.")
         ConnectionType type,
     @Pattern("^[a-z][a-z0-9_]*$")
         @Size(min = 1, max = 63)
@@ -49,7 +49,8 @@ public record ConnectionSpec(
         @Nullable String database,
     @Pattern("^jdbc:[a-z0-9]+:.+")
         @Size(max = 2000)
-        @JsonPropertyDescription("JDBC URL without user name and password. Only for type Jdbc.")
+        @JsonPropertyDescription(
+            "JDBC URL of one server, without options and credentials. Only for type Jdbc.")
         @Nullable String jdbcUrl,
     @Size(max = 500) @JsonPropertyDescription("Class name of the JDBC driver. Only for type Jdbc.")
         @Nullable String driverClass,

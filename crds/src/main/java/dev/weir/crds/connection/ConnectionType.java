@@ -11,7 +11,7 @@ public enum ConnectionType {
   MYSQL,
   @JsonProperty("Trino")
   TRINO,
-  /** Any other database, through a JDBC driver on the workers' class path. Not implemented yet. */
+  /** Any other database, through a JDBC driver that the administrator supplies. */
   @JsonProperty("Jdbc")
   JDBC
 }

@@ -2,7 +2,6 @@ package dev.weir.crds.validation;
 
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.connection.Connection;
-import dev.weir.crds.connection.ConnectionType;
 import dev.weir.crds.warehouse.Profile;
 import dev.weir.crds.warehouse.Warehouse;
 import java.util.List;
@@ -61,13 +60,6 @@ public record UnimplementedField<R extends WeirResource<?, ?>>(
                       && warehouse.getSpec().search() != null
                       && warehouse.getSpec().search().managed() != null,
               List.of()),
-          new UnimplementedField<>(
-              Connection.class,
-              "spec.type",
-              Effect.BLOCKS,
-              "use PostgreSQL, MySQL or Trino instead of Jdbc",
-              connection -> connection.getSpec().type() == ConnectionType.JDBC,
-              List.of("spec.jdbcUrl", "spec.driverClass")),
           new UnimplementedField<>(
               Connection.class,
               "spec.readOnly",

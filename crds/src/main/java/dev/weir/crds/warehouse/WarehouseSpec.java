@@ -79,7 +79,7 @@ public record WarehouseSpec(
                 + "the metadata DB is used instead.")
         @Nullable ServiceSettings redis,
     @JsonPropertyDescription(
-            "The metadata DB, a PostgreSQL database for dashboards, notebooks and other"
+            "The metadata DB, a PostgreSQL, MySQL or MariaDB database for dashboards, notebooks and other"
                 + " web app data. Defaults to a managed database on Kubernetes and to an "
                 + "embedded one in standalone mode.")
         @Nullable ServiceSettings database,

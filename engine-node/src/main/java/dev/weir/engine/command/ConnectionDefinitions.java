@@ -93,7 +93,9 @@ final class ConnectionDefinitions {
                     ErrorCode.INVALID_RESOURCE,
                     "the connection "
                         + settings.name()
-                        + " has no stored credentials for this type, host, port and TLS setting",
+                        + " has no stored credentials for this "
+                        + (settings.jdbcUrl() == null ? "type, host, port" : "URL, driver")
+                        + " and TLS setting",
                     "Enter the user name and the password again."));
   }
 }

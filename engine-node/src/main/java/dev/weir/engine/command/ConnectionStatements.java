@@ -287,7 +287,7 @@ final class ConnectionStatements {
                 result.add(
                     each.name(),
                     each.type().text(),
-                    each.host(),
+                    each.serverHost(),
                     each.database(),
                     each.secret(),
                     each.credentials() != null,

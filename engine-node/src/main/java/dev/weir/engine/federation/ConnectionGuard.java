@@ -1,5 +1,6 @@
 package dev.weir.engine.federation;
 
+import dev.weir.contracts.config.JdbcUrl;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.net.InetAddress;
@@ -18,6 +19,9 @@ final class ConnectionGuard {
   private static final Pattern IPV6_ADDRESS =
       Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*");
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,62}");
+  private static final Pattern CLASS_NAME = Pattern.compile("[A-Za-z_][\\w$.]{0,199}");
+  private static final Pattern CREDENTIAL =
+      Pattern.compile("(?is)user(name)?|uid|pwd|.*(password|secret|token)");
 
   /**
    * Names that a connection cannot have, because they already denote a catalog or namespace in
@@ -60,6 +64,50 @@ final class ConnectionGuard {
           "Use lower-case letters, digits and _, start with a letter, and avoid "
               + "reserved names such as default, main and system.");
     }
+    if (settings.connectionsMax() < 1 || settings.rowsMax() < 1 || settings.timeoutSeconds() < 1) {
+      throw invalid(
+          "connectionsMax, rowsMax and timeoutSeconds must be at least 1",
+          "Omit connectionsMax, rowsMax or timeoutSeconds to use its default.");
+    }
+    if (settings.type() == DatabaseType.JDBC) {
+      checkSuppliedDriver(settings);
+    } else {
+      checkBuiltInDriver(settings);
+    }
+  }
+
+  /** The properties are checked in full when the driver is loaded, which has their list. */
+  private static void checkSuppliedDriver(ConnectionSettings settings) {
+    if (settings.jdbcUrl() == null
+        || settings.driverClass() == null
+        || settings.host() != null
+        || settings.port() != null
+        || settings.database() != null) {
+      throw invalid(
+          "a connection of type Jdbc needs jdbcUrl and driverClass, and has no host, port or database",
+          "Put the host, the port and the database in jdbcUrl.");
+    }
+    var unused = JdbcUrl.parse(settings.jdbcUrl());
+    if (!CLASS_NAME.matcher(settings.driverClass()).matches()) {
+      throw invalid(
+          "driverClass is not a class name",
+          "Use the name in the driver's documentation, such as org.h2.Driver.");
+    }
+    for (String property : settings.properties().keySet()) {
+      if (CREDENTIAL.matcher(property).matches()) {
+        throw invalid(
+            "the driver property " + property + " is not allowed",
+            "Properties are stored unencrypted. Use the connection's credentials.");
+      }
+    }
+  }
+
+  private static void checkBuiltInDriver(ConnectionSettings settings) {
+    if (settings.jdbcUrl() != null || settings.driverClass() != null) {
+      throw invalid(
+          "only a connection of type Jdbc has jdbcUrl and driverClass",
+          "Remove them, or set the type to Jdbc.");
+    }
     if (settings.type() == null || settings.host() == null || settings.database() == null) {
       throw invalid(
           "a connection needs type, host and database",
@@ -71,17 +119,22 @@ final class ConnectionGuard {
           "'" + settings.host() + "' is not a valid host",
           "Specify a host name or an IP address, and put the port in the port field.");
     }
-    if (settings.connectionsMax() < 1 || settings.rowsMax() < 1 || settings.timeoutSeconds() < 1) {
-      throw invalid(
-          "connectionsMax, rowsMax and timeoutSeconds must be at least 1",
-          "Omit connectionsMax, rowsMax or timeoutSeconds to use its default.");
-    }
-    Set<String> allowed = settings.type().dialect().allowedProperties();
+    checkProperties(settings, ((BuiltInDialect) settings.type().dialect()).allowedProperties());
+  }
+
+  /**
+   * Fails unless all driver properties of a connection are allowed.
+   *
+   * @throws WeirException INVALID_RESOURCE
+   */
+  static void checkProperties(ConnectionSettings settings, Set<String> allowed) {
     for (String property : new TreeSet<>(settings.properties().keySet())) {
       if (!allowed.contains(property)) {
         throw invalid(
             "the driver property " + property + " is not allowed",
-            "Allowed properties: " + String.join(", ", new TreeSet<>(allowed)) + ".");
+            "Allowed properties: "
+                + (allowed.isEmpty() ? "none" : String.join(", ", new TreeSet<>(allowed)))
+                + ".");
       }
     }
   }

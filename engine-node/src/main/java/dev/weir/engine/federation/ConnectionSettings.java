@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.config.JdbcUrl;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +22,11 @@ import org.jspecify.annotations.Nullable;
  * credentials or contain them encrypted, so they are safe to store.
  *
  * @param name the first part of the qualified names of its tables
+ * @param host null for type Jdbc
  * @param port null for the default port
- * @param database the database on the server
+ * @param database the database on the server; null for type Jdbc
+ * @param jdbcUrl the server and database of type Jdbc; null for other types
+ * @param driverClass the driver of type Jdbc; null for other types
  * @param secret the name of a secret with the keys {@code username}, {@code password} and
  *     optionally {@code ca.crt}; null if the server needs no credentials
  * @param properties JDBC driver properties
@@ -38,9 +43,11 @@ import org.jspecify.annotations.Nullable;
 public record ConnectionSettings(
     String name,
     DatabaseType type,
-    String host,
+    @Nullable String host,
     @Nullable Integer port,
-    String database,
+    @Nullable String database,
+    @Nullable String jdbcUrl,
+    @Nullable String driverClass,
     @Nullable String secret,
     Map<String, String> properties,
     List<String> schemas,
@@ -109,6 +116,16 @@ public record ConnectionSettings(
         : "the text is not valid JSON";
   }
 
+  /** Returns the server's host name or address, for any type. */
+  public String serverHost() {
+    return host == null ? JdbcUrl.parse(Objects.requireNonNull(jdbcUrl)).host() : host;
+  }
+
+  /** Returns whether the tables of a schema appear in the catalog. */
+  boolean exposes(String schema) {
+    return schemas.isEmpty() || schemas.contains(schema);
+  }
+
   /** Returns a copy with other encrypted credentials, or with none. */
   public ConnectionSettings withCredentials(@Nullable String sealed) {
     return new ConnectionSettings(
@@ -117,6 +134,8 @@ public record ConnectionSettings(
         host,
         port,
         database,
+        jdbcUrl,
+        driverClass,
         secret,
         properties,
         schemas,
@@ -132,6 +151,9 @@ public record ConnectionSettings(
    * bound to this string, so its format must not change.
    */
   public String destination() {
+    if (type == DatabaseType.JDBC) {
+      return String.join(" ", name, type.text(), jdbcUrl, driverClass, String.valueOf(requireTls));
+    }
     return String.join(
         " ",
         name,

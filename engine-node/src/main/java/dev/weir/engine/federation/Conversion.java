@@ -16,5 +16,7 @@ public enum Conversion {
    * An array is fetched as JSON. Its number of dimensions may differ from row to row, and so from
    * the column's type.
    */
-  VARIABLE_DIMENSIONS
+  VARIABLE_DIMENSIONS,
+  /** The type has no exact equivalent. The column is listed, but reading it fails. */
+  UNSUPPORTED
 }

@@ -1,8 +1,6 @@
 package dev.weir.engine.federation;
 
 import dev.weir.engine.federation.ExternalCatalog.TableName;
-import java.nio.file.Path;
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -13,17 +11,16 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
-import java.util.Properties;
-import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to and queries one type of external database. Columns are selected with {@link
- * #readExpression}, converted by {@link #value} and passed to DuckDB, which applies the query's
- * filter again. Implementations are stateless.
+ * Queries one type of external database. Columns are selected with {@link #readExpression},
+ * converted by {@link #value} and passed to DuckDB, which applies the query's filter again.
+ * Implementations are stateless.
  */
 interface DatabaseDialect {
   int DECIMAL_DIGITS_MAX = 38;
@@ -40,47 +37,36 @@ interface DatabaseDialect {
     }
   }
 
-  /** Returns the default port. */
-  int defaultPort(boolean tls);
-
   /**
-   * Returns the driver properties that a connection may set. None of them gives access to files or
-   * classes.
-   */
-  Set<String> allowedProperties();
-
-  /**
-   * Opens a read-only connection.
+   * A column as the external database describes it.
    *
-   * @param address the server as {@code host:port}
-   * @param properties the connection's driver properties, including user and password
-   * @param caFile a file with the CA certificates used to verify the server; null to skip
-   *     verification
+   * @param precision 0 if the type has none
    */
-  Connection open(
-      ConnectionSettings settings, String address, Properties properties, @Nullable Path caFile)
-      throws SQLException;
+  record SourceColumn(
+      TableName table,
+      String name,
+      String type,
+      int precision,
+      int scale,
+      @Nullable String comment) {}
 
   /**
-   * Returns a query that lists the readable columns, in table order. Its result columns are schema,
-   * table, column, type, precision (nullable), scale (nullable) and comment.
+   * Passes the columns of the exposed schemas to {@code consumer}, in the order of their table,
+   * until it returns false.
    *
    * @param only the table to describe; null for all tables
    */
-  ExternalQuery columnsQuery(ConnectionSettings settings, @Nullable TableName only);
-
-  /**
-   * Returns the actual decimal scale of a column, given the scale {@code declared} that {@link
-   * #columnsQuery} reported for it.
-   */
-  default int scale(ExternalSession session, String type, int declared) throws SQLException {
-    return declared;
-  }
+  void listColumns(
+      ConnectionSettings settings,
+      ExternalSession session,
+      @Nullable TableName only,
+      Predicate<SourceColumn> consumer)
+      throws SQLException;
 
   /**
    * Maps a source type to an Iceberg type.
    *
-   * @param type the type name as reported by {@link #columnsQuery}
+   * @param type the type name as reported by {@link #listColumns}
    * @param id the field ID to use for a nested element
    */
   Type mapType(String type, int precision, int scale, int id);
@@ -109,7 +95,7 @@ interface DatabaseDialect {
 
   /**
    * Returns an additional, less selective predicate that lets the database use an index when {@link
-   * #comparisonExpression} prevents that. Returns null if there is none.
+   * #comparisonExpression} prevents that or is null. Returns null if there is none.
    */
   default @Nullable ExternalQuery indexRange(
       ExternalColumn column, Comparison comparison, Collection<?> values) {
@@ -129,6 +115,11 @@ interface DatabaseDialect {
    */
   default String selectItem(ExternalColumn column) {
     return readExpression(column);
+  }
+
+  /** Returns a query that yields at most {@code rows} rows. */
+  default ExternalQuery limit(ExternalQuery query, long rows) {
+    return new ExternalQuery(query.sql() + " LIMIT " + rows, query.parameters());
   }
 
   /** Runs a query. The rows are valid until the session is closed. */

@@ -11,7 +11,10 @@ public enum DatabaseType {
   @JsonProperty("MySQL")
   MYSQL("MySQL", new MySqlDialect()),
   @JsonProperty("Trino")
-  TRINO("Trino", new TrinoDialect());
+  TRINO("Trino", new TrinoDialect()),
+  /** Any other database, through a driver that the administrator supplies. */
+  @JsonProperty("Jdbc")
+  JDBC("Jdbc", new JdbcDialect());
 
   private final String text;
   private final DatabaseDialect dialect;

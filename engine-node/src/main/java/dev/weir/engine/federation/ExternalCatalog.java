@@ -3,7 +3,6 @@ package dev.weir.engine.federation;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -75,29 +74,30 @@ public record ExternalCatalog(String server, Map<TableName, ExternalTableColumns
     DatabaseDialect dialect = settings.type().dialect();
     Map<TableName, List<NestedField>> columns = new LinkedHashMap<>();
     Map<TableName, List<String>> types = new HashMap<>();
-    ResultSet rows = session.query(dialect.columnsQuery(settings, only));
-    while (rows.next() && columns.size() <= TABLES_MAX) {
-      TableName name = new TableName(rows.getString(1), rows.getString(2));
-      if (!settings.schemas().isEmpty() && !settings.schemas().contains(name.schema())) {
-        continue;
-      }
-      List<NestedField> fields = columns.computeIfAbsent(name, unseen -> new ArrayList<>());
-      // Each column gets two field IDs, because a list needs one for its element.
-      int id = 2 * fields.size() + 1;
-      String type = rows.getString(4).replaceAll("\\R", " ");
-      types.computeIfAbsent(name, unseen -> new ArrayList<>()).add(type);
-      int scale = dialect.scale(session, type, rows.getInt(6));
-      fields.add(
-          NestedField.builder()
-              .withId(id)
-              .withName(rows.getString(3))
-              // Columns are always nullable: the external database may drop a NOT NULL constraint
-              // later, and IS NULL filters must stay correct.
-              .isOptional(true)
-              .ofType(dialect.mapType(type, rows.getInt(5), scale, id + 1))
-              .withDoc(rows.getString(7))
-              .build());
-    }
+    dialect.listColumns(
+        settings,
+        session,
+        only,
+        column -> {
+          List<NestedField> fields =
+              columns.computeIfAbsent(column.table(), unseen -> new ArrayList<>());
+          // Each column gets two field IDs, because a list needs one for its element.
+          int id = 2 * fields.size() + 1;
+          String type = column.type().replaceAll("\\R", " ");
+          types.computeIfAbsent(column.table(), unseen -> new ArrayList<>()).add(type);
+          fields.add(
+              NestedField.builder()
+                  .withId(id)
+                  .withName(column.name())
+                  // Columns are always nullable: the external database may drop a NOT NULL
+                  // constraint
+                  // later, and IS NULL filters must stay correct.
+                  .isOptional(true)
+                  .ofType(dialect.mapType(type, column.precision(), column.scale(), id + 1))
+                  .withDoc(column.comment())
+                  .build());
+          return columns.size() <= TABLES_MAX;
+        });
     Map<TableName, ExternalTableColumns> tables = new LinkedHashMap<>();
     columns.forEach(
         (name, fields) -> tables.put(name, ExternalTableColumns.of(fields, types.get(name))));

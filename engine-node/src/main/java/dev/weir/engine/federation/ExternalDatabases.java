@@ -1,5 +1,6 @@
 package dev.weir.engine.federation;
 
+import dev.weir.contracts.config.EngineConfig;
 import dev.weir.contracts.config.SecretFolder;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +35,7 @@ public final class ExternalDatabases {
 
   private final SecretFolder secrets;
   private final CredentialCipher cipher;
+  private final DriverFolder drivers;
   private final Map<String, ConnectionSlots> slotsByConnection = new ConcurrentHashMap<>();
   private final Executor threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("outside-", 0).factory());
@@ -47,12 +50,19 @@ public final class ExternalDatabases {
     T run(ExternalSession session) throws SQLException;
   }
 
-  /**
-   * @param secrets the directory of the secrets that connections refer to
-   */
+  public ExternalDatabases(EngineConfig config) {
+    this(config.secretsFolder(), config.driversFolder());
+  }
+
+  /** Reads secrets from a directory, and supplied drivers from its sibling {@code drivers}. */
   public ExternalDatabases(Path secrets) {
+    this(secrets, secrets.resolveSibling("drivers"));
+  }
+
+  private ExternalDatabases(Path secrets, Path drivers) {
     this.secrets = new SecretFolder(secrets);
     this.cipher = new CredentialCipher(secrets);
+    this.drivers = new DriverFolder(drivers);
   }
 
   /** Returns the cipher for credentials that are stored with a connection. */
@@ -156,10 +166,16 @@ public final class ExternalDatabases {
       properties.setProperty("user", stored.username());
       properties.setProperty("password", stored.password());
     }
+    if (!(settings.type().dialect() instanceof BuiltInDialect dialect)) {
+      SuppliedDriver driver = drivers.load(Objects.requireNonNull(settings.driverClass()));
+      driver.configure(settings, properties, caFile);
+      requireAllowedHost(settings.serverHost());
+      driver.connect(settings, properties, session);
+      return;
+    }
     requireAllowedHost(settings.host());
     String host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
     Integer port = settings.port();
-    DatabaseDialect dialect = settings.type().dialect();
     String address =
         host + ":" + (port == null ? dialect.defaultPort(settings.requireTls()) : port);
     session.attach(dialect.open(settings, address, properties, caFile));
@@ -192,7 +208,7 @@ public final class ExternalDatabases {
    * change of the settings from sending the credentials to another host.
    */
   private static void requireSecretHost(ConnectionSettings settings, List<String> hosts) {
-    if (!hosts.isEmpty() && hosts.stream().noneMatch(settings.host()::equalsIgnoreCase)) {
+    if (!hosts.isEmpty() && hosts.stream().noneMatch(settings.serverHost()::equalsIgnoreCase)) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "the secret of the connection " + settings.name() + " is for another host",

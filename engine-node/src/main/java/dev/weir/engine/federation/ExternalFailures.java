@@ -68,7 +68,9 @@ final class ExternalFailures {
               ErrorCode.UNAVAILABLE,
               database + " cannot be read: " + text,
               state.startsWith("08")
-                  ? "Check the connection's host, port and requireTls, and that this node can"
+                  ? "Check the connection's "
+                      + (settings.jdbcUrl() == null ? "host, port" : "jdbcUrl")
+                      + " and requireTls, and that this node can"
                       + " reach the "
                       + "database."
                   : null);

@@ -27,8 +27,13 @@ import org.jspecify.annotations.Nullable;
  * matching row.
  *
  * @param parameters the values of the parameter markers
+ * @param rowLimit a row limit that the driver applies; 0 for none
  */
-public record ExternalQuery(String sql, List<Object> parameters) {
+public record ExternalQuery(String sql, List<Object> parameters, int rowLimit) {
+
+  public ExternalQuery(String sql, List<Object> parameters) {
+    this(sql, parameters, 0);
+  }
 
   /**
    * Builds the query for a table scan.
@@ -54,10 +59,8 @@ public record ExternalQuery(String sql, List<Object> parameters) {
     if (where != null) {
       sql += " WHERE " + where.sql();
     }
-    if (limit > 0) {
-      sql += " LIMIT " + limit;
-    }
-    return new ExternalQuery(sql, where == null ? List.of() : where.parameters());
+    ExternalQuery query = new ExternalQuery(sql, where == null ? List.of() : where.parameters());
+    return limit > 0 ? dialect.limit(query, limit) : query;
   }
 
   private static @Nullable Condition condition(
@@ -188,17 +191,16 @@ public record ExternalQuery(String sql, List<Object> parameters) {
       ExternalColumn column = column(reference);
       String compared = dialect.comparisonExpression(column, how, values);
       Function<Object, Object> convert = value -> dialect.parameter(value, column.type());
+      ExternalQuery range = dialect.indexRange(column, how, values);
+      Condition wider = range == null ? null : new Condition(range.sql(), range.parameters());
       if (compared == null) {
-        return null;
+        return wider;
       }
       Condition exact =
           new Condition(
               compared + comparison.replace("?", dialect.placeholder(column, how, values)),
               values.stream().map(convert).toList());
-      ExternalQuery range = dialect.indexRange(column, how, values);
-      return range == null
-          ? exact
-          : new Condition(range.sql(), range.parameters()).with(" AND ", exact);
+      return and(wider, exact);
     }
 
     private ExternalColumn column(BoundReference<?> reference) {

@@ -46,7 +46,11 @@ public final class ExternalSession implements AutoCloseable {
         connection()
             .prepareStatement(query.sql(), ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY);
     setCancelAction(statement::cancel);
-    statement.setFetchSize(FETCH_SIZE);
+    statement.setFetchSize(
+        query.rowLimit() > 0 ? Math.min(query.rowLimit(), FETCH_SIZE) : FETCH_SIZE);
+    if (query.rowLimit() > 0) {
+      statement.setMaxRows(query.rowLimit());
+    }
     for (int i = 0; i < parameters.size(); i++) {
       statement.setObject(i + 1, parameters.get(i));
     }
@@ -92,8 +96,13 @@ public final class ExternalSession implements AutoCloseable {
           }
           try {
             open.abort(Runnable::run);
+          } catch (SQLException | AbstractMethodError ended) {
+            // The connection is already closed, or its driver cannot abort.
+          }
+          try {
+            close(open); // some drivers ignore an abort
           } catch (SQLException ended) {
-            // The connection is already closed.
+            // The thread that uses the connection reports the failure.
           }
         });
   }
@@ -106,6 +115,16 @@ public final class ExternalSession implements AutoCloseable {
       connection = null;
     }
     if (open != null) {
+      close(open);
+    }
+  }
+
+  private static void close(Connection open) throws SQLException {
+    try {
+      open.close();
+    } catch (SQLException inTransaction) {
+      // JDBC allows a driver to refuse to close a connection that has an open transaction.
+      open.rollback();
       open.close();
     }
   }

@@ -25,7 +25,7 @@ import org.mariadb.jdbc.Configuration;
 import org.mariadb.jdbc.Driver;
 
 /** The dialect for MySQL and MariaDB, where a database takes the role of a schema. */
-final class MySqlDialect implements DatabaseDialect {
+final class MySqlDialect implements BuiltInDialect {
   private static final int BITS_OF_LONG = 63;
   private static final int MICROS_DIGITS = 6;
 
@@ -285,7 +285,7 @@ final class MySqlDialect implements DatabaseDialect {
   /** Passes instants as epoch seconds, the form in which they are read and compared. */
   @Override
   public Object parameter(Object value, Type type) {
-    Object parameter = DatabaseDialect.super.parameter(value, type);
+    Object parameter = BuiltInDialect.super.parameter(value, type);
     return switch (parameter) {
       case OffsetDateTime _ -> BigDecimal.valueOf((Long) value, MICROS_DIGITS);
       case Float real ->
@@ -299,7 +299,7 @@ final class MySqlDialect implements DatabaseDialect {
     return switch (failure.getErrorCode()) {
       case 1044, 1142, 1143 -> "42501"; // access denied to a database, table or column
       case 1317, 1969, 3024 -> "57014"; // query interrupted or timed out
-      default -> DatabaseDialect.super.sqlState(failure);
+      default -> BuiltInDialect.super.sqlState(failure);
     };
   }
 }

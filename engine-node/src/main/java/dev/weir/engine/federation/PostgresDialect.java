@@ -20,7 +20,7 @@ import org.postgresql.Driver;
 import org.postgresql.PGConnection;
 
 /** The dialect for PostgreSQL and databases compatible with its protocol and system catalog. */
-final class PostgresDialect implements DatabaseDialect {
+final class PostgresDialect implements BuiltInDialect {
   /** Precision of {@code money}, which is a 64-bit integer. */
   private static final int MONEY_DIGITS = 19;
 
@@ -283,7 +283,7 @@ final class PostgresDialect implements DatabaseDialect {
         throw e;
       }
       session.connection().rollback();
-      return DatabaseDialect.super.rows(session, query);
+      return BuiltInDialect.super.rows(session, query);
     }
   }
 }

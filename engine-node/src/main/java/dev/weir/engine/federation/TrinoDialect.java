@@ -25,7 +25,7 @@ import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /** The dialect for Trino. A connection refers to one Trino catalog. */
-final class TrinoDialect implements DatabaseDialect {
+final class TrinoDialect implements BuiltInDialect {
   /** Shared by all connections, so that they share its thread pools. */
   private static final SingleHostTrinoDriver DRIVER = new SingleHostTrinoDriver();
 
@@ -209,7 +209,7 @@ final class TrinoDialect implements DatabaseDialect {
 
   @Override
   public Object parameter(Object value, Type type) {
-    Object parameter = DatabaseDialect.super.parameter(value, type);
+    Object parameter = BuiltInDialect.super.parameter(value, type);
     return switch (parameter) {
       case OffsetDateTime instant -> instant.toLocalDateTime();
       case UUID id -> id.toString();
@@ -227,7 +227,7 @@ final class TrinoDialect implements DatabaseDialect {
       String time = rows.getString(index);
       return time == null ? null : LocalTime.parse(time);
     }
-    return DatabaseDialect.super.value(rows, index, type);
+    return BuiltInDialect.super.value(rows, index, type);
   }
 
   @Override
@@ -237,7 +237,7 @@ final class TrinoDialect implements DatabaseDialect {
       case 4 -> "42501"; // PERMISSION_DENIED
       case 45, 46 -> "42P01"; // SCHEMA_NOT_FOUND, TABLE_NOT_FOUND
       case 47 -> "42703"; // COLUMN_NOT_FOUND
-      default -> DatabaseDialect.super.sqlState(failure);
+      default -> BuiltInDialect.super.sqlState(failure);
     };
   }
 }

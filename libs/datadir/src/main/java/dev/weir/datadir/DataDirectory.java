@@ -30,7 +30,7 @@ public record DataDirectory(Path root) {
    * The files that a data directory may contain before it is initialized: the lock file of the
    * initializing process, and the user's secrets directory.
    */
-  private static final Set<String> ALLOWED_BEFORE_INIT = Set.of("lock", "secrets");
+  private static final Set<String> ALLOWED_BEFORE_INIT = Set.of("drivers", "lock", "secrets");
 
   /** Returns the data directory at {@code path}, made absolute. Performs no I/O. */
   public static DataDirectory at(Path path) {

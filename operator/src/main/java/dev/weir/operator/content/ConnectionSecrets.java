@@ -1,6 +1,7 @@
 package dev.weir.operator.content;
 
 import dev.weir.contracts.config.CredentialKeyFile;
+import dev.weir.contracts.config.JdbcUrl;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.operator.apply.Labels;
@@ -93,7 +94,13 @@ public final class ConnectionSecrets {
    */
   static Secret desired(Connection connection, Warehouse warehouse, @Nullable Secret source) {
     Map<String, String> data = new TreeMap<>();
-    if (source != null && source.getData() != null) {
+    String url = connection.getSpec().jdbcUrl();
+    String host =
+        url == null
+            ? connection.getSpec().host()
+            : JdbcUrl.find(url).map(JdbcUrl::host).orElse(null);
+    // Without a host, nothing would bind the credentials.
+    if (source != null && source.getData() != null && host != null) {
       String start = source.getMetadata().getName() + "_";
       for (String key : KEYS) {
         String value = source.getData().get(key);
@@ -101,12 +108,9 @@ public final class ConnectionSecrets {
           data.put(start + key, value);
         }
       }
-      String host = connection.getSpec().host();
-      if (host != null) {
-        data.put(
-            start + "host." + connection.getMetadata().getName(),
-            Base64.getEncoder().encodeToString(host.getBytes(StandardCharsets.UTF_8)));
-      }
+      data.put(
+          start + "host." + connection.getMetadata().getName(),
+          Base64.getEncoder().encodeToString(host.getBytes(StandardCharsets.UTF_8)));
     }
     return shared(warehouse, data);
   }

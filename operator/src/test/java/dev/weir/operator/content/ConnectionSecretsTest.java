@@ -53,6 +53,32 @@ class ConnectionSecretsTest {
   }
 
   @Test
+  void shouldBindCredentialsToTheHostOfAJdbcUrlOrWithholdThem() {
+    Secret source =
+        Serialization.unmarshal(
+            "apiVersion: v1\nkind: Secret\nmetadata: {name: s}\ndata: {password: Yg==}",
+            Secret.class);
+
+    assertThat(ConnectionSecrets.desired(jdbc("jdbc:db2://db:50000/erp"), LAKE, source).getData())
+        .containsEntry("s_host.erp", "ZGI=")
+        .containsKey("s_password");
+    assertThat(ConnectionSecrets.desired(jdbc("jdbc:db2://a,b/erp"), LAKE, source).getData())
+        .isEmpty();
+  }
+
+  private static Connection jdbc(String url) {
+    return Serialization.unmarshal(
+        """
+        apiVersion: weir.dev/v1alpha1
+        kind: Connection
+        metadata: { name: erp }
+        spec: { warehouseRef: { name: lake }, type: Jdbc, jdbcUrl: '%s', driverClass: x.Driver }
+        """
+            .formatted(url),
+        Connection.class);
+  }
+
+  @Test
   void shouldHaveNoEntriesWithoutTheSecret() {
     assertThat(ConnectionSecrets.desired(CRM, LAKE, null).getData()).isEmpty();
   }

@@ -260,6 +260,7 @@ class ContentIT {
               type: Jdbc
               jdbcUrl: jdbc:oracle:thin:@crm.example.com/crm
               driverClass: oracle.jdbc.OracleDriver
+              readOnly: false
               secretRef: { name: crm-reader }
             """,
             Connection.class);

@@ -210,7 +210,7 @@ public final class GatewayComponent implements AutoCloseable {
             ClusterDirectory.of(this::clusters, this::owners),
             adapters.history()::listUsage,
             new ConnectionStore(adapters.store()),
-            new ExternalDatabases(config.secretsFolder()))
+            new ExternalDatabases(config))
         .withStreams(new StreamStatements(streams.records(), streams.tasks()::wake));
   }
 
@@ -225,7 +225,7 @@ public final class GatewayComponent implements AutoCloseable {
             streams.applier(),
             new UserDirectory(adapters.meta()),
             adapters.store(),
-            new ExternalDatabases(config.secretsFolder()),
+            new ExternalDatabases(config),
             config.secretsFolder()),
         metrics);
   }

@@ -8,15 +8,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a connection, named as in the Connection resource. A null field has its default.
  *
- * @param type {@code PostgreSQL}, {@code MySQL} or {@code Trino}
+ * @param type {@code PostgreSQL}, {@code MySQL}, {@code Trino} or {@code Jdbc}
+ * @param host required, like {@code database}, except for type Jdbc
+ * @param jdbcUrl required for type Jdbc, like {@code driverClass}
  * @param properties JDBC driver properties
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ConnectionProperties(
     String type,
-    String host,
+    @Nullable String host,
     @Nullable Integer port,
-    String database,
+    @Nullable String database,
+    @Nullable String jdbcUrl,
+    @Nullable String driverClass,
     @Nullable List<String> schemas,
     @Nullable Map<String, String> properties,
     @Nullable Boolean requireTls,

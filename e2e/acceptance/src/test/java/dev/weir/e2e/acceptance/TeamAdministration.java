@@ -104,6 +104,7 @@ final class TeamAdministration {
          "requireTls": false}, "username": "%s", "password": "%s"}"""
             .formatted(host, port, USER, PASSWORD));
     assertThat(suite.admin.sql("FROM crm.public.items")).hasToString("[[7]]");
+    SuppliedDrivers.query(suite, host, port);
     for (String path : List.of("connections", "queries", "audit")) {
       assertThat(suite.admin.call("GET", "/api/v1/" + path, null).toString())
           .doesNotContain(PASSWORD);

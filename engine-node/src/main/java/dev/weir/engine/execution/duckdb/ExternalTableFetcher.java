@@ -5,6 +5,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.federation.ConnectionSettings;
 import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.Conversion;
 import dev.weir.engine.federation.ExternalCatalog;
 import dev.weir.engine.federation.ExternalCatalog.TableName;
 import dev.weir.engine.federation.ExternalColumn;
@@ -104,8 +105,17 @@ public final class ExternalTableFetcher {
     List<NestedField> all = table.schema().columns();
     List<NestedField> needed =
         all.stream().filter(column -> request.columns().contains(column.fieldId())).toList();
-    // If the statement needs no column, as with count(*), fetch the first column to count the rows.
-    List<NestedField> columns = needed.isEmpty() ? all.subList(0, 1) : needed;
+    Map<Integer, ExternalColumn> sources = ExternalColumn.of(table);
+    // If the statement needs no column, as with count(*), fetch one column to count the rows.
+    NestedField counted =
+        all.stream()
+            .filter(
+                column ->
+                    settings.type().conversion(sources.get(column.fieldId()))
+                        != Conversion.UNSUPPORTED)
+            .findFirst()
+            .orElse(all.getFirst());
+    List<NestedField> columns = needed.isEmpty() ? List.of(counted) : needed;
     ExternalQuery query =
         ExternalQuery.of(settings, table, columns, request.condition(), request.rowLimit());
     String name = PREFIX + number.incrementAndGet();
@@ -115,7 +125,6 @@ public final class ExternalTableFetcher {
             columns.stream().map(NestedField::fieldId).collect(Collectors.toSet()),
             query.sql(),
             List.of());
-    Map<Integer, ExternalColumn> sources = ExternalColumn.of(table);
     List<FetchedColumn> copies = new ArrayList<>();
     for (NestedField column : columns) {
       ExternalColumn source = sources.get(column.fieldId());

@@ -80,6 +80,17 @@ final class FetchedColumn {
     if (conversion == Conversion.NONE) {
       return rows.value(index, source.type());
     }
+    if (conversion == Conversion.UNSUPPORTED) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "the column "
+              + name
+              + " of "
+              + table
+              + " has a type that Weir cannot read exactly: "
+              + source.source(),
+          "Select the other columns, or cast this one in a view in the external database.");
+    }
     if (!(rows.value(index, Types.StringType.get()) instanceof String text)) {
       return null;
     }

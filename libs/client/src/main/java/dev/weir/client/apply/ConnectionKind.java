@@ -44,27 +44,28 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
         server + " with " + tables + (tables == 1 ? " table" : " tables"));
   }
 
-  /**
-   * Returns the warehouse's name for a connection type, or null if the warehouse does not support
-   * it.
-   */
-  private static @Nullable String typeText(ConnectionType type) {
+  /** Returns the warehouse's name for a connection type. */
+  private static String typeText(ConnectionType type) {
     return switch (type) {
       case POSTGRESQL -> "PostgreSQL";
       case MYSQL -> "MySQL";
       case TRINO -> "Trino";
-      case JDBC -> null;
+      case JDBC -> "Jdbc";
     };
   }
 
   /** Builds the settings for CREATE CONNECTION. Has no side effects. */
   static ObjectNode settings(ConnectionSpec spec) {
-    ObjectNode settings =
-        RestClient.object().put("type", typeText(spec.type())).put("host", spec.host());
-    if (spec.port() != null) {
-      settings.put("port", spec.port());
+    ObjectNode settings = RestClient.object().put("type", typeText(spec.type()));
+    if (spec.type() == ConnectionType.JDBC) {
+      settings.put("jdbcUrl", spec.jdbcUrl()).put("driverClass", spec.driverClass());
+    } else {
+      settings.put("host", spec.host());
+      if (spec.port() != null) {
+        settings.put("port", spec.port());
+      }
+      settings.put("database", spec.database());
     }
-    settings.put("database", spec.database());
     if (spec.secretRef() != null) {
       settings.put("secret", spec.secretRef().name());
     }

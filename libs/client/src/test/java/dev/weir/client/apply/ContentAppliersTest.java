@@ -204,7 +204,18 @@ class ContentAppliersTest extends AppliersFixture {
         type: Jdbc
         jdbcUrl: jdbc:oracle:thin:@shop.example.com/shop
         driverClass: oracle.jdbc.OracleDriver
+        readOnly: false
       """;
+
+  @Test
+  void shouldSendTheUrlAndTheDriverOfAJdbcConnection() {
+    Connection oracle = (Connection) ResourceParser.parse("oracle", ORACLE).getFirst().resource();
+
+    assertThat(ConnectionKind.settings(oracle.getSpec()).toString())
+        .startsWith(
+            "{\"type\":\"Jdbc\",\"jdbcUrl\":\"jdbc:oracle:thin:@shop.example.com/shop\","
+                + "\"driverClass\":\"oracle.jdbc.OracleDriver\",\"connectionsMax\":4");
+  }
 
   @Test
   void shouldReportUnsupportedFeatures() throws IOException {

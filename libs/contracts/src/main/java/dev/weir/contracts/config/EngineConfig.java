@@ -263,6 +263,11 @@ public record EngineConfig(
         caches);
   }
 
+  /** Returns the directory of supplied JDBC drivers, next to the one given to {@link #defaults}. */
+  public Path driversFolder() {
+    return stagingFolder.getParent().resolveSibling("drivers");
+  }
+
   /**
    * Returns a copy that reads secrets from another directory.
    *
