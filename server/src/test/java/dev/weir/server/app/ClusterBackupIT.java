@@ -14,6 +14,7 @@ import dev.weir.contracts.meta.v1.AuthenticateRequest;
 import dev.weir.contracts.meta.v1.CreateTokenRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.testing.TestingMySqlServer;
 import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.datadir.DataDirectory;
@@ -138,6 +139,33 @@ class ClusterBackupIT {
       assertThat(local.run(TOTALS)).isEqualTo("[[98,3,100]]");
       assertThat(authenticate(local.node().meta(), adaToken).getName()).isEqualTo("ada");
       assertThat(authenticate(local.node().meta(), local.node().adminToken()).getAdmin()).isTrue();
+      assertThat(auditIds(local.node().metadata().database())).containsAll(audit);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void shouldMoveAWarehouseThroughMariaDbWithThePackagedJobs() throws Exception {
+    StorageConfig.S3 backups = s3.createBucket("through", "backups");
+    List<String> audit;
+    try (TestingLocal local = new TestingLocal(temp.resolve("first"))) {
+      fill(local);
+      assertSuccess(backUp(local, backups, false));
+      audit = auditIds(local.node().metadata().database());
+    }
+
+    String id;
+    try (TestingMySqlServer mariaDb = TestingMySqlServer.startMariaDb(temp.resolve("mariadb"));
+        TestingClusterStores cluster =
+            new TestingClusterStores(
+                "maria", 1, temp, s3, mariaDb.config(mariaDb.createDatabase()))) {
+      assertThat(cluster.startJob(ROLE_RESTORE, backups).waitFor()).as(cluster.lastLog()).isZero();
+      assertThat(auditIds(cluster.database())).isNotEmpty().isEqualTo(audit);
+      assertThat(cluster.run(TOTALS)).isEqualTo("[[97,3,99]]");
+      id = assertSuccess(cluster.runJob(ROLE_BACKUP, backups)).id();
+    }
+
+    try (TestingLocal local = restoreLocally(backups, id)) {
       assertThat(auditIds(local.node().metadata().database())).containsAll(audit);
     }
   }

@@ -38,8 +38,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stores of a new Warehouse: a meta group, a bucket and a PostgreSQL database. Runs the backup
- * and restore Jobs against them, and starts a gateway on first use.
+ * The stores of a new Warehouse: a meta group, a bucket and a metadata DB. Runs the backup and
+ * restore Jobs against them, and starts a gateway on first use.
  */
 final class TestingClusterStores implements AutoCloseable {
   private static final String COMPONENT_TOKEN = "0123456789abcdef0123456789abcdef";
@@ -61,29 +61,27 @@ final class TestingClusterStores implements AutoCloseable {
   TestingClusterStores(
       String namespace, int size, Path temp, TestingS3Server s3, EmbeddedPostgres postgres)
       throws IOException, SQLException {
+    this(namespace, size, temp, s3, createDatabase(postgres, namespace));
+  }
+
+  /** Uses an existing, empty database. */
+  TestingClusterStores(
+      String namespace, int size, Path temp, TestingS3Server s3, DatabaseConfig database)
+      throws IOException {
     this.namespace = namespace;
     this.root = temp.resolve(namespace);
     this.bucket = s3.createBucket(namespace, "lake");
     this.store = lifecycle.add(S3ObjectStore.open(bucket, TestingS3Server.ENVIRONMENT));
-    try (Connection connection = postgres.getPostgresDatabase().getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute("CREATE DATABASE " + namespace);
-    }
-    String url = "jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/" + namespace;
     this.gatewaySettings =
         ServerSettings.of(
             Map.of(
                 PodEnvironment.DATA, root.resolve("gateway").toString(), "WEIR_FLIGHT_PORT", "0"));
     this.metadata =
-        lifecycle.add(
-            new MetadataComponent(
-                gatewaySettings,
-                new DatabaseConfig(url, "postgres", "", null, 4),
-                new CollectorRegistry()));
+        lifecycle.add(new MetadataComponent(gatewaySettings, database, new CollectorRegistry()));
     startMeta(size);
     variables.put(PodEnvironment.ROOT, root.toString());
     variables.put(PodEnvironment.DATA, root.resolve("job").toString());
-    variables.put(PodEnvironment.DATABASE_URL, url);
+    variables.put(PodEnvironment.DATABASE_URL, database.url());
     variables.put(PodEnvironment.PUBLIC_URL, "https://" + namespace);
     variables.put(
         PodEnvironment.META_TARGET,
@@ -91,11 +89,24 @@ final class TestingClusterStores implements AutoCloseable {
     variables.put(BackupEnvironment.RESULT_FILE, root.resolve("result").toString());
     variables.putAll(variablesOf(BucketVariables.TABLES, bucket));
     mount(PodEnvironment.COMPONENT_TOKEN_FOLDER, "token", COMPONENT_TOKEN);
-    mount(PodEnvironment.DATABASE_FOLDER, "username", "postgres");
+    mount(PodEnvironment.DATABASE_FOLDER, "username", database.user());
+    if (!database.password().isEmpty()) {
+      mount(PodEnvironment.DATABASE_FOLDER, "password", database.password());
+    }
     for (String folder : List.of(PodEnvironment.STORAGE_FOLDER, BackupEnvironment.STORAGE_FOLDER)) {
       mount(folder, "access-key-id", TestingS3Server.ACCESS_KEY);
       mount(folder, "secret-access-key", TestingS3Server.SECRET_KEY);
     }
+  }
+
+  private static DatabaseConfig createDatabase(EmbeddedPostgres postgres, String name)
+      throws SQLException {
+    try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE DATABASE " + name);
+    }
+    return new DatabaseConfig(
+        "jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/" + name, "postgres", "", null, 4);
   }
 
   private void startMeta(int size) {
