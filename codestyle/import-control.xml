@@ -256,6 +256,9 @@
         <allow pkg="org.(apache.hc|opensearch.client)" regex="true"/>
       </subpackage>
     </subpackage>
+    <subpackage name="mcp">
+      <allow pkg="(io.modelcontextprotocol|org.yaml.snakeyaml|reactor.core)" regex="true"/>
+    </subpackage>
     <subpackage name="collaboration">
       <allow pkg="org.graalvm.polyglot"/>
     </subpackage>

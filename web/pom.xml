@@ -30,6 +30,16 @@
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-highlighter</artifactId></dependency>
     <dependency><groupId>org.opensearch.client</groupId><artifactId>opensearch-java</artifactId></dependency>
+    <dependency>
+      <groupId>io.modelcontextprotocol.sdk</groupId>
+      <artifactId>mcp-json-jackson2</artifactId>
+      <version>2.2.0</version>
+      <exclusions>
+        <!-- Weir validates the arguments of tools with the same checker as resources. -->
+        <exclusion><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-smallrye-openapi</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>sql</artifactId></dependency>
     <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId></dependency>

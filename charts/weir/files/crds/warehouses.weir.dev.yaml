@@ -2176,6 +2176,16 @@ spec:
                     required:
                     - host
                     type: object
+                  mcp:
+                    description: The MCP server for AI assistants, at `/mcp`. If omitted,
+                      it is read-only.
+                    properties:
+                      allowWrites:
+                        description: Whether MCP clients may run statements that change
+                          data, tables or privileges, as far as their user is authorized.
+                          Defaults to false.
+                        type: boolean
+                    type: object
                   pod:
                     description: Resources, scheduling and metadata of the web pods.
                     properties:

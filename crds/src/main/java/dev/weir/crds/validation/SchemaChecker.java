@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Validates a document against a structural schema as the API server does, and fills in the
  * defaults. A null field is treated as omitted. Use one instance per document.
  */
-final class SchemaChecker {
+public final class SchemaChecker {
   /** The type of a Kubernetes quantity, which no CRD schema can express. */
   static final String QUANTITY = "quantity";
 
@@ -33,7 +33,7 @@ final class SchemaChecker {
   }
 
   /** Validates the part of a document that is at {@code path}. */
-  static List<Problem> checkAt(String path, ObjectNode value, JsonNode schema) {
+  public static List<Problem> checkAt(String path, ObjectNode value, JsonNode schema) {
     SchemaChecker checker = new SchemaChecker();
     checker.checkObject(path, value, schema);
     return checker.problems;

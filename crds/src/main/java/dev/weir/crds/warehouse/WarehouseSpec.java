@@ -131,7 +131,7 @@ public record WarehouseSpec(
     gateway =
         SpecDefaults.orElse(
             gateway, new GatewaySettings(null, null, null, null, null, null, null, null, null));
-    web = SpecDefaults.orElse(web, new WebSettings(null, null, null, null, null, null));
+    web = SpecDefaults.orElse(web, new WebSettings(null, null, null, null, null, null, null));
     auth = SpecDefaults.orElse(auth, new Auth(null, null, null));
     deletionPolicy = SpecDefaults.orElse(deletionPolicy, DeletionPolicy.RETAIN);
   }

@@ -31,10 +31,18 @@ public record WebSettings(
         @Nullable HttpRoute httpRoute,
     @JsonPropertyDescription("Resources, scheduling and metadata of the web pods.") PodSettings pod,
     @JsonPropertyDescription("Pod template merged into the web pods.")
-        @Nullable PodTemplate podTemplate) {
+        @Nullable PodTemplate podTemplate,
+    @JsonPropertyDescription(
+            "The MCP server for AI assistants, at `/mcp`. If omitted, it is read-only.")
+        @Nullable McpSettings mcp) {
 
   public WebSettings {
     replicas = SpecDefaults.orElse(replicas, 1);
     pod = SpecDefaults.orElse(pod, PodSettings.DEFAULT);
+  }
+
+  /** Returns whether MCP clients may run statements other than queries. */
+  public boolean allowsMcpWrites() {
+    return mcp != null && Boolean.TRUE.equals(mcp.allowWrites());
   }
 }

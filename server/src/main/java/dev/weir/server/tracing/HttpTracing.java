@@ -61,7 +61,7 @@ public class HttpTracing {
   private static boolean isTraced(HttpServerRequest request) {
     String path = request.path();
     return path != null
-        && (path.startsWith("/api/") || path.startsWith("/iceberg/"))
+        && (path.startsWith("/api/") || path.startsWith("/iceberg/") || path.equals("/mcp"))
         && !"websocket".equalsIgnoreCase(request.getHeader(HttpHeaders.UPGRADE))
         && (request.getHeader(ComponentToken.HTTP_HEADER) == null
             || Tracing.hasParent(request::getHeader));

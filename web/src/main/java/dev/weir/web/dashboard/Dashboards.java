@@ -11,7 +11,6 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.database.ContentKind;
 import dev.weir.report.document.DocumentWriter;
-import dev.weir.report.rows.ChartSource;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.content.ContentStore;
@@ -34,7 +33,7 @@ public record Dashboards(
     FilterOptionService options,
     DrillService drills,
     ChartCompiler compiler,
-    ChartSource reports) {
+    DashboardChartSource reports) {
 
   /**
    * Creates the services.

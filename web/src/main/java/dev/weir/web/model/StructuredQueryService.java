@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,18 @@ public final class StructuredQueryService {
         new PreparedChart(
             request(caller, request, structured), structured, Map.of(), Map.of(), Set.of());
     return ChartRunner.run(gateway, prepared, request.query().totals() != null);
+  }
+
+  /** Compiles a query and passes its statement to {@code runner}, whose failure is explained. */
+  public <T> T run(
+      Caller caller, StructuredQueryRequest request, Function<QueryRequest, T> runner) {
+    PreparedChart.Structured structured = prepare(caller, request);
+    QueryRequest query = request(caller, request, structured);
+    try {
+      return runner.apply(query);
+    } catch (WeirException e) {
+      throw ModelFailures.explain(gateway, query, structured.source(), structured.compiled(), e);
+    }
   }
 
   /** Lists the fields and measures of a query's source. */

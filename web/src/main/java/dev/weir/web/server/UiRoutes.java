@@ -21,7 +21,8 @@ public class UiRoutes {
   private static final String RESOURCE_ROOT = "META-INF/resources";
 
   /** Matches all paths that do not belong to an API or a probe. */
-  private static final String APP_PATHS = "^/(?!(?:api|iceberg|q|health|healthz|metrics)(?:/|$)).*";
+  private static final String APP_PATHS =
+      "^/(?!(?:api|iceberg|q|health|healthz|metrics|mcp)(?:/|$)).*";
 
   // Runs before all Quarkus routes, including its static file handler.
   private static final int ORDER_HEADERS = -20_000;

@@ -539,6 +539,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(245)
+  void shouldAnswerAQuestionThroughMcp() throws Exception {
+    McpQuestions.verify(this);
+  }
+
+  @Test
   @Order(290)
   void shouldSignInThroughAnIdentityProvider() throws Exception {
     SingleSignOn.check(this);

@@ -92,6 +92,7 @@ public final class WarehouseSettingsFactory {
               millis(warehouse.getSpec().gateway().transactionIdleTimeout()))
           .setTemporaryTableIdleTimeoutMillis(
               millis(warehouse.getSpec().gateway().temporaryTableIdleTimeout()))
+          .setMcpAllowWrites(warehouse.getSpec().web().allowsMcpWrites())
           .setSessionLifetimeMillis(millis(warehouse.getSpec().auth().sessionLifetime()));
       Oidc oidc = warehouse.getSpec().auth().oidc();
       if (oidc != null) {

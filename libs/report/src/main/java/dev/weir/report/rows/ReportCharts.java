@@ -45,7 +45,7 @@ public record ReportCharts(
   }
 
   /** Returns a copy with only one chart, at the full width of the page. */
-  ReportCharts only(String chart) {
+  public ReportCharts only(String chart) {
     QueryRequest query = query(chart);
     ObjectNode reduced = JsonNodeFactory.instance.objectNode();
     reduced.putArray("layout");

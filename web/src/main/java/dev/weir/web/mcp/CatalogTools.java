@@ -1,0 +1,134 @@
+package dev.weir.web.mcp;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.content.query.TableName;
+import dev.weir.web.api.HitKind;
+import dev.weir.web.api.ModelResponse;
+import dev.weir.web.api.RelationType;
+import dev.weir.web.api.SearchHit;
+import dev.weir.web.api.SourceField;
+import dev.weir.web.api.SourceFields;
+import dev.weir.web.api.SourceMeasure;
+import dev.weir.web.api.TableColumn;
+import dev.weir.web.api.TableResponse;
+import dev.weir.web.api.TextPart;
+import dev.weir.web.api.UsedBy;
+import dev.weir.web.catalog.TableService;
+import dev.weir.web.lineage.LineageService;
+import dev.weir.web.model.ModelService;
+import dev.weir.web.search.SearchService;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tools that find and describe tables and models. Their results omit the storage details and
+ * empty fields of the REST API, which would only fill an assistant's context. Thread-safe.
+ */
+final class CatalogTools {
+  private final SearchService search;
+  private final TableService tables;
+  private final ModelService models;
+  private final LineageService lineage;
+
+  CatalogTools(
+      SearchService search, TableService tables, ModelService models, LineageService lineage) {
+    this.search = search;
+    this.tables = tables;
+    this.models = models;
+    this.lineage = lineage;
+  }
+
+  record Hits(List<Hit> hits, boolean truncated) {}
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Hit(HitKind kind, String name, String part, String title, String detail, String excerpt) {
+    static Hit of(SearchHit hit) {
+      String excerpt = hit.excerpt().stream().map(TextPart::text).collect(Collectors.joining());
+      return new Hit(hit.kind(), hit.slug(), hit.part(), hit.title(), hit.detail(), excerpt);
+    }
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Table(
+      String name,
+      RelationType kind,
+      @Nullable String description,
+      @Nullable String owner,
+      List<String> tags,
+      @Nullable Long rows,
+      List<Column> columns,
+      List<String> primaryKey,
+      List<String> partitioning,
+      @Nullable String sql,
+      List<UsedBy> usedBy) {}
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Column(
+      String name, String type, boolean nullable, @Nullable String description, List<String> tags) {
+    static Column of(TableColumn column) {
+      return new Column(
+          column.name(), column.type(), column.nullable(), column.doc(), column.tags());
+    }
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  record Model(
+      String name,
+      JsonNode definition,
+      List<SourceField> fields,
+      List<SourceMeasure> measures,
+      List<String> problems) {}
+
+  ToolResult search(ToolCall call) {
+    int limit = call.integer("limit");
+    List<SearchHit> hits = search.search(call.caller(), call.text("text"), limit + 1);
+    return ToolResult.of(
+        new Hits(hits.stream().limit(limit).map(Hit::of).toList(), hits.size() > limit));
+  }
+
+  ToolResult describeTable(ToolCall call) {
+    TableName name = tableName(call);
+    TableResponse table = tables.read(call.caller(), name.namespace(), name.name());
+    return ToolResult.of(
+        new Table(
+            table.namespace() + "." + table.name(),
+            table.kind(),
+            table.doc(),
+            table.owner(),
+            table.tags(),
+            table.kind() == RelationType.VIEW ? null : table.rows(),
+            table.columns().stream().map(Column::of).toList(),
+            table.primaryKey(),
+            table.partitioning(),
+            table.sql(),
+            table.usedBy()));
+  }
+
+  ToolResult describeModel(ToolCall call) {
+    ModelResponse model = models.read(call.caller(), call.text("model"), /* readData= */ false);
+    // Listing the fields of a model that no longer matches its tables would fail.
+    SourceFields fields =
+        model.problems().isEmpty()
+            ? models.listFields(call.caller(), model.slug())
+            : new SourceFields(List.of(), List.of());
+    return ToolResult.of(
+        new Model(
+            model.slug(),
+            model.resource().path("spec"),
+            fields.fields(),
+            fields.measures(),
+            model.problems()));
+  }
+
+  ToolResult loadLineage(ToolCall call) {
+    TableName name = tableName(call);
+    return ToolResult.of(
+        lineage.read(call.caller(), name.namespace(), name.name(), call.integer("depth")));
+  }
+
+  private static TableName tableName(ToolCall call) {
+    return TableName.of(call.text("table"), "default");
+  }
+}

@@ -1,0 +1,39 @@
+package dev.weir.web.mcp;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.weir.contracts.json.JsonMappers;
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP response of the MCP server.
+ *
+ * @param status the HTTP status
+ * @param json a JSON-RPC response; null if the request was a notification
+ */
+public record McpResponse(int status, @Nullable String json) {
+  static final int OK = 200;
+  static final int BAD_REQUEST = 400;
+  static final int NOT_FOUND = 404;
+  static final McpResponse ACCEPTED = new McpResponse(202, null);
+
+  static McpResponse of(int status, Object message) {
+    try {
+      return new McpResponse(status, JsonMappers.STRICT.writeValueAsString(message));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Returns the response to a malformed request.
+   *
+   * @param id null if the request has no valid ID
+   * @param code a JSON-RPC error code
+   */
+  static McpResponse malformed(@Nullable Object id, int code, String message) {
+    return of(
+        BAD_REQUEST, JSONRPCResponse.error(id, new JSONRPCResponse.JSONRPCError(code, message)));
+  }
+}

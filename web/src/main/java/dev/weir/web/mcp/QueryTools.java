@@ -1,0 +1,159 @@
+package dev.weir.web.mcp;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.SourcePosition;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.crds.query.StructuredQuery;
+import dev.weir.web.api.StructuredQueryRequest;
+import dev.weir.web.model.StructuredQueryService;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The tools that run statements through the gateway, as the caller. Thread-safe. */
+final class QueryTools {
+  /** It has no kind of its own, because gateways of earlier releases reject an unknown kind. */
+  static final Origin ORIGIN = new Origin(Origin.Kind.REST, null, "mcp");
+
+  private static final String ENABLE_WRITES =
+      "An administrator can allow writes with spec.web.mcp.allowWrites of the Warehouse.";
+
+  private final QueryGateway gateway;
+  private final StructuredQueryService structuredQueries;
+  private final BooleanSupplier allowWrites;
+
+  QueryTools(
+      QueryGateway gateway, StructuredQueryService structuredQueries, BooleanSupplier allowWrites) {
+    this.gateway = gateway;
+    this.structuredQueries = structuredQueries;
+    this.allowWrites = allowWrites;
+  }
+
+  record Column(String name, String type) {}
+
+  /** The truncation precedes the rows, in case a client shortens the text. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Rows(
+      boolean truncated,
+      @Nullable String notice,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings,
+      String queryId,
+      @Nullable String sql,
+      List<Column> columns,
+      List<JsonNode> rows) {}
+
+  boolean allowsWrites() {
+    return allowWrites.getAsBoolean();
+  }
+
+  ToolResult runSql(ToolCall call) {
+    QueryRequest request = request(call);
+    String kind = gateway.describe(request).kind();
+    if (!onlyReads(kind)) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "run_sql is read-only, and the statement is " + kind + ". Nothing was run.",
+          allowsWrites()
+              ? "Use run_write_sql."
+              : "Use SELECT, EXPLAIN, DESCRIBE or SHOW. " + ENABLE_WRITES);
+    }
+    return run(call, request, null);
+  }
+
+  /** Lists the kinds that read, so that a kind that a newer gateway adds is refused. */
+  private static boolean onlyReads(String kind) {
+    return kind.equals("SELECT") || kind.equals("DESCRIBE") || kind.startsWith("SHOW ");
+  }
+
+  ToolResult runWrite(ToolCall call) {
+    if (!allowsWrites()) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "This MCP server is read-only. Nothing was run.",
+          ENABLE_WRITES);
+    }
+    return run(call, request(call), null);
+  }
+
+  ToolResult runStructuredQuery(ToolCall call) {
+    StructuredQueryRequest request =
+        new StructuredQueryRequest(
+            JsonMappers.STRICT.convertValue(call.arguments().get("query"), StructuredQuery.class),
+            call.findText("namespace"),
+            call.findText("cluster"),
+            call.integer("limit"));
+    return structuredQueries.run(
+        call.caller(), request, query -> run(call, query.withOrigin(ORIGIN), query.sql()));
+  }
+
+  private static QueryRequest request(ToolCall call) {
+    return new QueryRequest(
+        call.caller(),
+        call.text("sql"),
+        List.of(),
+        List.of(),
+        call.findText("namespace"),
+        ORIGIN,
+        call.findText("cluster"),
+        null,
+        0,
+        call.integer("limit"),
+        true);
+  }
+
+  private ToolResult run(ToolCall call, QueryRequest request, @Nullable String generatedSql) {
+    QueryHandle query = gateway.submit(request);
+    // Cancelling may call another process, which must not block the thread of the connection.
+    var unused = call.disconnected().thenRunAsync(query::cancel, Thread::startVirtualThread);
+    QueryStatus status = await(query);
+    LimitedRows rows = LimitedRows.read(query, call.integer("limit"));
+    return ToolResult.of(
+        new Rows(
+            rows.truncation() != null,
+            rows.truncation(),
+            status.warnings(),
+            query.id(),
+            generatedSql,
+            status.columns().stream().map(each -> new Column(each.name(), each.type())).toList(),
+            rows.rows()));
+  }
+
+  private static QueryStatus await(QueryHandle query) {
+    QueryStatus status;
+    try {
+      status = query.await();
+    } catch (InterruptedException e) {
+      query.cancel();
+      Thread.currentThread().interrupt();
+      throw new WeirException(
+          ErrorCode.CANCELLED,
+          "The server stopped waiting for the statement.",
+          "Look up query " + query.id() + " in the query history.",
+          e);
+    }
+    if (status.state() != QueryState.SUCCEEDED) {
+      throw toException(Objects.requireNonNull(status.error()));
+    }
+    return status;
+  }
+
+  private static WeirException toException(ErrorBody.Detail error) {
+    SourcePosition position =
+        error.line() == null
+            ? null
+            : new SourcePosition(error.line(), error.column(), error.length());
+    return new WeirException(
+        ErrorCode.valueOf(error.code()), error.message(), error.hint(), position, null);
+  }
+}
