@@ -3,9 +3,8 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.script.SqlScript;
-import dev.weir.engine.analyzer.command.CommandParser;
-import dev.weir.engine.analyzer.command.SetCommand;
-import dev.weir.engine.transaction.ScopeRules;
+import dev.weir.engine.protocol.driver.DriverTransaction;
+import dev.weir.engine.protocol.driver.SessionStatements;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +54,9 @@ final class CallScope {
 
   /** Prepares the session for a statement that returns no rows. May begin the transaction. */
   void beforeUpdate(String sql) {
-    if (driverTransaction != null && driverTransaction.id() == null && needsTransaction(sql)) {
+    if (driverTransaction != null
+        && driverTransaction.id() == null
+        && DriverTransaction.isNeededBy(sql)) {
       String unused = driverTransaction.begin(caller());
     }
     if (!client.sessionId().isEmpty() && SqlScript.createsTemporaryTable(sql)) {
@@ -70,14 +71,6 @@ final class CallScope {
    */
   void createsTemporaryTable() {
     state.get().mayHaveTemporaryTables();
-  }
-
-  /** A statement that no transaction can contain, such as GRANT, commits on its own instead. */
-  private static boolean needsTransaction(String sql) {
-    return CommandParser.parse(sql)
-        .filter(command -> !(command instanceof SetCommand))
-        .filter(ScopeRules::takesPart)
-        .isPresent();
   }
 
   /** Runs BEGIN, COMMIT or ROLLBACK, and returns false for any other statement. */

@@ -5,6 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.engine.protocol.driver.DriverTransaction;
+import dev.weir.engine.protocol.driver.SessionStatements;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;

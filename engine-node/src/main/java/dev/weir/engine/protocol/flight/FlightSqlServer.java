@@ -3,9 +3,11 @@ package dev.weir.engine.protocol.flight;
 import dev.weir.contracts.config.FlightConfig;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Authenticator;
+import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.tracing.GrpcTracing;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.protocol.driver.SessionStatements;
 import dev.weir.engine.stream.ingest.RowIngestion;
 import io.grpc.ServerBuilder;
 import java.io.IOException;
@@ -94,7 +96,9 @@ public final class FlightSqlServer implements AutoCloseable {
     // start.
     ExecutorService streams = threads("flight-stream-");
     IngestStager sent = new IngestStager(uploads, allocator);
-    FlightSessions sessions = new FlightSessions(new SessionStatements(gateway), calls);
+    FlightSessions sessions =
+        new FlightSessions(
+            new SessionStatements(gateway, Origin.of(Origin.Kind.FLIGHT_SQL)), calls);
     Consumer<ServerBuilder<?>> trackConnections =
         grpc ->
             ClientConnection.track(

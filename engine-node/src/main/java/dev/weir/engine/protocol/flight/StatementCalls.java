@@ -14,6 +14,8 @@ import dev.weir.engine.analyzer.command.CommandParser;
 import dev.weir.engine.analyzer.command.UseClusterCommand;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.load.upload.CopyStatement;
+import dev.weir.engine.protocol.driver.StatementKind;
+import dev.weir.engine.protocol.driver.UpdateCount;
 import dev.weir.engine.protocol.flight.PreparedStatementRegistry.PreparedStatement;
 import dev.weir.engine.result.ArrowTypeMapping;
 import dev.weir.sql.SqlText;

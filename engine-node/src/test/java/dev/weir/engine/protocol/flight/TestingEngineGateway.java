@@ -12,6 +12,7 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.engine.protocol.driver.StatementKind;
 import dev.weir.engine.result.ArrowDrain;
 import dev.weir.engine.result.ArrowTypeMapping;
 import dev.weir.engine.result.BatchSink;

@@ -1,4 +1,4 @@
-package dev.weir.engine.protocol.flight;
+package dev.weir.engine.protocol.driver;
 
 import dev.weir.engine.result.BatchSink;
 import org.apache.arrow.vector.BaseIntVector;
@@ -10,12 +10,12 @@ import org.apache.arrow.vector.types.pojo.Schema;
 /**
  * Extracts the affected row count from a statement's result, whose single column is {@code count}.
  */
-final class UpdateCount implements BatchSink {
+public final class UpdateCount implements BatchSink {
   private boolean counts;
   private long rows;
 
   /** Returns the number of affected rows; 0 for statements such as DDL. */
-  long rows() {
+  public long rows() {
     return rows;
   }
 

@@ -1,4 +1,4 @@
-package dev.weir.engine.protocol.flight;
+package dev.weir.engine.protocol.driver;
 
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -10,29 +10,29 @@ import org.apache.arrow.vector.VectorSchemaRoot;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the statements that begin and end transactions and sessions for a Flight SQL client. */
-record SessionStatements(EngineGateway gateway) {
+/** Runs the statements that begin and end transactions and sessions for a client. */
+public record SessionStatements(EngineGateway gateway, Origin origin) {
   /** Begins a transaction and returns its ID. */
-  String begin(Caller caller) {
+  public String begin(Caller caller) {
     FirstValue id = new FirstValue();
     gateway.stream(request(caller, "BEGIN"), id, query -> {});
     return Objects.requireNonNull(id.value);
   }
 
-  void commit(Caller caller) {
+  public void commit(Caller caller) {
     run(caller, "COMMIT");
   }
 
-  void rollback(Caller caller) {
+  public void rollback(Caller caller) {
     run(caller, "ROLLBACK");
   }
 
   /** Rolls back with a comment that explains the statement in the query history. */
-  void rollbackAbandoned(Caller caller) {
+  public void rollbackAbandoned(Caller caller) {
     run(caller, "ROLLBACK /* the client closed its connection without COMMIT */");
   }
 
-  void discardTemporaryTables(Caller caller) {
+  public void discardTemporaryTables(Caller caller) {
     run(caller, "DISCARD TEMP");
   }
 
@@ -40,8 +40,8 @@ record SessionStatements(EngineGateway gateway) {
     gateway.stream(request(caller, sql), new UpdateCount(), query -> {});
   }
 
-  private static QueryRequest request(Caller caller, String sql) {
-    return QueryRequest.of(caller, sql, Origin.of(Origin.Kind.FLIGHT_SQL));
+  private QueryRequest request(Caller caller, String sql) {
+    return QueryRequest.of(caller, sql, origin);
   }
 
   private static final class FirstValue implements BatchSink {

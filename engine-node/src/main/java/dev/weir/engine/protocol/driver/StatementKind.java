@@ -1,9 +1,9 @@
-package dev.weir.engine.protocol.flight;
+package dev.weir.engine.protocol.driver;
 
 import java.util.Set;
 
 /** Distinguishes statements that return rows from updates. */
-final class StatementKind {
+public final class StatementKind {
   private static final Set<String> ROWS =
       Set.of("SELECT", "VALUES", "FROM", "WITH", "SHOW", "DESCRIBE", "EXPLAIN", "SUMMARIZE");
 
@@ -15,7 +15,7 @@ final class StatementKind {
    * @param kind as reported by the gateway, such as {@code SELECT}, {@code CREATE TABLE} or {@code
    *     SHOW TABLES}
    */
-  static boolean returnsRows(String kind) {
+  public static boolean returnsRows(String kind) {
     int space = kind.indexOf(' ');
     return ROWS.contains(space < 0 ? kind : kind.substring(0, space));
   }

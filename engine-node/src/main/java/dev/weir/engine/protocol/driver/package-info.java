@@ -1,0 +1,5 @@
+/** The session logic that the protocols of SQL drivers share: Flight SQL and PostgreSQL. */
+@NullMarked
+package dev.weir.engine.protocol.driver;
+
+import org.jspecify.annotations.NullMarked;
