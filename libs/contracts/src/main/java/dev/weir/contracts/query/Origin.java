@@ -17,6 +17,12 @@ public record Origin(Kind kind, @Nullable String name, @Nullable String part) {
    */
   public static final Origin PREVIEW = new Origin(Kind.REST, null, "preview");
 
+  /**
+   * The origin of the statements of PostgreSQL clients. It shares its kind with the other protocol
+   * of SQL drivers, because the pods of earlier releases cannot read a new kind from the history.
+   */
+  public static final Origin POSTGRES = new Origin(Kind.FLIGHT_SQL, null, "postgres");
+
   /** The kinds of origin. */
   public enum Kind {
     DASHBOARD,

@@ -1,9 +1,12 @@
 package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryRequest;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** A client's session, as a {@link StatementExecutor} sees it during one of its calls. */
 public interface PgSession {
@@ -11,10 +14,10 @@ public interface PgSession {
   String DATABASE = "weir";
 
   /** The PostgreSQL version that the server reports, from which clients choose their queries. */
-  String SERVER_VERSION = "16.0";
+  String SERVER_VERSION = "15.0";
 
   /** {@link #SERVER_VERSION} as the setting {@code server_version_num}. */
-  String SERVER_VERSION_NUMBER = "160000";
+  String SERVER_VERSION_NUMBER = "150000";
 
   /** Returns the user, authenticated for this statement, with the session and its transaction. */
   Caller caller();
@@ -43,6 +46,17 @@ public interface PgSession {
    *     unsupported value
    */
   String set(String name, String value, boolean local);
+
+  /** Returns the request with which the gateway runs a statement in this session. */
+  QueryRequest request(String sql, List<@Nullable Object> parameters);
+
+  /**
+   * Cancels the current statement of one of the caller's connections to this gateway.
+   *
+   * @param terminate whether to close that connection too
+   * @return false if the caller has no connection with this process ID
+   */
+  boolean cancel(int otherProcessId, boolean terminate);
 
   /** Sends the client a warning. */
   void warn(String message);

@@ -1,0 +1,102 @@
+package dev.weir.engine.protocol.postgres.copy;
+
+import dev.weir.engine.protocol.postgres.wire.PgException;
+import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.engine.protocol.postgres.wire.Tokens;
+import dev.weir.sql.SqlText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Parses PostgreSQL's COPY statement, with options in parentheses or in the older syntax. */
+public final class CopyParser {
+  private final Tokens tokens;
+  private final Map<String, String> options = new HashMap<>();
+
+  private CopyParser(String sql) {
+    this.tokens = new Tokens(sql);
+  }
+
+  /**
+   * Parses a statement that begins with COPY.
+   *
+   * @return empty if it names a file, which makes it Weir's own COPY
+   * @throws PgException if the syntax or an option is invalid
+   */
+  public static Optional<CopyCommand> parse(String sql) {
+    return Optional.ofNullable(new CopyParser(sql).read());
+  }
+
+  private @Nullable CopyCommand read() {
+    tokens.next();
+    if (tokens.peek().isSymbol('(')) {
+      String query = tokens.parenthesized();
+      return tokens.accept("TO", "STDOUT") ? new CopyCommand.Out(query, options()) : null;
+    }
+    String table = names('.').stream().map(SqlText::name).collect(Collectors.joining("."));
+    List<String> columns = List.of();
+    if (tokens.accept('(')) {
+      columns = names(',');
+      tokens.expect(')');
+    }
+    if (tokens.accept("FROM", "STDIN")) {
+      return new CopyCommand.In(table, columns, options());
+    }
+    String selected = columns.isEmpty() ? "*" : SqlText.names(columns);
+    return tokens.accept("TO", "STDOUT")
+        ? new CopyCommand.Out("SELECT " + selected + " FROM " + table, options())
+        : null;
+  }
+
+  private List<String> names(char separator) {
+    List<String> names = new ArrayList<>();
+    do {
+      names.add(tokens.name());
+    } while (tokens.accept(separator));
+    return names;
+  }
+
+  private CopyOptions options() {
+    tokens.accept("WITH");
+    if (tokens.accept('(')) {
+      do {
+        String name = tokens.name();
+        boolean bare = tokens.peek().isSymbol(',') || tokens.peek().isSymbol(')');
+        add(name, bare ? "true" : value());
+      } while (tokens.accept(','));
+      tokens.expect(')');
+      tokens.expectEnd();
+    }
+    while (!tokens.atEnd()) {
+      String name = tokens.accept("FORCE", "QUOTE") ? "force_quote" : tokens.name();
+      switch (name) {
+        case "csv", "binary" -> add("format", name);
+        case "header" -> add(name, "true");
+        default -> {
+          tokens.accept("AS");
+          add(name, value());
+        }
+      }
+    }
+    return CopyOptions.of(options);
+  }
+
+  private String value() {
+    if (tokens.accept('(')) {
+      String columns = SqlText.names(names(','));
+      tokens.expect(')');
+      return columns;
+    }
+    return tokens.accept('*') ? "*" : tokens.value();
+  }
+
+  private void add(String name, String value) {
+    if (options.put(name, value) != null) {
+      throw new PgException(SqlState.SYNTAX_ERROR, "the option " + name + " is repeated", null);
+    }
+  }
+}

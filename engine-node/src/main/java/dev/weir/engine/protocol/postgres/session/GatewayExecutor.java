@@ -1,0 +1,80 @@
+package dev.weir.engine.protocol.postgres.session;
+
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.StatementDescription;
+import dev.weir.contracts.script.SqlScript;
+import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.UseClusterCommand;
+import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.engine.protocol.driver.StatementKind;
+import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.engine.protocol.postgres.type.PgType;
+import dev.weir.engine.result.BatchSink;
+
+/** Runs statements on the gateway, in the transaction of their session. */
+public final class GatewayExecutor implements StatementExecutor {
+  private final EngineGateway gateway;
+
+  public GatewayExecutor(EngineGateway gateway) {
+    this.gateway = gateway;
+  }
+
+  @Override
+  public String kind(PgRequest request) {
+    return gateway.kind(toGateway(request));
+  }
+
+  @Override
+  public PgDescription describe(PgRequest request) {
+    StatementDescription description = gateway.describe(toGateway(request));
+    return new PgDescription(
+        description.parameterTypes().stream().map(PgType::of).toList(),
+        description.columns().stream().map(PgColumn::of).toList());
+  }
+
+  @Override
+  public void execute(PgRequest request, BatchSink sink) {
+    SessionState session = (SessionState) request.session();
+    String kind = kind(request);
+    if (kind.equals(UseClusterCommand.KIND)) {
+      useCluster(request, sink);
+      return;
+    }
+    boolean writes = !StatementKind.returnsRows(kind) && !kind.equals("SET");
+    if (writes) {
+      session.transaction().beforeWrite(session.caller(), kind, request.sql());
+      if (SqlScript.createsTemporaryTable(request.sql())) {
+        session.mayHaveTemporaryTables();
+      }
+    } else {
+      session.transaction().beforeRead(session.caller());
+    }
+    stream(toGateway(request), request, sink);
+    if (writes) {
+      session.transaction().afterWrite();
+    }
+  }
+
+  /** Validates the cluster outside the transaction, because no transaction can contain that. */
+  private void useCluster(PgRequest request, BatchSink sink) {
+    PgSession session = request.session();
+    Caller caller = session.caller().withTransaction(null);
+    stream(QueryRequest.of(caller, request.sql(), Origin.POSTGRES), request, sink);
+    if (CommandParser.parse(request.sql()).orElseThrow() instanceof UseClusterCommand use) {
+      String unused = session.set(Setting.CLUSTER, use.cluster(), false);
+    }
+  }
+
+  private void stream(QueryRequest query, PgRequest request, BatchSink sink) {
+    gateway.stream(query, sink, handle -> request.onCancel().accept(handle::cancel))
+        .warnings()
+        .forEach(request.session()::warn);
+  }
+
+  private static QueryRequest toGateway(PgRequest request) {
+    ((SessionState) request.session()).submitted(request.sql());
+    return request.session().request(request.sql(), request.parameters());
+  }
+}

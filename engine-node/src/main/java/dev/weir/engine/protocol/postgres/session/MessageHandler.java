@@ -1,0 +1,357 @@
+package dev.weir.engine.protocol.postgres.session;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.SourcePosition;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.script.SqlScript;
+import dev.weir.engine.protocol.postgres.type.DataRows;
+import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.engine.protocol.postgres.type.PgValue;
+import dev.weir.engine.protocol.postgres.wire.ClientChannel;
+import dev.weir.engine.protocol.postgres.wire.ErrorReport;
+import dev.weir.engine.protocol.postgres.wire.Formats;
+import dev.weir.engine.protocol.postgres.wire.Frame;
+import dev.weir.engine.protocol.postgres.wire.FrontendMessage;
+import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
+import dev.weir.engine.protocol.postgres.wire.MessageParser;
+import dev.weir.engine.protocol.postgres.wire.PgException;
+import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Responds to the messages of a signed-in client: the simple and the extended query protocol. Not
+ * thread-safe.
+ */
+public final class MessageHandler {
+  private static final int STATEMENTS_MAX = 10_000;
+
+  private final SessionState session;
+  private final Transaction transaction;
+  private final ClientChannel client;
+  private final MessageBuffer out = new MessageBuffer();
+  private final PreparedObjects prepared;
+  private final ControlStatements controls;
+  private final PortalRunner runner;
+
+  /** After an error in the extended protocol, all messages up to the next Sync are discarded. */
+  private boolean skipping;
+
+  private boolean ready;
+
+  /** The client's text from which the current statement comes, and the statement's offset in it. */
+  private String source = "";
+
+  private int sourceOffset;
+
+  public MessageHandler(SessionState session, ClientChannel client) {
+    this.session = session;
+    this.transaction = session.transaction();
+    this.client = client;
+    this.prepared = new PreparedObjects(client.memory());
+    this.controls = new ControlStatements(session, prepared);
+    this.runner = new PortalRunner(session, controls, client, out);
+  }
+
+  /** Tells the client that it is signed in, and gives it the key for cancel requests. */
+  public void greet(int secret) {
+    int start = out.beginMessage('R');
+    out.int32(0);
+    out.endMessage(start);
+    session.parameters().report(out);
+    start = out.beginMessage('K');
+    out.int32(session.processId());
+    out.int32(secret);
+    out.endMessage(start);
+    readyForQuery();
+  }
+
+  /**
+   * Handles one message.
+   *
+   * @throws IOException if the client has disconnected or stalled
+   */
+  public void handle(Frame frame) throws IOException {
+    char type = frame.type();
+    if (skipping && type != Frame.SYNC && type != Frame.TERMINATE) {
+      return;
+    }
+    client.awaitWritable(false);
+    boolean endsCycle = type == Frame.QUERY || type == Frame.SYNC || type == Frame.FUNCTION_CALL;
+    ready = false;
+    try {
+      dispatch(MessageParser.parse(frame), frame.body().length);
+      if (endsCycle && !transaction.isBlock()) {
+        controls.endTransaction(true);
+      }
+    } catch (RuntimeException | OutOfMemoryError failure) {
+      fail(failure);
+      skipping = true;
+    }
+    source = "";
+    session.submitted("");
+    if (endsCycle) {
+      readyForQuery();
+    } else if (out.size() >= MessageBuffer.CHUNK_BYTES) {
+      client.send(out);
+    }
+  }
+
+  private void dispatch(FrontendMessage message, int length) throws IOException {
+    switch (message) {
+      case FrontendMessage.Query query -> query(query.sql());
+      case FrontendMessage.Parse parse -> parse(parse);
+      case FrontendMessage.Bind bind -> bind(bind, length);
+      case FrontendMessage.Describe describe when describe.portal() ->
+          describePortal(describe.name());
+      case FrontendMessage.Describe describe ->
+          describeStatement(prepared.statement(describe.name()));
+      case FrontendMessage.Execute execute -> execute(execute, false);
+      case FrontendMessage.Close close -> close(close);
+      case FrontendMessage.Signal.FLUSH -> client.send(out);
+      case FrontendMessage.Signal.TERMINATE -> {
+        client.send(out);
+        client.close();
+      }
+      case FrontendMessage.Password password ->
+          client.fail(ErrorReport.of(PgException.protocolViolation("unexpected password message")));
+      // Sync needs no action here. COPY messages still arrive after a COPY has failed.
+      default -> {}
+    }
+  }
+
+  private void query(String sql) throws IOException {
+    prepared.closeStatement("");
+    prepared.closePortal("");
+    source = sql;
+    session.submitted(sql);
+    sourceOffset = 0;
+    List<SqlScript.Statement> statements = split(sql);
+    if (statements.isEmpty()) {
+      out.message('I');
+    }
+    for (int i = 0; i < statements.size(); i++) {
+      sourceOffset = statements.get(i).offset();
+      Prepared statement = runner.prepare(statements.get(i).sql(), List.of());
+      if (statement.parameterCount() > 0) {
+        throw new PgException(
+            SqlState.UNDEFINED_PARAMETER,
+            "the statement has parameters, but a simple query has no values for them",
+            "Use a prepared statement.");
+      }
+      transaction.expectMore(i < statements.size() - 1);
+      runner.execute(new Portal(statement, List.of(), Formats.TEXT), 0, true);
+      if (out.size() >= MessageBuffer.CHUNK_BYTES) {
+        client.send(out);
+        client.awaitWritable(true);
+      }
+    }
+  }
+
+  private static List<SqlScript.Statement> split(String sql) {
+    SqlLexer lexer = new SqlLexer(sql.length() > STATEMENTS_MAX ? sql : "");
+    int separators = 0;
+    for (Token token = lexer.next(); token.kind() != Token.Kind.END; token = lexer.next()) {
+      if (token.isSymbol(';') && ++separators > STATEMENTS_MAX) {
+        throw new PgException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED,
+            "the query has more than " + STATEMENTS_MAX + " statements",
+            "Send the statements in several queries.");
+      }
+    }
+    return SqlScript.split(sql);
+  }
+
+  private void parse(FrontendMessage.Parse parse) {
+    if (parse.name().isEmpty()) {
+      prepared.closeStatement("");
+    }
+    source = parse.sql();
+    sourceOffset = 0;
+    List<SqlScript.Statement> statements = split(parse.sql());
+    if (statements.size() > 1) {
+      throw new PgException(
+          SqlState.SYNTAX_ERROR,
+          "cannot insert multiple commands into a prepared statement",
+          "Prepare each statement on its own.");
+    }
+    // The leading text stays, so that the position of a later error refers to the client's text.
+    String sql =
+        statements.stream()
+            .map(only -> parse.sql().substring(0, only.offset()).replace(';', ' ') + only.sql())
+            .findFirst()
+            .orElse("");
+    prepared.add(parse.name(), runner.prepare(sql, parse.parameterOids()));
+    out.message('1');
+  }
+
+  private void bind(FrontendMessage.Bind bind, int length) {
+    if (bind.portal().isEmpty()) {
+      prepared.closePortal("");
+    }
+    Prepared statement = use(prepared.statement(bind.statement()));
+    if (bind.values().size() != statement.parameterCount()) {
+      throw PgException.protocolViolation(
+          "the Bind message has %d parameters, but the statement requires %d"
+              .formatted(bind.values().size(), statement.parameterCount()));
+    }
+    bind.parameterFormats().requireCount(bind.values().size());
+    if (statement.hasUnknownTypes()) {
+      List<PgColumn> unused = runner.describe(statement);
+    }
+    List<PgValue> values = statement.decode(bind, session.timeZone());
+    prepared.add(bind.portal(), new Portal(statement, values, bind.resultFormats()), length);
+    out.message('2');
+  }
+
+  private void describeStatement(Prepared statement) {
+    List<PgColumn> columns = runner.describe(use(statement));
+    int start = out.beginMessage('t');
+    out.int16(statement.parameterCount());
+    for (int i = 0; i < statement.parameterCount(); i++) {
+      out.int32(statement.oid(i));
+    }
+    out.endMessage(start);
+    if (statement.statement().returnsRows()) {
+      statement.reported(columns, true);
+      DataRows.describe(columns, Formats.TEXT, out);
+    } else {
+      out.message('n');
+    }
+  }
+
+  private void describePortal(String name) throws IOException {
+    Portal portal = prepared.portal(name);
+    Prepared statement = use(portal.prepared());
+    if (!statement.statement().returnsRows()) {
+      out.message('n');
+      return;
+    }
+    List<PgColumn> columns = portal.columns();
+    if (columns == null) {
+      // Most drivers send Execute next. Its result has the columns, which saves a round of
+      // planning.
+      FrontendMessage.Execute next = portal.isStarted() ? null : peekExecute();
+      if (next != null && next.portal().equals(name) && client.poll() != null) {
+        execute(next, true);
+        return;
+      }
+      columns =
+          statement.isDescribed()
+              ? Objects.requireNonNull(statement.columns())
+              : runner.describe(statement);
+      portal.columns(columns);
+      statement.reported(columns, false);
+    }
+    DataRows.describe(columns, portal.formats(), out);
+  }
+
+  private FrontendMessage.@Nullable Execute peekExecute() {
+    Frame next = client.peek();
+    return next != null && next.type() == Frame.EXECUTE
+        ? (FrontendMessage.Execute) MessageParser.parse(next)
+        : null;
+  }
+
+  private void execute(FrontendMessage.Execute execute, boolean describe) throws IOException {
+    Portal portal = prepared.portal(execute.portal());
+    use(portal.prepared());
+    Frame next = client.peek();
+    transaction.expectMore(next == null || next.type() != Frame.SYNC);
+    runner.execute(portal, execute.rowsMax(), describe);
+  }
+
+  private Prepared use(Prepared statement) {
+    source = statement.sql();
+    sourceOffset = 0;
+    if (!statement.statement().endsFailure()) {
+      transaction.requireNotFailed();
+    }
+    return statement;
+  }
+
+  private void close(FrontendMessage.Close close) {
+    if (close.portal()) {
+      prepared.closePortal(close.name());
+    } else {
+      prepared.closeStatement(close.name());
+    }
+    out.message('3');
+  }
+
+  /**
+   * Reports an error and aborts the transaction. A token that is no longer valid ends the session.
+   */
+  private void fail(Throwable failure) {
+    ErrorReport report = ErrorReport.of(failure);
+    if (failure instanceof WeirException known && known.code() == ErrorCode.UNAUTHENTICATED) {
+      client.send(out);
+      client.fail(report);
+      return;
+    }
+    session.writeWarnings(out);
+    report.withPosition(position(failure)).writeError(out);
+    client.send(out);
+    transaction.fail();
+    if (!transaction.isBlock()) {
+      try {
+        controls.endTransaction(false);
+      } catch (WeirException rollback) {
+        session.warn(
+            "the transaction is rolled back at its idle timeout: " + rollback.getMessage());
+      }
+    }
+  }
+
+  /** Returns the 1-based position of an error; 0 if it refers to a rewritten statement. */
+  private int position(Throwable failure) {
+    String sql = session.submitted();
+    SourcePosition position = failure instanceof WeirException known ? known.position() : null;
+    if (position == null || sql.isEmpty() || !source.startsWith(sql, sourceOffset)) {
+      return 0;
+    }
+    int lineStart = 0;
+    for (int line = 1; line < position.line(); line++) {
+      lineStart = sql.indexOf('\n', lineStart) + 1;
+    }
+    int offset = sourceOffset + Math.min(sql.length(), lineStart + position.column() - 1);
+    return source.codePointCount(0, offset) + 1;
+  }
+
+  private void readyForQuery() {
+    session.writeWarnings(out);
+    session.parameters().report(out);
+    int start = out.beginMessage('Z');
+    out.int8(transaction.status());
+    out.endMessage(start);
+    skipping = false;
+    ready = true;
+    session.expireAuthentication();
+    client.resetCancellation();
+    client.send(out);
+  }
+
+  /** Prepares the session to wait for the client. */
+  public void pause() {
+    client.send(out);
+    out.shrink();
+    session.expireAuthentication();
+  }
+
+  /**
+   * Returns whether closing the connection would interrupt neither a statement nor a transaction.
+   */
+  public boolean isIdle() {
+    return ready && !transaction.isBlock();
+  }
+
+  /** Stops the session's queries, rolls back its transaction and drops its temporary tables. */
+  public void close() {
+    prepared.closePortals();
+    session.close();
+  }
+}

@@ -1,0 +1,227 @@
+package dev.weir.engine.protocol.postgres.session;
+
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.tracing.Tracing;
+import dev.weir.engine.protocol.driver.UpdateCount;
+import dev.weir.engine.protocol.postgres.type.DataRows;
+import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.engine.protocol.postgres.type.ValueEncoders;
+import dev.weir.engine.protocol.postgres.wire.Cancellation;
+import dev.weir.engine.protocol.postgres.wire.ClientChannel;
+import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
+import dev.weir.engine.protocol.postgres.wire.PgException;
+import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.engine.result.CommandRows;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Describes and executes the statements of one session, and writes the responses. Not thread-safe.
+ */
+final class PortalRunner {
+  private static final Set<String> COUNTED = Set.of("UPDATE", "DELETE", "MERGE", "COPY");
+
+  private final SessionState session;
+  private final StatementExecutor executor;
+  private final ControlStatements controls;
+  private final ClientChannel client;
+  private final MessageBuffer out;
+  private final CopyRunner copies;
+
+  PortalRunner(
+      SessionState session, ControlStatements controls, ClientChannel client, MessageBuffer out) {
+    this.session = session;
+    this.executor = session.services().executor();
+    this.controls = controls;
+    this.client = client;
+    this.out = out;
+    this.copies = new CopyRunner(session, client, out, this::request, this::drain);
+  }
+
+  /** Parses a single statement. */
+  Prepared prepare(String sql, List<Integer> parameterOids) {
+    ClientStatement own = SessionStatementParser.parse(sql);
+    if (own == null || !own.endsFailure()) {
+      session.transaction().requireNotFailed();
+    }
+    ClientStatement statement =
+        own != null ? own : new ClientStatement.Sql(executor.kind(request(sql)));
+    return new Prepared(sql, statement, parameterOids);
+  }
+
+  /** Infers the unknown parameter types, and returns the columns of a statement that has rows. */
+  List<PgColumn> describe(Prepared prepared) {
+    PgDescription description =
+        switch (prepared.statement()) {
+          case ClientStatement.Show show ->
+              new PgDescription(
+                  List.of(), controls.show(show).columns().stream().map(PgColumn::of).toList());
+          case ClientStatement.Sql sql when sql.returnsRows() || prepared.hasUnknownTypes() ->
+              executor.describe(request(prepared.typedSql()));
+          default -> new PgDescription(List.of(), List.of());
+        };
+    prepared.infer(description.parameterTypes());
+    return description.columns();
+  }
+
+  /**
+   * Executes a portal.
+   *
+   * @param rowsMax the number of rows after which the portal is suspended; 0 for all rows
+   * @param describe whether a RowDescription must precede the rows
+   */
+  void execute(Portal portal, int rowsMax, boolean describe) throws IOException {
+    ClientStatement statement = portal.prepared().statement();
+    if (!statement.endsFailure()) {
+      session.transaction().requireNotFailed();
+      client.cancellation().check();
+    }
+    if (portal.isStarted()) {
+      resume(portal, rowsMax);
+      return;
+    }
+    portal.start();
+    switch (statement) {
+      case ClientStatement.Empty empty -> out.message('I');
+      case ClientStatement.Control control -> complete(controls.run(control));
+      case ClientStatement.Copy copy -> complete("COPY " + copies.run(copy.command()));
+      case ClientStatement.Sql sql when !sql.returnsRows() -> {
+        UpdateCount count = new UpdateCount();
+        executor.execute(request(portal, client.cancellation()), count);
+        complete(tag(sql.kind(), count.rows()));
+      }
+      default -> query(portal, rowsMax, describe);
+    }
+    session.expireAuthentication();
+  }
+
+  private void query(Portal portal, int rowsMax, boolean describe) throws IOException {
+    if (rowsMax == 0) {
+      RowSink sink = new RowSink(out, this::drain, layout(portal, describe, describe));
+      produce(portal, sink, client.cancellation());
+      complete(rowsTag(portal, sink.rows()));
+      return;
+    }
+    Cursor cursor = new Cursor(client);
+    portal.suspendIn(cursor);
+    RowSink.Layout layout = layout(portal, describe, false);
+    Cursor.Producer producer =
+        (rows, cancellation) ->
+            produce(portal, new RowSink(rows, cursor::offer, layout), cancellation);
+    session.services().cursors().execute(Tracing.wrap(() -> cursor.produce(producer)));
+    client.cancellation().onCancel(cursor::cancel);
+    boolean unused = cursor.awaitRows();
+    if (describe) {
+      DataRows.describe(Objects.requireNonNull(portal.columns()), portal.formats(), out);
+    }
+    resume(portal, rowsMax);
+  }
+
+  private void produce(Portal portal, RowSink sink, Cancellation cancellation) throws IOException {
+    if (portal.prepared().statement() instanceof ClientStatement.Show show) {
+      CommandRows.write(controls.show(show), session.services().allocator(), sink);
+    } else {
+      executor.execute(request(portal, cancellation), sink);
+    }
+  }
+
+  /**
+   * Returns the layout of a portal's rows. They have the types that the client already knows, or
+   * else their own.
+   *
+   * @param describe whether the client has asked for the portal's columns
+   * @param announce whether the layout writes the RowDescription
+   */
+  private RowSink.Layout layout(Portal portal, boolean describe, boolean announce) {
+    ZoneId zone = session.timeZone();
+    Prepared prepared = portal.prepared();
+    List<PgColumn> known =
+        portal.columns() != null || (describe && !prepared.isDescribed())
+            ? portal.columns()
+            : prepared.columns();
+    return actual -> {
+      if (known != null && known.size() != actual.size()) {
+        throw ValueEncoders.staleStatement();
+      }
+      List<PgColumn> columns = known == null ? actual : known;
+      portal.columns(columns);
+      if (describe) {
+        prepared.reported(columns, false);
+      }
+      if (announce) {
+        DataRows.describe(columns, portal.formats(), out);
+      }
+      return batch -> DataRows.of(batch, columns, portal.formats(), zone);
+    };
+  }
+
+  private void resume(Portal portal, int rowsMax) throws IOException {
+    if (!portal.prepared().statement().returnsRows()) {
+      throw new PgException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "the portal has already run",
+          "Bind it again.");
+    }
+    Caller unused = session.caller();
+    Cursor cursor = portal.cursor();
+    long wanted = rowsMax == 0 ? Long.MAX_VALUE : rowsMax;
+    long rows = 0;
+    if (cursor != null) {
+      client.cancellation().onCancel(cursor::cancel);
+      while (rows < wanted && cursor.awaitRows()) {
+        rows += cursor.transfer(wanted - rows, out);
+        if (out.size() >= MessageBuffer.CHUNK_BYTES) {
+          drain(out);
+        }
+      }
+    }
+    session.expireAuthentication();
+    // As in PostgreSQL, a full part never ends the portal, so the response does not depend on
+    // timing.
+    if (rows == wanted) {
+      out.message('s');
+    } else {
+      portal.close();
+      complete(rowsTag(portal, rows));
+    }
+  }
+
+  private void drain(MessageBuffer full) throws IOException {
+    client.send(full);
+    client.awaitWritable(true);
+  }
+
+  private void complete(String tag) {
+    session.writeWarnings(out);
+    int start = out.beginMessage('C');
+    out.string(tag);
+    out.endMessage(start);
+  }
+
+  private static String rowsTag(Portal portal, long rows) {
+    return portal.prepared().statement() instanceof ClientStatement.Show
+        ? "SHOW"
+        : "SELECT " + rows;
+  }
+
+  /** Returns the command tag, from which drivers read the number of changed rows. */
+  private static String tag(String kind, long rows) {
+    return switch (kind) {
+      case "INSERT" -> "INSERT 0 " + rows;
+      case "CREATE TABLE AS" -> "SELECT " + rows;
+      case "TRUNCATE" -> "TRUNCATE TABLE";
+      default -> COUNTED.contains(kind) ? kind + " " + rows : kind.replace("NAMESPACE", "SCHEMA");
+    };
+  }
+
+  private PgRequest request(String sql) {
+    return new PgRequest(sql, List.of(), session, client.cancellation()::onCancel);
+  }
+
+  private PgRequest request(Portal portal, Cancellation cancellation) {
+    return new PgRequest(portal.sql(), portal.values(), session, cancellation::onCancel);
+  }
+}

@@ -1,0 +1,93 @@
+package dev.weir.engine.protocol.postgres.session;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.protocol.postgres.type.Encoder;
+import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
+import dev.weir.engine.protocol.postgres.wire.PgException;
+import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.engine.result.BatchSink;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.apache.arrow.vector.VectorSchemaRoot;
+import org.apache.arrow.vector.types.pojo.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes a result as messages, and passes them on in chunks. Not thread-safe. */
+final class RowSink implements BatchSink {
+
+  /** Empties the buffer. Blocking here applies backpressure to the query. */
+  @FunctionalInterface
+  interface Drain {
+    void drain(MessageBuffer full) throws IOException;
+  }
+
+  /** Receives the result's columns, and returns the factory of each batch's row encoder. */
+  @FunctionalInterface
+  interface Layout {
+    Function<VectorSchemaRoot, Encoder> start(List<PgColumn> columns);
+  }
+
+  private final MessageBuffer out;
+  private final Drain drain;
+  private final Layout layout;
+  private @Nullable Function<VectorSchemaRoot, Encoder> encoders;
+  private long rows;
+
+  RowSink(MessageBuffer out, Drain drain, Layout layout) {
+    this.out = out;
+    this.drain = drain;
+    this.layout = layout;
+  }
+
+  long rows() {
+    return rows;
+  }
+
+  @Override
+  public void start(Schema schema) {
+    try {
+      // A query that is retried on another node may start again.
+      if (encoders == null) {
+        encoders = layout.start(PgColumn.listOf(schema));
+      }
+    } catch (PgException failure) {
+      throw forGateway(failure);
+    }
+  }
+
+  @Override
+  public void batch(VectorSchemaRoot batch) throws IOException {
+    int complete = out.size();
+    try {
+      Encoder encoder = Objects.requireNonNull(encoders).apply(batch);
+      int count = batch.getRowCount();
+      for (int row = 0; row < count; row++) {
+        encoder.write(row, out);
+        complete = out.size();
+        if (complete >= MessageBuffer.CHUNK_BYTES) {
+          complete = 0;
+          drain.drain(out);
+        }
+      }
+      rows += count;
+    } catch (PgException failure) {
+      throw forGateway(failure);
+    } finally {
+      // The client must not receive part of a message.
+      out.truncate(complete);
+    }
+  }
+
+  /** The gateway records any other exception than a WeirException as an internal error. */
+  private static WeirException forGateway(PgException failure) {
+    return new WeirException(
+        failure.state() == SqlState.QUERY_CANCELED ? ErrorCode.CANCELLED : ErrorCode.VALUE_ERROR,
+        String.valueOf(failure.getMessage()),
+        failure.hint(),
+        failure);
+  }
+}

@@ -1,0 +1,213 @@
+package dev.weir.engine.protocol.postgres.wire;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's socket as a worker thread uses it: an inbox of frames, and blocking output. The event
+ * loop stops reading while the inbox is full, and the worker waits while the socket is, so a
+ * connection's memory is bounded in both directions. Thread-safe; at most one worker has claimed
+ * the channel at a time.
+ */
+public final class ClientChannel {
+  private static final int INBOX_BYTES_MAX = 64 << 10;
+
+  /** The approximate heap size of an empty frame. */
+  private static final int FRAME_BYTES = 48;
+
+  private final Channel channel;
+  private final MemoryBudget.Account memory;
+  private final long stalledMillisMax;
+  private final Runnable onStall;
+  private final Queue<Frame> inbox = new ArrayDeque<>();
+  private long inboxBytes;
+  private int currentCharge;
+  private boolean claimed;
+  private boolean signalled;
+  private volatile boolean closed;
+  private volatile Cancellation cancellation = new Cancellation();
+
+  /**
+   * Creates the channel.
+   *
+   * @param memory is credited with a frame's charge when the worker asks for the next frame
+   * @param stalledMillisMax how long the worker waits for the client before it closes the socket
+   * @param onStall called when that happens
+   */
+  public ClientChannel(
+      Channel channel, MemoryBudget.Account memory, long stalledMillisMax, Runnable onStall) {
+    this.channel = channel;
+    this.memory = memory;
+    this.stalledMillisMax = stalledMillisMax;
+    this.onStall = onStall;
+  }
+
+  public MemoryBudget.Account memory() {
+    return memory;
+  }
+
+  public long stalledMillisMax() {
+    return stalledMillisMax;
+  }
+
+  public synchronized void offer(Frame frame) {
+    inbox.add(frame);
+    inboxBytes += FRAME_BYTES + frame.body().length;
+    if (inboxBytes > INBOX_BYTES_MAX) {
+      channel.config().setAutoRead(false);
+    }
+  }
+
+  /** Announces new frames or another event. Returns true if the caller must start a worker. */
+  public synchronized boolean signal() {
+    notifyAll();
+    boolean start = !claimed;
+    signalled = claimed;
+    claimed = true;
+    return start;
+  }
+
+  /** Ends the worker's claim. Returns false, and retains it, if there was a signal meanwhile. */
+  public synchronized boolean release() {
+    claimed = signalled;
+    signalled = false;
+    return !claimed;
+  }
+
+  /** Wakes a worker that waits for the socket. */
+  public synchronized void wake() {
+    notifyAll();
+  }
+
+  /** Returns the next frame without removing it; null if none has arrived. */
+  public synchronized @Nullable Frame peek() {
+    return inbox.peek();
+  }
+
+  /** Removes the next frame; null if none has arrived or the socket is closed. */
+  public synchronized @Nullable Frame poll() {
+    Frame frame = closed ? null : inbox.poll();
+    memory.release(currentCharge);
+    currentCharge = frame == null ? 0 : Frame.charge(frame.body().length);
+    if (frame != null) {
+      inboxBytes -= FRAME_BYTES + frame.body().length;
+      if (inboxBytes <= INBOX_BYTES_MAX / 2 && !channel.config().isAutoRead()) {
+        // On the event loop, so that it cannot overtake the call that stopped the reading.
+        channel.eventLoop().execute(this::resumeReading);
+      }
+    }
+    return frame;
+  }
+
+  private synchronized void resumeReading() {
+    channel.config().setAutoRead(inboxBytes <= INBOX_BYTES_MAX);
+  }
+
+  /**
+   * Waits for the next frame.
+   *
+   * @throws IOException if the client disconnects or stalls
+   * @throws PgException QUERY_CANCELED
+   */
+  public synchronized Frame take() throws IOException {
+    await(() -> !inbox.isEmpty(), true);
+    Frame frame = poll();
+    if (frame == null) {
+      throw disconnected();
+    }
+    return frame;
+  }
+
+  /** Sends and empties a buffer without waiting. */
+  public void send(MessageBuffer out) {
+    if (out.size() > 0) {
+      ByteBuf bytes = channel.alloc().ioBuffer(out.size()).writeBytes(out.array(), 0, out.size());
+      out.truncate(0);
+      var unused = channel.writeAndFlush(bytes, channel.voidPromise());
+    }
+  }
+
+  /**
+   * Waits until the client has read most of the output.
+   *
+   * @param cancellable whether a cancel request ends the wait with QUERY_CANCELED
+   * @throws IOException if the client disconnects or stalls
+   */
+  public synchronized void awaitWritable(boolean cancellable) throws IOException {
+    await(channel::isWritable, cancellable);
+  }
+
+  private void await(BooleanSupplier condition, boolean cancellable) throws IOException {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(stalledMillisMax);
+    while (!closed) {
+      if (cancellable) {
+        cancellation.check();
+      }
+      if (condition.getAsBoolean()) {
+        return;
+      }
+      long left = deadline - System.nanoTime();
+      if (left <= 0) {
+        onStall.run();
+        close();
+        break;
+      }
+      try {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      } catch (InterruptedException interrupted) {
+        // The gateway interrupts a query that is cancelled or past its deadline.
+        Thread.currentThread().interrupt();
+        throw new PgException(
+            SqlState.QUERY_CANCELED, "the statement was interrupted", null, interrupted);
+      }
+    }
+    throw disconnected();
+  }
+
+  /** Returns the cancellation of the current statements. */
+  public Cancellation cancellation() {
+    return cancellation;
+  }
+
+  /** Discards a cancel request that came too late for the previous statements. */
+  public void resetCancellation() {
+    cancellation = new Cancellation();
+    if (closed) {
+      cancellation.cancel();
+    }
+  }
+
+  /** Stops the current statements. */
+  public void cancel() {
+    cancellation.cancel();
+    wake();
+  }
+
+  /** Sends an error, if the socket has room for it, and closes the socket. */
+  public void fail(ErrorReport error) {
+    MessageBuffer out = new MessageBuffer();
+    error.writeFatal(out);
+    send(out);
+    close();
+  }
+
+  /** Closes the socket without waiting for the client to read the output. */
+  public void close() {
+    closed = true;
+    var unused = channel.close();
+  }
+
+  public boolean isClosed() {
+    return closed;
+  }
+
+  private static IOException disconnected() {
+    return new IOException("the client disconnected");
+  }
+}

@@ -1,0 +1,288 @@
+package dev.weir.engine.protocol.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Splitter;
+import dev.weir.contracts.config.PostgresConfig;
+import dev.weir.engine.testing.TestingNode;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Sends the same messages to Weir and to PostgreSQL, and compares the responses byte for byte. */
+class PostgresDifferentialIT {
+  private static final String COLUMNS =
+      "(id BIGINT, s TEXT, b BOOLEAN, n NUMERIC(12,3), f REAL, d FLOAT8, y BYTEA, day DATE,"
+          + " t TIME, ts TIMESTAMP, tz TIMESTAMPTZ, u UUID, a TEXT[], i INTEGER[])";
+
+  private static final String ROWS =
+      """
+      1\ttab\\there \\\\ "q", \\101\\x42 é\\n\tt\t-12.500\t1.1\t1e-7\t\\\\x00ff5c\t2024-02-29\t\
+      23:59:59.5\t2024-02-29 10:00:00.123456\t2024-02-29 10:00:00\t\
+      6ba7b810-9dad-11d1-80b4-00c04fd430c8\t{a,"b,c","","NULL",NULL,"x\\\\\\\\y\\\\"z","it's"," p "}\t{1,NULL}
+      2\t\tno\t0\tNaN\t-Infinity\tab\\\\001\t0044-03-15 BC\t00:00\t1500-01-01 00:00\t\
+      2024-01-01 00:00:00-08\t\\N\t{}\t{ 1 , 2 }
+      3\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N\t\\N
+      """;
+
+  @TempDir static Path folder;
+
+  private static TestingNode node;
+  private static TestingPostgresServer server;
+  private static EmbeddedPostgres reference;
+  private static TestingPgClient weir;
+  private static TestingPgClient postgres;
+
+  @BeforeAll
+  static void start() throws IOException {
+    node = TestingNode.withStatements(folder);
+    server = new TestingPostgresServer(node, PostgresConfig.defaults(0), hooks -> hooks);
+    weir = TestingPgClient.signIn(server.port(), TestingPostgresServer.ADA);
+    reference = EmbeddedPostgres.start();
+    postgres = new TestingPgClient(reference.getPort()).startup("postgres", "postgres");
+    assertThat(postgres.untilReady()).endsWith("Z I");
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    weir.close();
+    postgres.close();
+    reference.close();
+    server.close();
+    node.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "true, false, NULL::BOOLEAN, (-32768)::SMALLINT, 2147483647, (-9223372036854775807 - 1)::BIGINT",
+        "0::FLOAT8, '-0'::FLOAT8, 1.5::FLOAT8, 1e15::FLOAT8, 123456789012345::FLOAT8, 1234567.25::FLOAT8",
+        "1e-4::FLOAT8, 1.5e-5::FLOAT8, 0.001::FLOAT8, '1e308'::FLOAT8, 'NaN'::FLOAT8, '-Infinity'::FLOAT8",
+        "1.1::REAL, 100000::REAL, 1000000::REAL, 1234567::REAL, '1e-10'::REAL, 'Infinity'::REAL",
+        "0::NUMERIC(9,2), (-0.05)::NUMERIC(9,2), 10000::NUMERIC(9,0), 0.00001::NUMERIC(30,25)",
+        "'-12345678901234567890123456789.123456789'::NUMERIC(38,9), 9999.9999::NUMERIC(8,4)",
+        "''::TEXT, 'é😀'::TEXT, 'ab'::BYTEA, ''::BYTEA, '{\"a\": 1}'::JSON",
+        "'6ba7b810-9dad-11d1-80b4-00c04fd430c8'::UUID",
+        "DATE '1999-12-31', DATE '0001-01-01' - 1, DATE '12345-01-01', DATE 'infinity', DATE '-infinity'",
+        "TIME '00:00', TIME '23:59:59.00012', TIME '24:00:00'",
+        "TIMESTAMP '1969-12-31 23:59:59.999999', TIMESTAMP 'infinity', TIMESTAMP '-infinity'",
+        "TIMESTAMPTZ '2024-06-01 12:00:00+00', TIMESTAMPTZ '1900-01-01 00:00:00+00'",
+        "INTERVAL '0 days', INTERVAL '14 months 1 day 1.5 seconds', INTERVAL '-1 day 2 hours'",
+        "INTERVAL '-13 months 3 days -100 hours', INTERVAL '-1 month -1 day -1 second'",
+        "ARRAY[1, NULL], ARRAY[]::INTEGER[], ARRAY['a b', '', 'null', 'x\"\\', '{'], ARRAY[1.5]",
+        "ARRAY[TIMESTAMP '2024-01-01'], ARRAY['a'::BYTEA], ARRAY[true]"
+      })
+  void shouldEncodeValuesLikePostgres(String values) throws IOException {
+    for (boolean binary : new boolean[] {false, true}) {
+      assertThat(
+              same(
+                  client ->
+                      client
+                          .bind("", "SELECT " + values, binary)
+                          .send('D', 'P', "")
+                          .send('E', "", 0)
+                          .send('S')))
+          .contains("C SELECT 1");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "true",
+        "(-2)::SMALLINT",
+        "1.1::REAL",
+        "'1e-300'::FLOAT8",
+        "(-12345.678)::NUMERIC(9,3)",
+        "0.001::NUMERIC(4,3)",
+        "100000000::NUMERIC(9,0)",
+        "'it''s'::TEXT",
+        "'\\x005cff'::BYTEA",
+        "'6ba7b810-9dad-11d1-80b4-00c04fd430c8'::UUID",
+        "'[1]'::JSON",
+        "DATE '2024-02-29'",
+        "DATE '1500-01-01'",
+        "DATE '0044-03-15 BC'",
+        "DATE 'infinity'",
+        "TIME '10:00:00'",
+        "TIMESTAMP '1969-12-31 23:59:59.999999'",
+        "TIMESTAMP '12345-01-01 10:00'",
+        "TIMESTAMPTZ '2024-06-01 12:00:00.5+00'",
+        "INTERVAL '-13 months 3 days -100 hours 0.5 seconds'",
+        "ARRAY[1, NULL]",
+        "ARRAY[1.5::NUMERIC(9,6), 0.000001::NUMERIC(9,6)]",
+        "ARRAY['a,b', '', 'null', NULL, 'x\"\\', ' [''', '\\\\']",
+        "ARRAY['\\x005c'::BYTEA]"
+      })
+  void shouldDecodeParametersLikePostgres(String value) throws IOException {
+    for (short format = 0; format <= 1; format++) {
+      // Given
+      List<String> encoded =
+          postgres
+              .bind("", "SELECT " + value, format == 1)
+              .send('D', 'P', "")
+              .send('E', "", 0)
+              .send('S')
+              .untilReady();
+      int oid = Integer.parseInt(encoded.get(2).substring(2));
+      byte[] bytes = encoded.get(3).substring(2).getBytes(StandardCharsets.ISO_8859_1);
+      short one = 1;
+      byte[] bind =
+          TestingPgClient.message('B', "", "", one, format, one, bytes.length, bytes, one, one);
+
+      // When / Then
+      assertThat(
+              same(
+                  client ->
+                      client
+                          .send('P', "", "SELECT $1", one, oid)
+                          .send('D', 'S', "")
+                          .raw(bind)
+                          .send('E', "", 0)
+                          .send('S')))
+          .contains("C SELECT 1");
+    }
+  }
+
+  @Test
+  void shouldCopyLikePostgresInEveryFormat() throws IOException {
+    // Given
+    same("CREATE TABLE source " + COLUMNS);
+    same("CREATE TABLE target " + COLUMNS);
+    assertThat(copyIn("COPY source FROM STDIN", ROWS.getBytes(StandardCharsets.UTF_8)))
+        .contains("C COPY 3");
+
+    for (String options :
+        List.of(
+            "(FORMAT binary)",
+            "WITH (DELIMITER '|', NULL 'none', HEADER)",
+            "CSV HEADER",
+            "(FORMAT csv, QUOTE '''', ESCAPE '\\', FORCE_QUOTE *)")) {
+      // When
+      String data =
+          same("COPY (SELECT * FROM source ORDER BY id) TO STDOUT " + options).stream()
+              .filter(message -> message.startsWith("d "))
+              .map(message -> message.substring(2))
+              .collect(Collectors.joining());
+      List<String> loaded =
+          copyIn(
+              "COPY target FROM STDIN " + options.replace(", FORCE_QUOTE *", ""),
+              data.getBytes(StandardCharsets.ISO_8859_1));
+
+      // Then
+      assertThat(loaded).contains("C COPY 3");
+    }
+    assertThat(same("SELECT * FROM target ORDER BY id")).contains("C SELECT 12");
+  }
+
+  @Test
+  void shouldRejectBadCopyDataLikePostgres() throws IOException {
+    same("CREATE TABLE strict (id BIGINT, s TEXT)");
+    for (String data : List.of("1\n", "1,a,b\n", "x,a\n", "1,\"open\n", "1,a\n2,\377\n")) {
+      assertThat(copyIn("COPY strict FROM STDIN CSV", data.getBytes(StandardCharsets.ISO_8859_1)))
+          .anyMatch(message -> message.startsWith("E 22"));
+    }
+    same(client -> client.send('Q', "COPY strict (s) FROM STDIN").send('d', 'a').send('f', "no"));
+    same("COPY strict (missing) FROM STDIN");
+    assertThat(same("COPY strict TO STDOUT")).contains("C COPY 0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "/* nothing */ ;",
+        "SELECT 1; ; SELECT 2 -- two",
+        "SELECT 1; SELECT * FROM missing; SELECT 2",
+        "SELECT 'open",
+        "SELECT $1",
+        "COMMIT | ROLLBACK | BEGIN; BEGIN | END",
+        "BEGIN | SELECT missing | SELECT 1 | SHOW timezone | COMMIT",
+        "BEGIN | SAVEPOINT a | SELECT missing | ROLLBACK TO b | ROLLBACK TO a | RELEASE a | COMMIT",
+        "SAVEPOINT a",
+        "BEGIN READ ONLY | CREATE TABLE never (id INTEGER) | ROLLBACK",
+        "BEGIN ISOLATION LEVEL READ UNCOMMITTED | SHOW TRANSACTION ISOLATION LEVEL | END | SHOW transaction_isolation",
+        "BEGIN | SET application_name = 'a' | ROLLBACK | SHOW application_name",
+        "BEGIN | SET LOCAL TIME ZONE 'europe/oslo' | SELECT TIMESTAMPTZ '2024-06-01' | COMMIT",
+        "SET TIME ZONE -3.5 | SELECT TIMESTAMPTZ '2024-06-01 00:00:00Z' | RESET timezone",
+        "SET timezone = 'GMT-02:00' | SELECT TIMESTAMPTZ '2024-06-01' | SET timezone TO DEFAULT",
+        "SET app.tenant = 'x' | SHOW app.tenant | SET statement_timeout = '5s' | SHOW statement_timeout | DISCARD ALL",
+        "SET no_such = 1 | SHOW no_such | SET server_version = 1 | SET timezone = 'Mars'",
+        "CLOSE ALL; UNLISTEN *; RESET ALL; DEALLOCATE ALL | DEALLOCATE missing"
+      })
+  void shouldRunSimpleQueriesLikePostgres(String queries) throws IOException {
+    for (String query : Splitter.on(" | ").split(queries)) {
+      same(query);
+    }
+  }
+
+  @Test
+  void shouldRunTheExtendedProtocolLikePostgres() throws IOException {
+    String series = "SELECT * FROM generate_series(1::BIGINT, 4)";
+    short none = 0;
+    same(
+        client ->
+            client
+                .bind("p", series, false)
+                .send('E', "p", 2)
+                .send('E', "p", 2)
+                .send('E', "p", 2)
+                .send('E', "p", 0)
+                .send('S'));
+    same(client -> client.send('E', "p", 0).send('Q', "SELECT 'skipped'").send('S'));
+    same(
+        client ->
+            client
+                .bind("p", series, true)
+                .send('D', 'P', "p")
+                .send('H')
+                .bind("p", series, true)
+                .send('S'));
+    same(client -> client.bind("", "", false).send('D', 'P', "").send('E', "", 0).send('S'));
+    same(client -> client.send('P', "s", "SELECT 1; SELECT 2", none).send('S'));
+    same(
+        client ->
+            client
+                .send('P', "s", "SELECT $1::INTEGER", none)
+                .send('P', "s", "SELECT 1", none)
+                .send('S'));
+    same(client -> client.send('B', "", "s", none, none, none).send('S'));
+    same(client -> client.send('B', "", "s", none, (short) 1, 1, 'x', none).send('S'));
+    same(
+        client ->
+            client.send('C', 'S', "s").send('C', 'P', "missing").send('D', 'S', "s").send('S'));
+    same(client -> client.send('d', 'x').send('c').send('D', 'X', "").send('S'));
+  }
+
+  /** Sends the data one byte at a time, because a message need not end with a row. */
+  private static List<String> copyIn(String sql, byte[] data) throws IOException {
+    return same(
+        client -> {
+          client.send('Q', sql);
+          for (byte b : data) {
+            client.send('d', (Object) new byte[] {b});
+          }
+          return client.send('c');
+        });
+  }
+
+  private static List<String> same(String sql) throws IOException {
+    return same(client -> client.send('Q', sql));
+  }
+
+  private static List<String> same(UnaryOperator<TestingPgClient> messages) throws IOException {
+    List<String> expected = messages.apply(postgres).untilReady();
+    assertThat(messages.apply(weir).untilReady()).isEqualTo(expected);
+    return expected;
+  }
+}
