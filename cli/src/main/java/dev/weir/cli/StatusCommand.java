@@ -48,6 +48,7 @@ final class StatusCommand implements Callable<Integer> {
     ProcessRecord process = running.get();
     System.out.printf("web, REST, Iceberg  %s%n", process.url());
     System.out.printf("Flight SQL          %s%n", process.describeFlight());
+    System.out.printf("PostgreSQL          %s%n", process.describePostgres());
     System.out.printf("data folder         %s%n", target.folder().root());
     System.out.printf("log                 %s%n", target.folder().logs().resolve("weir.log"));
     System.out.printf("process             %d%n", process.pid());

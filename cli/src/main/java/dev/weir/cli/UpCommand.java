@@ -45,7 +45,9 @@ final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--port",
       defaultValue = "${WEIR_PORT:-" + DEFAULT_PORT + "}",
-      description = "HTTP port; Flight SQL listens on this port + 10 (default: ${DEFAULT-VALUE}).")
+      description =
+          "HTTP port; Flight SQL listens on this port + 10, and the PostgreSQL protocol on"
+              + " this port + 32 (default: ${DEFAULT-VALUE}).")
   int port;
 
   @Option(
@@ -87,6 +89,9 @@ final class UpCommand implements Callable<Integer> {
         "Flight SQL: %s   Iceberg REST: %s/iceberg%n",
         ProcessRecord.read(folder).map(ProcessRecord::describeFlight).orElse("stopped"),
         server.url());
+    System.out.printf(
+        "PostgreSQL: %s%n",
+        ProcessRecord.read(folder).map(ProcessRecord::describePostgres).orElse("stopped"));
     print("Try:        ./weir sql \"SHOW TABLES\"");
     print(detach ? "Stop:       ./weir down" : "Stop:       Ctrl-C");
     server.trainInBackground();

@@ -64,7 +64,7 @@ class WeirCliTest {
     DataDirectoryLock.acquire(data).close();
     Process other = new ProcessBuilder("sleep", "600").start();
     try {
-      new ProcessRecord(other.pid(), 7400, 7410, 0, null).write(data);
+      new ProcessRecord(other.pid(), 7400, 7410, 0, null, null).write(data);
 
       Run run = run("down", "--data", data.root().toString());
 

@@ -144,6 +144,8 @@ public interface ServerConfig {
 
   Flight flight();
 
+  Postgres postgres();
+
   Mail mail();
 
   Webhook webhook();
@@ -357,6 +359,36 @@ public interface ServerConfig {
     /** Set to {@code false} to serve Flight SQL only over TLS. Defaults to {@code true}. */
     // A string, because the standard boolean converter reads any misspelling as false.
     Optional<String> plaintext();
+  }
+
+  /** The endpoint of the PostgreSQL protocol. */
+  interface Postgres {
+    /**
+     * The port of the PostgreSQL protocol; 0 selects any free port. Defaults to the Flight SQL port
+     * plus 22, which is the HTTP port plus 32. Weir starts without it if it is taken.
+     */
+    OptionalInt port();
+
+    /**
+     * The interface that the PostgreSQL port is bound to. Defaults to {@code 127.0.0.1} in
+     * standalone mode, and all interfaces in a pod.
+     */
+    Optional<String> host();
+
+    /**
+     * A directory with {@code tls.crt} and {@code tls.key} for PostgreSQL clients, reloaded when
+     * they change. Defaults to that of Flight SQL, and in a pod then to the gateway's own.
+     */
+    Optional<Path> tlsDirectory();
+
+    /**
+     * Set to {@code true} to accept tokens without TLS from PostgreSQL clients on other machines.
+     * Defaults to {@code false}.
+     */
+    Optional<String> allowCleartext();
+
+    /** The maximum number of PostgreSQL connections of a gateway. Defaults to 1,000. */
+    OptionalInt connectionsMax();
   }
 
   /** The mail server. */

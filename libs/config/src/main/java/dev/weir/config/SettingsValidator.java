@@ -80,6 +80,7 @@ final class SettingsValidator {
     parse(() -> TracingSettings.of(settings));
     parse(settings::tls);
     problems.addAll(FlightPorts.findProblems(config.flight()));
+    problems.addAll(PostgresPort.findProblems(config.postgres()));
     parse(settings::redis);
     parse(settings::search);
     if (config.data().isPresent()) {

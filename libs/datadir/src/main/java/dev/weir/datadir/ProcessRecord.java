@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param flightPort the Flight SQL port
  * @param startedEpochMillis the time at which the server started
  * @param flightUrls the URL of each Flight SQL port; null in the record of an earlier release
+ * @param postgresUrl the URL of the PostgreSQL protocol; null if it is not served
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProcessRecord(
@@ -25,7 +26,8 @@ public record ProcessRecord(
     int httpPort,
     int flightPort,
     long startedEpochMillis,
-    @Nullable List<String> flightUrls) {
+    @Nullable List<String> flightUrls,
+    @Nullable String postgresUrl) {
   private static final ObjectMapper JSON = JsonMappers.STRICT;
 
   /** Returns the base URL of the HTTP server, without a trailing slash. */
@@ -36,6 +38,13 @@ public record ProcessRecord(
   /** Returns the Flight SQL URLs, for display. */
   public String describeFlight() {
     return flightUrls == null ? "grpc://127.0.0.1:" + flightPort : String.join(" ", flightUrls);
+  }
+
+  /** Returns the URL of the PostgreSQL protocol, or the reason that there is none, for display. */
+  public String describePostgres() {
+    return postgresUrl != null
+        ? postgresUrl
+        : "not served, because its port is taken; free the port or choose another with --port";
   }
 
   /** Returns whether a process with this PID is running. */

@@ -114,7 +114,7 @@ class DataDirectoryTest {
     DataDirectory folder = DataDirectory.at(temp.resolve("data"));
     folder.prepare();
     try (DataDirectoryLock held = DataDirectoryLock.acquire(folder)) {
-      new ProcessRecord(ProcessHandle.current().pid(), 7400, 7410, 0, null).write(folder);
+      new ProcessRecord(ProcessHandle.current().pid(), 7400, 7410, 0, null, null).write(folder);
 
       assertThatThrownBy(() -> DataDirectoryLock.acquire(folder))
           .isInstanceOfSatisfying(
@@ -133,7 +133,7 @@ class DataDirectoryTest {
     Process dead = new ProcessBuilder("true").start();
     dead.waitFor();
 
-    new ProcessRecord(dead.pid(), 7400, 7410, 0, null).write(folder);
+    new ProcessRecord(dead.pid(), 7400, 7410, 0, null, null).write(folder);
 
     assertThat(ProcessRecord.read(folder)).isEmpty();
   }

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -145,6 +146,10 @@ public final class StandaloneNode implements ProcessComponents {
     return gateway.flight().urls();
   }
 
+  @Nullable String postgresUrl() {
+    return gateway.postgres().url();
+  }
+
   int flightPort() {
     return gateway.flight().port();
   }
@@ -209,7 +214,8 @@ public final class StandaloneNode implements ProcessComponents {
             httpPort,
             flightPort(),
             System.currentTimeMillis(),
-            flightUrls())
+            flightUrls(),
+            postgresUrl())
         .write(folder);
   }
 

@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The query gateway component. It consists of the query engine, the execution of SQL commands and
- * writes, file uploads, and the Flight SQL endpoint.
+ * writes, file uploads, and the Flight SQL and PostgreSQL endpoints.
  */
 public final class GatewayComponent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayComponent.class);
@@ -66,6 +66,7 @@ public final class GatewayComponent implements AutoCloseable {
   private final EngineNode engine;
   private final RowIngestion rows;
   private final FlightSqlServer flight;
+  private final PostgresEndpoint postgres;
   private @Nullable DataStatementExecutor writes;
 
   /**
@@ -73,7 +74,7 @@ public final class GatewayComponent implements AutoCloseable {
    * them.
    *
    * @param engine starts the engine, with compute in this process or on remote nodes
-   * @param flightHost the interface that Flight SQL listens on
+   * @param flightHost the interface that Flight SQL and the PostgreSQL protocol listen on
    * @param onlyWriter whether this is the only gateway, so that uncommitted files found at startup
    *     are certainly orphans
    */
@@ -165,6 +166,8 @@ public final class GatewayComponent implements AutoCloseable {
                   new MetaAuthenticator(adapters.meta()),
                   engine.allocator(),
                   version));
+      this.postgres =
+          lifecycle.add(new PostgresEndpoint(settings, adapters, engine, uploadFolder, metrics));
     } catch (IOException | RuntimeException e) {
       lifecycle.close();
       throw e;
@@ -275,6 +278,10 @@ public final class GatewayComponent implements AutoCloseable {
 
   public FlightSqlServer flight() {
     return flight;
+  }
+
+  public PostgresEndpoint postgres() {
+    return postgres;
   }
 
   public UploadDirectory uploadFolder() {

@@ -62,19 +62,19 @@ final class GatewayEndpoints implements AutoCloseable {
         ScalerServer.open(
             new MetaConfig.Listen(PodTransports.ALL_INTERFACES, PodEnvironment.SCALER_PORT),
             node.watch(),
-            otherScalers(settings.config())));
+            otherGateways(settings.config(), PodEnvironment.SCALER_PORT)));
   }
 
   /**
-   * Returns a supplier of the KEDA scaler addresses of the other gateways. It supplies an empty
-   * list if no address is configured for them.
+   * Returns a supplier of the addresses of a port on the other gateways. It supplies an empty list
+   * if no address is configured for them.
    */
-  private static Supplier<List<String>> otherScalers(ServerConfig config) {
+  static Supplier<List<String>> otherGateways(ServerConfig config, int number) {
     Optional<String> all = config.gateway().allTarget();
     if (all.isEmpty()) {
       return List::of;
     }
-    String port = ":" + PodEnvironment.SCALER_PORT;
+    String port = ":" + number;
     DnsAddressResolver gateways =
         DnsAddressResolver.of(DnsAddressResolver.hostOf(all.get()) + port);
     String own = DnsAddressResolver.literal(config.address().orElse("")) + port;
@@ -85,6 +85,7 @@ final class GatewayEndpoints implements AutoCloseable {
   @Override
   public void close() {
     gateway.flight().startDraining();
+    gateway.postgres().startDraining();
     if (!queries.drain(node::running, QUIET, DRAIN)) {
       LOG.atWarn()
           .addKeyValue("queries", node.running())

@@ -37,7 +37,7 @@ class LineageApiIT {
   @BeforeEach
   void connect() {
     admin = new TestingApi(base, node.adminToken());
-    new ProcessRecord(ProcessHandle.current().pid(), base.getPort(), 0, 0, null)
+    new ProcessRecord(ProcessHandle.current().pid(), base.getPort(), 0, 0, null, null)
         .write(node.folder());
   }
 

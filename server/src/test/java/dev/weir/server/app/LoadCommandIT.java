@@ -90,7 +90,7 @@ class LoadCommandIT {
   @BeforeEach
   void connect() {
     admin = new TestingApi(base, node.adminToken());
-    new ProcessRecord(ProcessHandle.current().pid(), base.getPort(), 0, 0, null)
+    new ProcessRecord(ProcessHandle.current().pid(), base.getPort(), 0, 0, null, null)
         .write(node.folder());
   }
 

@@ -29,6 +29,9 @@ interface AcceptanceTarget extends AutoCloseable {
   /** Returns the loopback port of Flight SQL. */
   int flightPort();
 
+  /** Returns the loopback port of the PostgreSQL protocol. */
+  int postgresPort();
+
   /** Restarts the gateway and the metadata DB, and waits until Weir is ready. */
   void restart() throws Exception;
 

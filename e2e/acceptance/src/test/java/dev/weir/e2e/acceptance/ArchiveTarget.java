@@ -82,6 +82,11 @@ final class ArchiveTarget implements AcceptanceTarget {
   }
 
   @Override
+  public int postgresPort() {
+    return port + TestingPorts.POSTGRES_PORT_DISTANCE;
+  }
+
+  @Override
   public int flightPort() {
     return port + FLIGHT_PORT_OFFSET;
   }

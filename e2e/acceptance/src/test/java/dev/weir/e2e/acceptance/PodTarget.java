@@ -88,6 +88,11 @@ final class PodTarget implements AcceptanceTarget {
   }
 
   @Override
+  public int postgresPort() {
+    return forward("gateway", PodEnvironment.POSTGRES_PORT);
+  }
+
+  @Override
   public int flightPort() {
     return forward("gateway", PodEnvironment.FLIGHT_PORT);
   }

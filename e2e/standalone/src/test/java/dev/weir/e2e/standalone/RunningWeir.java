@@ -63,6 +63,10 @@ final class RunningWeir implements AutoCloseable {
     return "http://127.0.0.1:" + port;
   }
 
+  int postgresPort() {
+    return port + TestingPorts.POSTGRES_PORT_DISTANCE;
+  }
+
   int flightPort() {
     return port + TestingPorts.FLIGHT_PORT_DISTANCE;
   }

@@ -298,6 +298,15 @@ public final class PodEnvironment {
   /** {@code false} closes the plaintext Flight SQL port. Read by gateway pods. */
   public static final String FLIGHT_PLAINTEXT = "WEIR_FLIGHT_PLAINTEXT";
 
+  /** The gateway's port of the PostgreSQL protocol. */
+  public static final int POSTGRES_PORT = 7432;
+
+  /** {@code true} accepts tokens from PostgreSQL clients without TLS. Read by gateway pods. */
+  public static final String POSTGRES_ALLOW_CLEARTEXT = "WEIR_POSTGRES_ALLOW_CLEARTEXT";
+
+  /** The maximum number of PostgreSQL connections. Read by gateway pods. */
+  public static final String POSTGRES_CONNECTIONS_MAX = "WEIR_POSTGRES_CONNECTIONS_MAX";
+
   /** gRPC port of MetaService. */
   public static final int META_PORT = 7420;
 

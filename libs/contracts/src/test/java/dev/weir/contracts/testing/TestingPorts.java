@@ -20,6 +20,9 @@ public final class TestingPorts {
   /** {@code weir up --port P} serves Flight SQL on P plus this offset. */
   public static final int FLIGHT_PORT_DISTANCE = 10;
 
+  /** {@code weir up --port P} serves the PostgreSQL protocol on P plus this offset. */
+  public static final int POSTGRES_PORT_DISTANCE = 32;
+
   private static final int PORT_MIN = 11_000;
   private static final int PORT_MAX = 30_000;
   private static final int ATTEMPTS_MAX = 100;
@@ -34,9 +37,13 @@ public final class TestingPorts {
     return find(TestingPorts::reserve);
   }
 
-  /** Reserves and returns a port for {@code weir up} whose Flight SQL port is also free. */
+  /** Reserves and returns a port for {@code weir up} whose other ports are also free. */
   public static int findFreeForWeir() {
-    return find(port -> reserve(port) && reserve(port + FLIGHT_PORT_DISTANCE));
+    return find(
+        port ->
+            reserve(port)
+                && reserve(port + FLIGHT_PORT_DISTANCE)
+                && reserve(port + POSTGRES_PORT_DISTANCE));
   }
 
   private static int find(IntPredicate reserve) {
