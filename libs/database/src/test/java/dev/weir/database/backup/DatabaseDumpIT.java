@@ -70,6 +70,7 @@ class DatabaseDumpIT {
   void shouldDumpAndRestoreMySql() throws Exception {
     shouldCopyEveryColumnOfEveryTableInBothDirections("MySQL");
     shouldDumpOnePointInTimeWhileRowsAreWritten("MySQL");
+    shouldDumpOnePointInTimeWhileRowsAreWritten("MariaDB");
   }
 
   @ParameterizedTest
@@ -106,7 +107,7 @@ class DatabaseDumpIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"H2", "PostgreSQL", "MariaDB"})
+  @ValueSource(strings = {"H2", "PostgreSQL"})
   void shouldDumpOnePointInTimeWhileRowsAreWritten(String product) throws Exception {
     MetadataDatabase source = open(product);
     // Given transactions that each write to the first and the last table of a dump
