@@ -43,4 +43,11 @@ public interface EngineGateway extends QueryGateway {
    * @throws dev.weir.contracts.error.WeirException if the query fails
    */
   QueryStatus stream(QueryRequest request, BatchSink sink, Consumer<QueryHandle> started);
+
+  /**
+   * Like {@link #stream}, but {@code local} computes the result. The request identifies the
+   * statement in the history and sets its timeout; its SQL is not parsed.
+   */
+  void streamLocal(
+      QueryRequest request, LocalQuery local, BatchSink sink, Consumer<QueryHandle> started);
 }

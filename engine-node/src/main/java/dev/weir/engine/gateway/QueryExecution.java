@@ -33,6 +33,7 @@ final class QueryExecution implements AutoCloseable {
   private final ResultCache cache;
   private final SelectExecution selects;
   private final CommandExecution commandExecution;
+  private final LocalExecution localExecution;
 
   /**
    * Creates the executor.
@@ -66,6 +67,7 @@ final class QueryExecution implements AutoCloseable {
     ExplainThreads explainThreads = new ExplainThreads();
     this.selects =
         new SelectExecution(config, sessions, clusters, spool, cache, waits, explainThreads);
+    this.localExecution = new LocalExecution(config, clusters, spool, waits);
     this.commandExecution =
         new CommandExecution(
             config, sessions, clusters, commands, spool, allocator, waits, explainThreads);
@@ -96,6 +98,13 @@ final class QueryExecution implements AutoCloseable {
           selects.execute(query, select.parsed(), sink);
         }
       }
+    }
+  }
+
+  /** Like {@link #execute}, for a query that the gateway answers itself. */
+  void executeLocal(TrackedQuery query, LocalQuery local, BatchSink sink) {
+    try (CommandRunner.Activity activity = commands.enter(query.context().caller())) {
+      localExecution.execute(query, local, sink);
     }
   }
 

@@ -182,6 +182,16 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
     return requireSuccess(query).status();
   }
 
+  @Override
+  public void streamLocal(
+      QueryRequest request, LocalQuery local, BatchSink sink, Consumer<QueryHandle> started) {
+    TrackedQuery query = track(request);
+    started.accept(query);
+    QuerySpans.trace(
+        query, () -> executeInSpan(query, () -> execution.executeLocal(query, local, sink)));
+    requireSuccess(query);
+  }
+
   private static TrackedQuery requireSuccess(TrackedQuery query) {
     WeirException failure = query.failure();
     if (failure != null) {
@@ -263,12 +273,12 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
 
   /** Executes a query on this thread and always leaves it in a final state. */
   private void execute(TrackedQuery query, @Nullable BatchSink sink) {
-    QuerySpans.trace(query, () -> executeInSpan(query, sink));
+    QuerySpans.trace(query, () -> executeInSpan(query, () -> execution.execute(query, sink)));
   }
 
-  private void executeInSpan(TrackedQuery query, @Nullable BatchSink sink) {
+  private void executeInSpan(TrackedQuery query, Runnable statement) {
     try {
-      execution.execute(query, sink);
+      statement.run();
     } catch (WeirException e) {
       WeirException reason = query.canceller().reason();
       // If the query was cancelled, report the cancellation instead of this error. The exception is

@@ -12,6 +12,7 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.engine.gateway.LocalQuery;
 import dev.weir.engine.protocol.driver.StatementKind;
 import dev.weir.engine.result.ArrowDrain;
 import dev.weir.engine.result.ArrowTypeMapping;
@@ -83,6 +84,12 @@ final class TestingEngineGateway implements EngineGateway, AutoCloseable {
   /** Returns the timeout of the last statement. */
   long timeoutMillis() {
     return timeoutMillis;
+  }
+
+  @Override
+  public void streamLocal(
+      QueryRequest request, LocalQuery local, BatchSink sink, Consumer<QueryHandle> started) {
+    throw new UnsupportedOperationException("Flight SQL has no local queries");
   }
 
   @Override
