@@ -23,6 +23,7 @@ import dev.weir.engine.load.upload.LocalUploads;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.protocol.flight.FlightSqlServer;
 import dev.weir.engine.protocol.flight.MetaRelationCatalog;
+import dev.weir.engine.protocol.postgres.catalog.SystemCatalog;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.stream.StreamServices;
 import dev.weir.engine.stream.dynamic.DynamicTables;
@@ -153,21 +154,25 @@ public final class GatewayComponent implements AutoCloseable {
                   streams.log(),
                   adapters.history()::record,
                   config.cluster()));
+      IcebergMetadataCache metadata =
+          new IcebergMetadataCache(io, config.caches().metadataBytesMax());
       this.flight =
           lifecycle.add(
               FlightSqlServer.start(
                   FlightPorts.of(settings.config().flight(), adapters.flightHost()),
                   engine.gateway(),
-                  new MetaRelationCatalog(
-                      new MetaClient(adapters.meta()),
-                      new IcebergMetadataCache(io, config.caches().metadataBytesMax())),
+                  new MetaRelationCatalog(new MetaClient(adapters.meta()), metadata),
                   uploadFolder,
                   rows,
                   new MetaAuthenticator(adapters.meta()),
                   engine.allocator(),
                   version));
+      SystemCatalog catalog =
+          lifecycle.add(
+              new SystemCatalog(engine.gateway(), adapters.meta(), metadata, engine.allocator()));
       this.postgres =
-          lifecycle.add(new PostgresEndpoint(settings, adapters, engine, uploadFolder, metrics));
+          lifecycle.add(
+              new PostgresEndpoint(settings, adapters, engine, catalog, uploadFolder, metrics));
     } catch (IOException | RuntimeException e) {
       lifecycle.close();
       throw e;

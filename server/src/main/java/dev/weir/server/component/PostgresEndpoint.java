@@ -10,6 +10,7 @@ import dev.weir.contracts.meta.MetaAuthenticator;
 import dev.weir.engine.EngineNode;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.protocol.postgres.PostgresServer;
+import dev.weir.engine.protocol.postgres.catalog.SystemCatalog;
 import dev.weir.engine.protocol.postgres.session.PgSession;
 import io.prometheus.client.CollectorRegistry;
 import java.io.IOException;
@@ -34,6 +35,7 @@ public final class PostgresEndpoint implements AutoCloseable {
       ServerSettings settings,
       GatewayComponent.Adapters adapters,
       EngineNode engine,
+      SystemCatalog catalog,
       UploadDirectory uploads,
       CollectorRegistry metrics)
       throws IOException {
@@ -46,7 +48,7 @@ public final class PostgresEndpoint implements AutoCloseable {
                 uploads,
                 engine.allocator(),
                 metrics,
-                gateway -> gateway,
+                catalog::before,
                 peers(settings.config())));
   }
 

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,17 @@ public final class FunctionPolicy {
   /** Returns the policy bundled with this release. */
   public static FunctionPolicy standard() {
     return DEFAULT;
+  }
+
+  /** Returns a policy that also allows the given functions, in expressions and in FROM. */
+  public FunctionPolicy allowing(Collection<String> functions) {
+    Map<String, Set<String>> extended = new HashMap<>(sections);
+    for (String section : List.of("expressions", "tables")) {
+      Set<String> names = new HashSet<>(sections.getOrDefault(section, Set.of()));
+      names.addAll(functions);
+      extended.put(section, names);
+    }
+    return new FunctionPolicy(extended);
   }
 
   /** Returns whether a scalar, aggregate or window function or a macro is allowed. */

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param comment the relation's comment
  * @param query the view's query; null for a table
  */
-record RelationShape(List<Column> columns, @Nullable String comment, @Nullable String query) {
+public record RelationShape(
+    List<Column> columns, @Nullable String comment, @Nullable String query) {
 
   /**
    * A column of the relation.
@@ -29,7 +30,7 @@ record RelationShape(List<Column> columns, @Nullable String comment, @Nullable S
    * @param key whether the column is part of the primary key
    * @param defaultSql the default expression
    */
-  record Column(
+  public record Column(
       String name,
       String type,
       boolean required,

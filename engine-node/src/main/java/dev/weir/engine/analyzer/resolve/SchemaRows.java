@@ -24,7 +24,7 @@ import org.apache.iceberg.util.ThreadPools;
  * Builds the data behind {@link SchemaViews}: the namespaces, tables, views and columns visible to
  * one caller, as JSON for DuckDB. The output depends only on definitions, not on table contents.
  */
-final class SchemaRows {
+public final class SchemaRows {
   private static final JsonFactory JSON = new JsonFactory();
 
   private SchemaRows() {}
@@ -35,6 +35,18 @@ final class SchemaRows {
    * @param listed all objects visible to the caller
    */
   static String of(ListRelationsResponse listed, IcebergMetadataCache metadata) {
+    Map<RelationName, RelationShape> relations = shapes(listed, metadata);
+    Set<String> namespaces = new TreeSet<>();
+    for (Namespace namespace : listed.getNamespacesList()) {
+      namespaces.add(String.join(".", namespace.getLevelsList()));
+    }
+    relations.keySet().forEach(relation -> namespaces.add(relation.namespace()));
+    return write(namespaces, relations);
+  }
+
+  /** Loads the columns and definitions of the listed relations, sorted by name. */
+  public static Map<RelationName, RelationShape> shapes(
+      ListRelationsResponse listed, IcebergMetadataCache metadata) {
     Map<RelationName, RelationShape> relations =
         new ConcurrentSkipListMap<>(Comparator.comparing(RelationName::toString));
     Tasks.foreach(listed.getRelationsList())
@@ -43,12 +55,7 @@ final class SchemaRows {
         .run(
             relation ->
                 relations.put(RelationName.of(relation.getName()), shape(relation, metadata)));
-    Set<String> namespaces = new TreeSet<>();
-    for (Namespace namespace : listed.getNamespacesList()) {
-      namespaces.add(String.join(".", namespace.getLevelsList()));
-    }
-    relations.keySet().forEach(relation -> namespaces.add(relation.namespace()));
-    return write(namespaces, relations);
+    return relations;
   }
 
   /**

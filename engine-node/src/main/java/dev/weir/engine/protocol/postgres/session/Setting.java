@@ -61,7 +61,7 @@ record Setting(
               anySwitch(READ_ONLY, null),
               oneOf(DEFAULT + ISOLATION, "read committed", LEVELS),
               oneOf(ISOLATION, null, LEVELS),
-              new Setting(SEARCH_PATH, "default", false, value -> value, ANY),
+              new Setting(SEARCH_PATH, "\"default\"", false, value -> value, ANY),
               new Setting(CLUSTER, "", false, value -> value, ANY),
               new Setting(STATEMENT_TIMEOUT, "0", false, SettingValues::duration, DURATION),
               oneOf(MESSAGES, "notice", SEVERITIES),

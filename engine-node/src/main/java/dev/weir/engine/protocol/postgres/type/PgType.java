@@ -18,6 +18,7 @@ public enum PgType {
   NAME(19, 64, "name", "VARCHAR"),
   INT8(20, 8, "bigint", "BIGINT"),
   INT2(21, 2, "smallint", "SMALLINT"),
+  INT2VECTOR(22, -1, "int2vector", "VARCHAR"),
   INT4(23, 4, "integer", "INTEGER"),
   TEXT(25, -1, "text", "VARCHAR"),
   OID(26, 4, "oid", "BIGINT"),

@@ -1,0 +1,105 @@
+package dev.weir.engine.protocol.postgres.catalog;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.sql.MainKeyword;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.Token;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A query that reads only system relations, or that reads no table and calls a system function.
+ * Immutable.
+ *
+ * @param sql the checked query in DuckDB's dialect
+ * @param readsRelations false if it only calls functions
+ */
+record CatalogQuery(String sql, boolean readsRelations) {
+  private static final int LENGTH_MAX = 1 << 20;
+
+  /** How strongly the words of a statement suggest a catalog query. */
+  enum Evidence {
+    NONE,
+    /** A word may be a system function, or as well a column such as {@code version}. */
+    FUNCTION,
+    /** The statement names a system schema or relation. */
+    RELATION
+  }
+
+  /** Scans a statement's tokens, which costs far less than parsing it. */
+  static Evidence scan(String sql) {
+    Token keyword = MainKeyword.of(sql);
+    if (!keyword.isWord("SELECT") && !keyword.isWord("VALUES") && !keyword.isWord("TABLE")) {
+      return Evidence.NONE;
+    }
+    Evidence evidence = Evidence.NONE;
+    SqlLexer lexer = new SqlLexer(sql);
+    for (Token token = lexer.next(); token.kind() != Token.Kind.END; token = lexer.next()) {
+      String name = token.isName() ? Tokens.fold(token) : "";
+      if (SystemRelations.isSystemSchema(name)
+          || SystemRelations.contains(SystemRelations.PG_CATALOG, name)) {
+        return Evidence.RELATION;
+      }
+      if (SystemFunctions.marksCatalogQuery(name)) {
+        evidence = Evidence.FUNCTION;
+      }
+    }
+    return evidence;
+  }
+
+  /**
+   * Translates and checks a statement.
+   *
+   * @return empty if the statement is not a catalog query
+   * @throws WeirException if it names a system relation and is invalid or not allowed
+   */
+  static Optional<CatalogQuery> parse(String sql, Evidence evidence, StatementParser parser) {
+    ParsedStatement parsed;
+    try {
+      parsed = translate(sql, parser);
+    } catch (WeirException e) {
+      if (evidence == Evidence.FUNCTION) {
+        // The engine either understands the statement or reports the error with its position.
+        return Optional.empty();
+      }
+      // A position would refer to the translated text.
+      throw new WeirException(e.code(), SystemFunctions.withoutPrefix(e.getMessage()), e.hint(), e);
+    }
+    List<List<String>> tables = parsed.references().stream().map(TableReference::path).toList();
+    for (List<String> table : tables) {
+      if (SystemRelations.withoutSchema(table).size() < table.size()) {
+        throw new WeirException(
+            ErrorCode.TABLE_NOT_FOUND,
+            "relation \"" + String.join(".", table) + "\" does not exist",
+            "Weir emulates a part of PostgreSQL's catalog. Query pg_class to list its relations.");
+      }
+    }
+    String translated = parsed.text().text();
+    boolean callsFunction = evidence == Evidence.RELATION || SystemFunctions.isCalledIn(translated);
+    return tables.stream().allMatch(SystemRelations::isEngineName)
+            && callsFunction
+            && !parsed.hasUnknownPivots()
+        ? Optional.of(new CatalogQuery(translated, !tables.isEmpty()))
+        : Optional.empty();
+  }
+
+  private static ParsedStatement translate(String sql, StatementParser parser) {
+    if (sql.length() > LENGTH_MAX) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_TOO_LARGE,
+          "the catalog query is longer than " + LENGTH_MAX + " characters",
+          "Ask for fewer objects at a time.");
+    }
+    try {
+      return parser.parse(QueryTranslator.translate(sql));
+    } catch (SqlSyntaxException e) {
+      throw new WeirException(
+          ErrorCode.SYNTAX_ERROR, e.getMessage(), "Correct the query and run it again.", e);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package dev.weir.engine.protocol.postgres.catalog;
+
+import dev.weir.engine.protocol.postgres.type.PgColumn;
+import dev.weir.engine.protocol.postgres.type.PgType;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Names and looks up the types that {@code pg_type} lists. Stateless. */
+final class CatalogTypes {
+  /** PostgreSQL adds the size of a value's header to a type modifier. */
+  private static final int MODIFIER_OFFSET = 4;
+
+  private static final int SCALE_BITS = 16;
+
+  private static final Map<String, String> ALIASES =
+      Map.of("int", "int4", "decimal", "numeric", "float", "float8", "char", "bpchar");
+
+  private CatalogTypes() {}
+
+  /** Returns the type of a column. No user table has UINTEGER, which stands for {@code oid}. */
+  static PgColumn column(String name, String sqlType) {
+    return switch (sqlType) {
+      case "UINTEGER" -> new PgColumn(name, PgType.OID, -1);
+      case "UINTEGER[]" -> new PgColumn(name, PgType.OID_ARRAY, -1);
+      default -> PgColumn.of(name, sqlType);
+    };
+  }
+
+  /** Implements {@code format_type}. */
+  static String format(long oid, int modifier) {
+    PgType type = PgType.find((int) oid).orElse(null);
+    if (type == null) {
+      return oid == 0 ? "-" : "???";
+    }
+    if (modifier < MODIFIER_OFFSET || (type != PgType.NUMERIC && type != PgType.NUMERIC_ARRAY)) {
+      return type.displayName();
+    }
+    int digits = modifier - MODIFIER_OFFSET;
+    return "numeric(%d,%d)%s"
+        .formatted(
+            digits >> SCALE_BITS, digits % (1 << SCALE_BITS), type == PgType.NUMERIC ? "" : "[]");
+  }
+
+  /** Finds a type by its internal or its SQL name. */
+  static Optional<PgType> find(String written) {
+    String name =
+        written.strip().toLowerCase(Locale.ROOT).replaceAll("^pg_catalog\\.|\\([0-9, ]*\\)", "");
+    if (name.endsWith("[]")) {
+      String element = name.replace("[]", "");
+      return find(element).flatMap(CatalogTypes::arrayOf);
+    }
+    String internal = ALIASES.getOrDefault(name, name).replace("\"", "");
+    return Arrays.stream(PgType.values())
+        .filter(type -> type.typeName().equals(internal) || type.displayName().equals(name))
+        .findFirst();
+  }
+
+  static Optional<PgType> arrayOf(PgType element) {
+    return Arrays.stream(PgType.values()).filter(type -> type.element() == element).findFirst();
+  }
+}

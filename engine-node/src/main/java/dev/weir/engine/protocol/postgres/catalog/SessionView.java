@@ -1,0 +1,173 @@
+package dev.weir.engine.protocol.postgres.catalog;
+
+import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
+import dev.weir.engine.protocol.postgres.session.PgSession;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state that the system functions of one statement read: the session, and the catalog as its
+ * caller sees it. Loads the catalog on first use. Used by one thread.
+ */
+final class SessionView {
+  /** The role that owns every object, because Weir has no owners. */
+  static final String OWNER = "weir";
+
+  static final long OWNER_OID = 10;
+  static final long CALLER_OID = 16_383;
+
+  /** The privileges of PostgreSQL that Weir knows under another name. */
+  private static final Map<String, String> PRIVILEGES =
+      Map.of("TRUNCATE", "DELETE", "USAGE", "SELECT");
+
+  private final PgSession session;
+  private final CatalogSource source;
+  private final Set<String> keywords;
+  private @Nullable CatalogContents contents;
+
+  /** Creates a view; {@code keywords} are the words that an identifier must be quoted to be. */
+  SessionView(PgSession session, CatalogSource source, Set<String> keywords) {
+    this.session = session;
+    this.source = source;
+    this.keywords = keywords;
+  }
+
+  PgSession session() {
+    return session;
+  }
+
+  Set<String> keywords() {
+    return keywords;
+  }
+
+  String user() {
+    return session.caller().principal();
+  }
+
+  CatalogContents contents() {
+    if (contents == null) {
+      contents = source.load(session.caller());
+    }
+    return contents;
+  }
+
+  List<CatalogSource.TableGrant> grants() {
+    return source.listGrants(session.caller(), contents());
+  }
+
+  String quote(String identifier) {
+    return PostgresText.quoteIdentifier(identifier, keywords);
+  }
+
+  /** Finds a relation by its OID or by its name as written in SQL. */
+  Optional<Entry> findRelation(String reference) {
+    return isOid(reference)
+        ? contents().find(Long.parseLong(reference))
+        : contents().find(PostgresText.parseIdentifiers(reference), session.namespace());
+  }
+
+  /** Finds a namespace by its OID or by its exact name. */
+  Optional<CatalogContents.Schema> findSchema(String reference) {
+    return contents()
+        .findSchema(
+            schema ->
+                schema.name().equals(reference) || String.valueOf(schema.oid()).equals(reference));
+  }
+
+  Optional<String> findRoleName(String oid) {
+    return Optional.ofNullable(
+        oid.equals(String.valueOf(OWNER_OID))
+            ? OWNER
+            : oid.equals(String.valueOf(CALLER_OID)) ? user() : null);
+  }
+
+  Optional<Long> findRole(String name) {
+    return Optional.ofNullable(
+        name.equals(OWNER) ? (Long) OWNER_OID : name.equals(user()) ? (Long) CALLER_OID : null);
+  }
+
+  /** Returns whether a relation's unqualified name refers to it. */
+  boolean isVisible(Entry relation) {
+    return contents()
+        .find(List.of(relation.name().name()), session.namespace())
+        .filter(found -> found.name().equals(relation.name()))
+        .isPresent();
+  }
+
+  /** Returns a relation's name as {@code regclass} prints it. */
+  String print(Entry relation) {
+    return isVisible(relation) ? quote(relation.name().name()) : qualified(relation);
+  }
+
+  /** Implements {@code pg_get_constraintdef} for a primary key. */
+  String keyDefinition(Entry index) {
+    return "PRIMARY KEY (" + String.join(", ", columnNames(index)) + ")";
+  }
+
+  /** Implements {@code pg_get_indexdef}; a {@code column} of 0 selects the whole definition. */
+  String indexDefinition(Entry index, int column, boolean pretty) {
+    List<String> columns = columnNames(index);
+    if (column != 0) {
+      return column > 0 && column <= columns.size() ? columns.get(column - 1) : "";
+    }
+    Entry table = contents().find(index.table()).orElseThrow();
+    return "CREATE UNIQUE INDEX %s ON %s USING btree (%s)"
+        .formatted(
+            quote(index.name().name()),
+            pretty ? print(table) : qualified(table),
+            String.join(", ", columns));
+  }
+
+  /** Returns whether the caller has one of the comma-separated privileges on a relation. */
+  boolean hasPrivilege(Entry relation, String privileges) {
+    return requested(privileges)
+        .anyMatch(
+            name -> relation.privileges().stream().anyMatch(held -> held.name().equals(name)));
+  }
+
+  /** Like {@link #hasPrivilege(Entry, String)}, for a namespace that the caller can see. */
+  boolean hasPrivilege(CatalogContents.Schema schema, String privileges) {
+    return requested(privileges)
+        .anyMatch(
+            name ->
+                name.equals("SELECT")
+                    || (name.equals("CREATE")
+                        && !SystemRelations.isSystemSchema(schema.name())
+                        && source.mayCreateIn(session.caller(), schema.name())));
+  }
+
+  /** Returns whether the caller has one of the privileges on the database. */
+  boolean hasDatabasePrivilege(String privileges) {
+    return requested(privileges)
+        .anyMatch(
+            name ->
+                name.equals("CREATE")
+                    ? source.mayCreateIn(session.caller(), UUID.randomUUID().toString())
+                    : Set.of("CONNECT", "TEMP", "TEMPORARY").contains(name));
+  }
+
+  static boolean isOid(String reference) {
+    return reference.matches("[0-9]{1,10}");
+  }
+
+  private static Stream<String> requested(String privileges) {
+    return Arrays.stream(privileges.toUpperCase(Locale.ROOT).split(","))
+        .map(String::strip)
+        .map(name -> PRIVILEGES.getOrDefault(name, name));
+  }
+
+  private String qualified(Entry relation) {
+    return quote(relation.name().namespace()) + "." + quote(relation.name().name());
+  }
+
+  private List<String> columnNames(Entry relation) {
+    return relation.shape().columns().stream().map(column -> quote(column.name())).toList();
+  }
+}

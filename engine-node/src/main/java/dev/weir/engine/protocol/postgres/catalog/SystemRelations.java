@@ -1,0 +1,163 @@
+package dev.weir.engine.protocol.postgres.catalog;
+
+import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.RelationShape;
+import dev.weir.engine.protocol.postgres.session.PgSession;
+import dev.weir.sql.SqlText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The tables and views of {@code pg_catalog} and {@code information_schema}, as declared in {@code
+ * relations.txt}.
+ */
+final class SystemRelations {
+  static final String PG_CATALOG = "pg_catalog";
+  static final String INFORMATION_SCHEMA = "information_schema";
+
+  /** Stands for {@code information_schema} in DuckDB, which reserves that name. */
+  static final String ENGINE_INFORMATION_SCHEMA = "pg_information_schema";
+
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "text", "VARCHAR",
+          "oid", "UINTEGER",
+          "bool", "BOOLEAN",
+          "int2", "SMALLINT",
+          "int4", "INTEGER",
+          "int8", "BIGINT",
+          "float4", "FLOAT",
+          "interval", "INTERVAL",
+          "timestamptz", "TIMESTAMP WITH TIME ZONE");
+
+  /**
+   * A system relation.
+   *
+   * @param oid the OID that PostgreSQL gives a system table; 0 for a view
+   */
+  record Definition(RelationName name, long oid, RelationShape shape) {}
+
+  private static final Map<RelationName, Definition> DEFINITIONS = parse(resource("relations.txt"));
+
+  private SystemRelations() {}
+
+  static Collection<Definition> all() {
+    return DEFINITIONS.values();
+  }
+
+  static boolean isSystemSchema(String name) {
+    return name.equals(PG_CATALOG) || name.equals(INFORMATION_SCHEMA);
+  }
+
+  static boolean contains(String schema, String name) {
+    return DEFINITIONS.containsKey(new RelationName(schema, name));
+  }
+
+  /** Returns whether the path of a table in a translated query names a system relation. */
+  static boolean isEngineName(List<String> path) {
+    return path.size() == 1
+        ? contains(PG_CATALOG, path.getFirst())
+        : path.size() == 2
+            && path.getFirst().equals(ENGINE_INFORMATION_SCHEMA)
+            && contains(INFORMATION_SCHEMA, path.getLast());
+  }
+
+  /** Returns the SQL for a name that may start with the name of a system relation. */
+  static String engineName(List<String> written) {
+    List<String> rest = withoutSchema(written);
+    int schema = written.size() - rest.size() - 1;
+    if (schema < 0 || !contains(written.get(schema), rest.getFirst())) {
+      return dotted(written);
+    }
+    return (written.get(schema).equals(PG_CATALOG) ? "" : ENGINE_INFORMATION_SCHEMA + ".")
+        + dotted(rest);
+  }
+
+  /** Removes a leading system schema, and the database before it. */
+  static List<String> withoutSchema(List<String> path) {
+    int schema = path.size() > 2 && path.getFirst().equals(PgSession.DATABASE) ? 1 : 0;
+    return path.size() > schema + 1 && isSystemSchema(path.get(schema))
+        ? path.subList(schema + 1, path.size())
+        : path;
+  }
+
+  static String dotted(List<String> path) {
+    return path.stream().map(SqlText::name).collect(Collectors.joining("."));
+  }
+
+  /**
+   * Returns the statement that creates a system relation in DuckDB.
+   *
+   * @param provided the columns of its view in {@code rows.sql}; empty if it has no rows
+   */
+  static String create(Definition relation, Set<String> provided) {
+    List<String> columns = new ArrayList<>();
+    for (RelationShape.Column column : relation.shape().columns()) {
+      String name = SqlText.name(column.name());
+      String value = provided.contains(column.name()) ? name : emptyValue(column);
+      columns.add("CAST(" + value + " AS " + column.type() + ") AS " + name);
+    }
+    String name = relation.name().name();
+    return "CREATE VIEW %s AS SELECT %s %s"
+        .formatted(
+            engineName(List.of(relation.name().namespace(), name)),
+            String.join(", ", columns),
+            provided.isEmpty() ? "WHERE false" : "FROM catalog_rows." + SqlText.name(name));
+  }
+
+  private static String emptyValue(RelationShape.Column column) {
+    if (!column.required()) {
+      return "NULL";
+    }
+    return column.type().endsWith("[]") ? "[]" : column.type().equals("VARCHAR") ? "''" : "0";
+  }
+
+  private static Map<RelationName, Definition> parse(String text) {
+    Map<RelationName, Definition> definitions = new LinkedHashMap<>();
+    for (String entry : text.replace("\n ", " ").lines().toList()) {
+      if (entry.startsWith("#")) {
+        continue;
+      }
+      List<String> words = List.of(entry.split(" +"));
+      boolean table = Character.isDigit(words.get(1).charAt(0));
+      List<RelationShape.Column> columns =
+          words.stream().skip(table ? 2 : 1).map(SystemRelations::column).toList();
+      RelationName name = RelationName.parse(words.getFirst(), PG_CATALOG);
+      RelationShape shape = new RelationShape(columns, null, table ? null : "");
+      definitions.put(name, new Definition(name, table ? Long.parseLong(words.get(1)) : 0, shape));
+    }
+    return definitions;
+  }
+
+  private static RelationShape.Column column(String word) {
+    List<String> parts = List.of(word.replace("!", "").replace("[]", "").split(":"));
+    String type = TYPES.get(parts.size() == 1 ? "text" : parts.getLast());
+    return new RelationShape.Column(
+        parts.getFirst(),
+        type + (word.contains("[]") ? "[]" : ""),
+        word.endsWith("!"),
+        false,
+        null,
+        null);
+  }
+
+  static String resource(String name) {
+    try (InputStream in = SystemRelations.class.getResourceAsStream(name)) {
+      if (in == null) {
+        throw new IllegalStateException(name + " is not on the class path");
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,185 @@
+-- The rows of the system relations, derived from the tables of CatalogTables. A view has the name of its relation and only the
+-- columns that have meaningful values; relations.txt supplies the other columns and all types. Role 10 owns every object.
+CREATE SCHEMA catalog_rows;
+
+-- pg_catalog
+CREATE VIEW catalog_rows.pg_database AS
+  SELECT 5 AS oid, 'weir' AS datname, 10 AS datdba, 6 AS encoding, 'c' AS datlocprovider, true AS datallowconn,
+    -1 AS datconnlimit, 1663 AS dattablespace, 'C' AS datcollate, 'C' AS datctype;
+
+CREATE VIEW catalog_rows.pg_tablespace AS SELECT 1663 AS oid, 'pg_default' AS spcname, 10 AS spcowner;
+
+CREATE VIEW catalog_rows.pg_am AS FROM (VALUES (2, 'heap', 't'), (403, 'btree', 'i')) AS methods(oid, amname, amtype);
+
+CREATE VIEW catalog_rows.pg_collation AS
+  SELECT *, 11 AS collnamespace, 10 AS collowner, true AS collisdeterministic, -1 AS collencoding
+  FROM (VALUES (100, 'default', 'd'), (950, 'C', 'c')) AS collations(oid, collname, collprovider);
+
+CREATE VIEW catalog_rows.pg_roles AS
+  SELECT *, true AS rolinherit, rolsuper AS rolcreaterole, false AS rolcreatedb, false AS rolreplication, -1 AS rolconnlimit,
+    '********' AS rolpassword, rolsuper AS rolbypassrls
+  FROM (
+    SELECT 10 AS oid, 'weir' AS rolname, true AS rolsuper, false AS rolcanlogin WHERE java('user') <> 'weir'
+    UNION ALL
+    SELECT CASE java('user') WHEN 'weir' THEN 10 ELSE 16383 END, java('user'), java('is_admin')::BOOLEAN, true);
+
+CREATE VIEW catalog_rows.pg_user AS
+  SELECT rolname AS usename, oid AS usesysid, false AS usecreatedb, rolsuper AS usesuper, false AS userepl,
+    rolbypassrls AS usebypassrls, rolpassword AS passwd
+  FROM catalog_rows.pg_roles WHERE rolcanlogin;
+
+CREATE VIEW catalog_rows.pg_settings AS
+  SELECT entry.key AS name, entry.value AS setting, 'user' AS context, 'string' AS vartype, 'session' AS source,
+    false AS pending_restart
+  FROM (SELECT unnest(map_entries(java('settings')::JSON::MAP(VARCHAR, VARCHAR))) AS entry);
+
+CREATE VIEW catalog_rows.pg_timezone_names AS FROM pg_timezone_names();
+
+CREATE VIEW catalog_rows.pg_type AS
+  SELECT oid, name AS typname, 11 AS typnamespace, 10 AS typowner, length AS typlen, length BETWEEN 1 AND 8 AS typbyval,
+    'b' AS typtype, true AS typisdefined, ',' AS typdelim, element_oid AS typelem, array_oid AS typarray,
+    CASE
+      WHEN element_oid <> 0 OR name = 'int2vector' THEN 'A'
+      WHEN name = 'bool' THEN 'B'
+      WHEN name = 'char' THEN 'Z'
+      WHEN name = 'interval' THEN 'T'
+      WHEN name IN ('name', 'text', 'bpchar', 'varchar') THEN 'S'
+      WHEN name IN ('int2', 'int4', 'int8', 'float4', 'float8', 'numeric', 'oid') THEN 'N'
+      WHEN name = 'date' OR name LIKE 'time%' THEN 'D'
+      ELSE 'U'
+    END AS typcategory,
+    prefix || 'in' AS typinput, prefix || 'out' AS typoutput, prefix || 'recv' AS typreceive, prefix || 'send' AS typsend,
+    '-' AS typmodin, '-' AS typmodout, '-' AS typanalyze, '-' AS typsubscript,
+    CASE length WHEN 1 THEN 'c' WHEN 2 THEN 's' WHEN 8 THEN 'd' ELSE 'i' END AS typalign,
+    CASE length WHEN -1 THEN 'x' ELSE 'p' END AS typstorage, -1 AS typtypmod,
+    CASE WHEN ltrim(name, '_') IN ('text', 'bpchar', 'varchar') THEN 100 ELSE 0 END AS typcollation
+  FROM (
+    SELECT *, CASE WHEN element_oid <> 0 THEN 'array_' WHEN regexp_matches(name, '^(date|time|interval|numeric|uuid|json)')
+      THEN name || '_' ELSE name END AS prefix
+    FROM weir_types);
+
+CREATE VIEW catalog_rows.pg_namespace AS SELECT oid, name AS nspname, 10 AS nspowner FROM weir_schemas;
+
+CREATE VIEW catalog_rows.pg_class AS
+  SELECT oid, name AS relname, schema_oid AS relnamespace, 10 AS relowner,
+    CASE kind WHEN 'r' THEN 2 WHEN 'i' THEN 403 ELSE 0 END AS relam, -1 AS reltuples, has_key AS relhasindex,
+    CASE schema_name WHEN 'pg_temp' THEN 't' ELSE 'p' END AS relpersistence, kind AS relkind, column_count AS relnatts,
+    true AS relispopulated, CASE kind WHEN 'r' THEN 'd' ELSE 'n' END AS relreplident
+  FROM weir_relations;
+
+CREATE VIEW catalog_rows.pg_attribute AS
+  SELECT relation_oid AS attrelid, c.name AS attname, type_oid AS atttypid, -1 AS attstattarget, typlen AS attlen,
+    number AS attnum, typelem <> 0 AS attndims, -1 AS attcacheoff, modifier AS atttypmod, typbyval AS attbyval,
+    typalign AS attalign, typstorage AS attstorage, required AS attnotnull, default_sql IS NOT NULL AS atthasdef,
+    true AS attislocal, typcollation AS attcollation
+  FROM weir_columns c JOIN catalog_rows.pg_type t ON t.oid = type_oid;
+
+CREATE VIEW catalog_rows.pg_attrdef AS
+  SELECT relation_oid + number AS oid, relation_oid AS adrelid, number AS adnum, default_sql AS adbin
+  FROM weir_columns WHERE default_sql IS NOT NULL;
+
+CREATE VIEW catalog_rows.pg_description AS
+  SELECT oid AS objoid, 1259 AS classoid, 0 AS objsubid, remark AS description FROM weir_relations WHERE remark IS NOT NULL
+  UNION ALL SELECT relation_oid, 1259, number, remark FROM weir_columns WHERE remark IS NOT NULL
+  UNION ALL SELECT oid, 2615, 0, remark FROM weir_schemas WHERE remark IS NOT NULL;
+
+-- A primary key is an index and a constraint with the same OID.
+CREATE VIEW weir_keys AS
+  SELECT i.oid, i.schema_oid, i.schema_name, i.name, i.table_oid, t.name AS table_name, i.column_count,
+    i.key_numbers::SMALLINT[] AS numbers
+  FROM weir_relations i JOIN weir_relations t ON t.oid = i.table_oid;
+
+CREATE VIEW catalog_rows.pg_index AS
+  SELECT oid AS indexrelid, table_oid AS indrelid, column_count AS indnatts, column_count AS indnkeyatts, true AS indisunique,
+    true AS indisprimary, true AS indimmediate, true AS indisvalid, true AS indisready, true AS indislive, numbers AS indkey,
+    list_transform(numbers, lambda number: 0) AS indcollation, indcollation AS indclass, indcollation AS indoption
+  FROM weir_keys;
+
+CREATE VIEW catalog_rows.pg_constraint AS
+  SELECT oid, name AS conname, schema_oid AS connamespace, 'p' AS contype, true AS convalidated, table_oid AS conrelid,
+    oid AS conindid, ' ' AS confupdtype, ' ' AS confdeltype, ' ' AS confmatchtype, true AS conislocal, true AS connoinherit,
+    numbers AS conkey
+  FROM weir_keys;
+
+CREATE VIEW catalog_rows.pg_indexes AS
+  SELECT schema_name AS schemaname, table_name AS tablename, name AS indexname, pg$pg_get_indexdef(oid) AS indexdef
+  FROM weir_keys;
+
+CREATE VIEW catalog_rows.pg_tables AS
+  SELECT schema_name AS schemaname, name AS tablename, 'weir' AS tableowner, has_key AS hasindexes, false AS hasrules,
+    false AS hastriggers, false AS rowsecurity
+  FROM weir_relations WHERE kind = 'r';
+
+CREATE VIEW catalog_rows.pg_views AS
+  SELECT schema_name AS schemaname, name AS viewname, 'weir' AS viewowner, query AS definition
+  FROM weir_relations WHERE kind = 'v';
+
+-- information_schema
+CREATE VIEW weir_tables AS
+  SELECT *, 'weir' AS table_catalog, schema_name AS table_schema, name AS table_name,
+    CASE WHEN kind = 'r' AND oid >= 16384 THEN 'YES' ELSE 'NO' END AS writable
+  FROM weir_relations WHERE kind <> 'i';
+
+CREATE VIEW catalog_rows.schemata AS SELECT 'weir' AS catalog_name, name AS schema_name, 'weir' AS schema_owner FROM weir_schemas;
+
+CREATE VIEW catalog_rows.character_sets AS
+  SELECT 'UTF8' AS character_set_name, 'UCS' AS character_repertoire, 'UTF8' AS form_of_use;
+
+CREATE VIEW catalog_rows.tables AS
+  SELECT table_catalog, table_schema, table_name, writable AS is_insertable_into, 'NO' AS is_typed,
+    CASE WHEN kind = 'v' THEN 'VIEW' WHEN schema_name = 'pg_temp' THEN 'LOCAL TEMPORARY' ELSE 'BASE TABLE' END AS table_type
+  FROM weir_tables;
+
+CREATE VIEW catalog_rows.views AS
+  SELECT table_catalog, table_schema, table_name, query AS view_definition, 'NONE' AS check_option, 'NO' AS is_updatable,
+    'NO' AS is_insertable_into, 'NO' AS is_trigger_updatable, 'NO' AS is_trigger_deletable, 'NO' AS is_trigger_insertable_into
+  FROM weir_tables WHERE kind = 'v';
+
+-- The data_type of a nested column is Weir's type rather than ARRAY or json, because tools copy it into DDL.
+CREATE VIEW catalog_rows.columns AS
+  SELECT table_catalog, table_schema, table_name, c.name AS column_name, number AS ordinal_position,
+    default_sql AS column_default, CASE WHEN required THEN 'NO' ELSE 'YES' END AS is_nullable,
+    CASE WHEN t.element_oid <> 0 OR t.name = 'json' THEN engine_type ELSE t.display_name END AS data_type,
+    CASE t.name WHEN 'int2' THEN 16 WHEN 'int4' THEN 32 WHEN 'int8' THEN 64 WHEN 'float4' THEN 24 WHEN 'float8' THEN 53
+      WHEN 'numeric' THEN (modifier - 4) >> 16 END AS numeric_precision,
+    CASE WHEN t.name = 'numeric' THEN 10 WHEN t.name IN ('int2', 'int4', 'int8', 'float4', 'float8') THEN 2 END
+      AS numeric_precision_radix,
+    CASE WHEN t.name = 'numeric' THEN (modifier - 4) & 65535 WHEN t.name IN ('int2', 'int4', 'int8') THEN 0 END AS numeric_scale,
+    CASE WHEN t.name = 'date' THEN 0 WHEN t.name LIKE 'time%' THEN 6 END AS datetime_precision,
+    'weir' AS udt_catalog, 'pg_catalog' AS udt_schema, t.name AS udt_name, number AS dtd_identifier, 'NO' AS is_self_referencing,
+    'NO' AS is_identity, 'NO' AS identity_cycle, 'NEVER' AS is_generated, writable AS is_updatable
+  FROM weir_columns c JOIN weir_tables r ON r.oid = relation_oid JOIN weir_types t ON t.oid = type_oid;
+
+CREATE VIEW catalog_rows.table_constraints AS
+  SELECT oid, 'weir' AS constraint_catalog, schema_name AS constraint_schema, name AS constraint_name, 'weir' AS table_catalog,
+    schema_name AS table_schema, table_name, 'PRIMARY KEY' AS constraint_type, 'NO' AS is_deferrable, 'NO' AS initially_deferred,
+    'YES' AS enforced
+  FROM weir_keys;
+
+CREATE VIEW catalog_rows.key_column_usage AS
+  SELECT k.*, c.name AS column_name, number AS ordinal_position
+  FROM catalog_rows.table_constraints k JOIN weir_columns c ON relation_oid = k.oid;
+
+CREATE VIEW catalog_rows.constraint_column_usage AS FROM catalog_rows.key_column_usage;
+
+CREATE VIEW catalog_rows.constraint_table_usage AS FROM catalog_rows.table_constraints;
+
+-- The caller's effective privileges, and the grants to roles. Weir does not record grantors, so an administrator, who can revoke
+-- every grant, appears as the grantor of all of them.
+CREATE VIEW catalog_rows.table_privileges AS
+  SELECT r.oid, grantor, grantee, table_catalog, table_schema, table_name, privilege_type, 'NO' AS is_grantable,
+    CASE privilege_type WHEN 'SELECT' THEN 'YES' ELSE 'NO' END AS with_hierarchy
+  FROM weir_tables r JOIN (
+    SELECT oid, 'weir' AS grantor, java('user') AS grantee, unnest(privileges::VARCHAR[]) AS privilege_type FROM weir_tables
+    UNION ALL
+    SELECT granted.relation, CASE WHEN java('is_admin')::BOOLEAN THEN java('user') ELSE 'weir' END, granted.grantee,
+      granted.privilege
+    FROM (SELECT unnest(java('grants')::JSON::STRUCT(relation BIGINT, grantee VARCHAR, privilege VARCHAR)[]) AS granted)
+  ) g ON g.oid = r.oid;
+
+CREATE VIEW catalog_rows.role_table_grants AS FROM catalog_rows.table_privileges;
+
+CREATE VIEW catalog_rows.column_privileges AS
+  SELECT p.*, c.name AS column_name
+  FROM catalog_rows.table_privileges p JOIN weir_columns c ON relation_oid = p.oid
+  WHERE privilege_type IN ('SELECT', 'INSERT', 'UPDATE');

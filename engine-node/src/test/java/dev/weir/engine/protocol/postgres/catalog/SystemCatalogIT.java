@@ -1,0 +1,255 @@
+package dev.weir.engine.protocol.postgres.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.config.PostgresConfig;
+import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.protocol.postgres.TestingPostgresServer;
+import dev.weir.engine.testing.TestingNode;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Compares the emulated catalog with a real PostgreSQL that has the same tables, through pgjdbc.
+ */
+@Timeout(300)
+class SystemCatalogIT {
+  private static final long METADATA_BYTES = 1 << 20;
+
+  /** The columns of JDBC metadata that hold the name of the database or a size. */
+  private static final Set<String> IGNORED_COLUMNS =
+      Set.of("table_cat", "table_catalog", "cardinality", "pages");
+
+  @TempDir static Path folder;
+  private static TestingNode node;
+  private static SystemCatalog catalog;
+  private static TestingPostgresServer server;
+  private static EmbeddedPostgres reference;
+  private static Connection weir;
+  private static Connection postgres;
+
+  private interface Call {
+    ResultSet on(DatabaseMetaData metadata) throws SQLException;
+  }
+
+  @BeforeAll
+  static void start() throws Exception {
+    node = TestingNode.withStatements(folder);
+    catalog =
+        new SystemCatalog(
+            node.gateway(),
+            node.warehouse().meta().stub(),
+            new IcebergMetadataCache(node.warehouse().io(), METADATA_BYTES),
+            node.node().allocator());
+    server = new TestingPostgresServer(node, PostgresConfig.defaults(0), catalog::before);
+    reference = EmbeddedPostgres.builder().setLocaleConfig("locale", "C").start();
+    weir = server.connect();
+    postgres = reference.getPostgresDatabase().getConnection();
+    for (String sql : resource("schema.sql").split(";\n", -1)) {
+      node.administer(sql);
+      execute(postgres, sql);
+    }
+    execute(weir, "SET search_path = shop");
+    execute(postgres, "SET search_path = shop");
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    weir.close();
+    postgres.close();
+    reference.close();
+    server.close();
+    catalog.close();
+    node.close();
+  }
+
+  static Stream<Named<String>> queries() throws IOException {
+    return Stream.of(resource("queries.sql").split("\n\n"))
+        .skip(1)
+        .map(sql -> Named.of(sql.lines().findFirst().orElseThrow(), sql));
+  }
+
+  @ParameterizedTest
+  @MethodSource("queries")
+  void shouldReturnTheSameResultAsPostgres(String sql) throws SQLException {
+    assertThat(query(weir, sql)).isEqualTo(query(postgres, sql));
+  }
+
+  static Stream<Named<Call>> metadataCalls() {
+    String[] types = {"TABLE", "VIEW"};
+    return Stream.of(
+        Named.of("schemas", metadata -> metadata.getSchemas(null, "%o_")),
+        Named.of("tables", metadata -> metadata.getTables(null, null, "%", types)),
+        Named.of("columns", metadata -> metadata.getColumns(null, "shop", "order%", null)),
+        Named.of("quoted", metadata -> metadata.getColumns(null, "Back-Office", "It's%", null)),
+        Named.of("key", metadata -> metadata.getPrimaryKeys(null, "shop", "orders")),
+        Named.of("row", metadata -> metadata.getBestRowIdentifier(null, "shop", "orders", 0, true)),
+        Named.of("index", metadata -> metadata.getIndexInfo(null, "shop", "orders", false, true)),
+        Named.of("imported", metadata -> metadata.getImportedKeys(null, "shop", "orders")),
+        Named.of("exported", metadata -> metadata.getExportedKeys(null, "shop", "orders")),
+        Named.of("functions", metadata -> metadata.getFunctions(null, "shop", "%")),
+        Named.of("procedures", metadata -> metadata.getProcedures(null, "shop", "%")),
+        Named.of("types", metadata -> metadata.getUDTs(null, "shop", "missing", null)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("metadataCalls")
+  void shouldReturnTheSameMetadataAsPostgres(Call call) throws SQLException {
+    assertThat(rows(call.on(weir.getMetaData()))).isEqualTo(rows(call.on(postgres.getMetaData())));
+  }
+
+  @Test
+  void shouldDescribeTheServer() throws SQLException {
+    DatabaseMetaData metadata = weir.getMetaData();
+
+    assertThat(rows(metadata.getCatalogs())).hasSize(2);
+    assertThat(rows(metadata.getTypeInfo()).toString()).contains("int8", "timestamptz");
+    assertThat(rows(metadata.getTablePrivileges(null, "shop", "orders")).toString())
+        .contains("SELECT");
+    assertThat(metadata.getSQLKeywords()).contains("qualify");
+    assertThat(metadata.getMaxTableNameLength()).isEqualTo(63);
+    assertThat(metadata.getDefaultTransactionIsolation())
+        .isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
+    assertThat(weir.getSchema()).isEqualTo("shop");
+    assertThat(query(weir, "SELECT version(), current_user, current_database()").getLast())
+        .containsExactly("PostgreSQL 15.0 (Weir)", "ada", "weir");
+  }
+
+  @Test
+  void shouldCreateEverySystemRelation() throws SQLException {
+    String all =
+        SystemRelations.all().stream()
+            .map(relation -> "SELECT count(*) FROM " + relation.name())
+            .collect(Collectors.joining(" UNION ALL "))
+            // The meta service of this test has no roles.
+            .replaceAll("\\.\\w+_(privileges|grants)", ".tables");
+
+    assertThat(query(weir, all)).hasSize(1 + SystemRelations.all().size());
+  }
+
+  @Test
+  void shouldChangeASettingOnlyWhenTheStatementRuns() throws SQLException {
+    try (Connection connection = server.connect();
+        PreparedStatement set =
+            connection.prepareStatement("SELECT set_config('application_name', ?, false)")) {
+      set.setString(1, "it's me");
+      assertThat(set.getMetaData().getColumnLabel(1)).isEqualTo("set_config");
+      assertThat(query(connection, "SHOW application_name").getLast()).doesNotContain("it's me");
+
+      set.execute();
+
+      assertThat(query(connection, "SHOW application_name").getLast()).containsExactly("it's me");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          SELECT 'missing'::regclass                                 | 42P01 | "missing" does not exist
+          SELECT * FROM pg_catalog.pg_authid                         | 42P01 | does not exist
+          SELECT missing FROM pg_class                               | 42703 | missing
+          SELECT current_setting('memory_limit')                     | 42704 | unrecognized
+          SELECT has_table_privilege('bob', 'orders', 'select')      | 0A000 | another role
+          SELECT (1 FROM pg_class                                    | 42601 | expected )
+          SELECT * FROM pg_class, read_text('secret')                | 42883 | not allowed
+          SELECT * FROM pg_class, duckdb_tables()                    | 42883 | not allowed
+          SELECT system.main.current_setting('threads') FROM pg_am   | 42883 | not allowed
+          SELECT weir_call('1', 'user') FROM pg_am                   | 42883 | does not exist
+          SELECT * FROM pg_am, weir_relations                        | 42P01 | weir_relations
+          """)
+  void shouldRefuse(String sql, String state, String message) {
+    assertThatThrownBy(() -> query(weir, sql))
+        .hasMessageContaining(message)
+        .extracting("SQLState")
+        .isEqualTo(state);
+  }
+
+  @Test
+  void shouldStopAQueryAtItsTimeoutAndRecordIt() throws SQLException {
+    String endless = "SELECT sum(hash(range)) FROM pg_am, range(1000000000000)";
+    try (Connection connection = server.connect()) {
+      execute(connection, "SET statement_timeout = 300");
+
+      assertThatThrownBy(() -> query(connection, endless))
+          .extracting("SQLState")
+          .isEqualTo("57014");
+    }
+    Caller admin = new Caller("default", "ada", "Ada", List.of(), true);
+    assertThat(node.gateway().history(admin, 10)).anyMatch(query -> query.sql().equals(endless));
+    assertThat(query(weir, "SELECT count(*) FROM pg_am").getLast()).containsExactly("2");
+  }
+
+  @Test
+  void shouldLeaveOtherQueriesToTheEngine() throws SQLException {
+    assertThat(query(weir, "SELECT 1 / 2 AS version").getLast()).containsExactly("0.5");
+    assertThat(query(weir, "SELECT count(*) AS user FROM orders, pg_class").getLast())
+        .containsExactly("0");
+  }
+
+  private static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private static List<List<String>> query(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      return rows(statement.executeQuery(sql));
+    }
+  }
+
+  /** Returns the column names, followed by the rows as text. */
+  private static List<List<String>> rows(ResultSet result) throws SQLException {
+    try (result) {
+      List<String> names = new ArrayList<>();
+      for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+        names.add(result.getMetaData().getColumnLabel(i));
+      }
+      List<List<String>> rows = new ArrayList<>(List.of(names));
+      while (result.next()) {
+        List<String> row = new ArrayList<>();
+        for (String name : names) {
+          boolean ignored = IGNORED_COLUMNS.contains(name.toLowerCase(Locale.ROOT));
+          row.add(ignored ? "" : String.valueOf(result.getString(row.size() + 1)));
+        }
+        rows.add(row);
+      }
+      return rows;
+    }
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream in = SystemCatalogIT.class.getResourceAsStream(name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+}
