@@ -275,6 +275,12 @@ abstract class AcceptanceSuite {
     Eventually.holds(this::assertAuditLog);
   }
 
+  @Test
+  @Order(280)
+  void shouldDescribeAndQueryATableWithPsql() throws Exception {
+    PsqlSession.verify(target, adminToken, resource("oslo-role.yaml"));
+  }
+
   private void assertAuditLog() throws Exception {
     List<String> log = new ArrayList<>();
     for (String line : cli("audit", "ls", "--limit", "1000", "--format", "json").lines().toList()) {

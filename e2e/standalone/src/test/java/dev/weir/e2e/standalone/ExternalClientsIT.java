@@ -39,7 +39,9 @@ class ExternalClientsIT {
   @Test
   void shouldRunDocumentedSnippets() throws Exception {
     List<String> outputs = new ArrayList<>();
-    Matcher blocks = BLOCK.matcher(Files.readString(clientsPage()));
+    String page = Files.readString(clientsPage());
+    // PostgresClientsIT runs the snippets before this section.
+    Matcher blocks = BLOCK.matcher(page.substring(page.indexOf("\n## Flight SQL")));
     while (blocks.find()) {
       String lines =
           blocks

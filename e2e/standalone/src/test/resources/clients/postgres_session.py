@@ -1,0 +1,109 @@
+"""Uses Weir through psycopg, asyncpg, SQLAlchemy with pandas, and ODBC. The argument selects the client."""
+
+import asyncio
+import os
+import sys
+from datetime import UTC, datetime
+from decimal import Decimal
+
+PORT = int(os.environ["PGPORT"])
+TOKEN = os.environ["WEIR_TOKEN"]
+COLUMNS = ["customer", "id", "line", "amount", "placed", "sizes"]
+FIRST_ROW = ("Ada", 1, 1, Decimal("12.50"), datetime(2026, 3, 1, 9, tzinfo=UTC), [38, 40])
+
+
+def expect(actual: object, expected: object) -> None:
+    assert actual == expected, f"{actual!r} is not {expected!r}"
+
+
+def use_psycopg() -> None:
+    import psycopg
+    from psycopg.types import TypeInfo
+
+    with psycopg.connect(host="127.0.0.1", port=PORT, dbname="weir", user="token", password=TOKEN) as connection:
+        for binary in (False, True):
+            cursor = connection.execute("SELECT * FROM shop.orders WHERE customer = %s", ["Ada"], binary=binary)
+            expect(cursor.fetchone(), FIRST_ROW)
+        info = TypeInfo.fetch(connection, "numeric")
+        expect(info and (info.oid, info.array_oid), (1700, 1231))
+        names = connection.execute("SELECT relname FROM pg_class WHERE relname = ANY(%s)", [["orders", "missing"]])
+        expect(names.fetchall(), [("orders",)])
+
+        connection.execute("CREATE TABLE shop.drafts (id BIGINT PRIMARY KEY, note TEXT)")
+        with connection.cursor().copy("COPY shop.drafts FROM STDIN") as copy:
+            copy.write_row((1, "tab\there"))
+        expect(connection.execute("SELECT note FROM shop.drafts").fetchall(), [("tab\there",)])
+        lookup = "SELECT to_regclass('shop.drafts')::text"
+        expect(connection.execute(lookup).fetchone(), ("shop.drafts",))
+        connection.rollback()
+        expect(connection.execute(lookup).fetchone(), (None,))
+
+
+async def use_asyncpg() -> None:
+    import asyncpg
+
+    connection = await asyncpg.connect(host="127.0.0.1", port=PORT, database="weir", user="token", password=TOKEN)
+    try:
+        # The array column makes asyncpg look up its type in the catalog.
+        expect(tuple(await connection.fetchrow("SELECT * FROM shop.orders WHERE id = $1", 1)), FIRST_ROW)
+        async with connection.transaction():
+            rows = connection.cursor("SELECT id FROM shop.orders ORDER BY id", prefetch=1)
+            expect([row["id"] async for row in rows], [1, 2])
+    finally:
+        await connection.close()
+
+
+def use_sqlalchemy() -> None:
+    import pandas
+    import sqlalchemy
+
+    engine = sqlalchemy.create_engine(f"postgresql+psycopg://token:{TOKEN}@127.0.0.1:{PORT}/weir")
+    inspector = sqlalchemy.inspect(engine)
+    expect(inspector.default_schema_name, "default")
+    assert "shop" in inspector.get_schema_names()
+    expect(inspector.get_table_names("shop"), ["orders"])
+    expect(inspector.get_view_names("shop"), ["totals"])
+    assert "GROUP BY" in inspector.get_view_definition("totals", "shop")
+
+    orders = sqlalchemy.Table("orders", sqlalchemy.MetaData(), schema="shop", autoload_with=engine)
+    expect(orders.columns.keys(), COLUMNS)
+    expect([str(column.type) for column in orders.columns], ["TEXT", "BIGINT", "INTEGER", "NUMERIC(12, 2)", "TIMESTAMP", "ARRAY"])
+    expect(orders.primary_key.columns.keys(), ["id", "line"])
+    expect((orders.comment, orders.c.amount.comment), ("Order lines", "In euros"))
+    expect((orders.c.customer.nullable, orders.c.amount.nullable), (False, True))
+
+    expect(pandas.read_sql_table("orders", engine, schema="shop")["amount"].sum(), 111.5)
+    frame = pandas.DataFrame({"city": ["Oslo", "Zürich"], "visits": [3, 4]})
+    for _ in range(2):
+        frame.to_sql("visits", engine, schema="shop", index=False, if_exists="replace")
+    stored = pandas.read_sql("SELECT city, visits FROM shop.visits ORDER BY visits", engine)
+    expect(stored.to_dict("list"), frame.to_dict("list"))
+    with engine.begin() as connection:
+        connection.exec_driver_sql("DROP TABLE shop.visits")
+
+
+def use_odbc() -> None:
+    import pyodbc
+
+    address = f"Driver={{PostgreSQL Unicode}};Server=127.0.0.1;Port={PORT};Database=weir;Uid=token;Pwd={TOKEN}"
+    cursor = pyodbc.connect(address).cursor()
+    tables = [(row.table_name, row.table_type) for row in cursor.tables(schema="shop")]
+    expect(tables, [("orders", "TABLE"), ("totals", "VIEW")])
+    columns = list(cursor.columns(table="orders", schema="shop"))
+    expect([row.column_name for row in columns], COLUMNS)
+    expect((columns[3].type_name, columns[3].column_size, columns[3].decimal_digits), ("numeric", 12, 2))
+    expect([row.column_name for row in cursor.primaryKeys("orders", schema="shop")], ["id", "line"])
+    expect([row.column_name for row in cursor.statistics("orders", schema="shop")], ["id", "line"])
+    expect(list(cursor.foreignKeys(foreignTable="orders", foreignSchema="shop")), [])
+    rows = cursor.execute("SELECT customer, amount FROM shop.orders WHERE id = ?", 1)
+    expect([tuple(row) for row in rows], [("Ada", Decimal("12.50"))])
+
+
+CLIENTS = {
+    "psycopg": use_psycopg,
+    "asyncpg": lambda: asyncio.run(use_asyncpg()),
+    "sqlalchemy": use_sqlalchemy,
+    "odbc": use_odbc,
+}
+CLIENTS[sys.argv[1]]()
+print("all steps passed")
