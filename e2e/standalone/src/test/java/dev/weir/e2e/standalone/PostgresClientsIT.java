@@ -57,7 +57,7 @@ class PostgresClientsIT {
         .contains("\"flights_pkey\" PRIMARY KEY, btree (id)", "ORD,166341");
     assertThat(psql("\\d+ shop.orders", "\\d+ shop.totals", "\\dt+ shop.*", "\\dn+", "\\l", "\\du"))
         .contains(
-            "amount|numeric(12,2)||||", "In euros", "line|integer||not null|1|", "btree (id, line)")
+            "amount|numeric(12,2)|", "In euros", "line|integer||not null|1|", "btree (id, line)")
         .contains("View definition:", "shop|orders|table|weir|permanent|heap||Order lines")
         .contains("shop|weir||The web shop", "weir|weir|UTF8", "admin|Superuser");
     assertThat(

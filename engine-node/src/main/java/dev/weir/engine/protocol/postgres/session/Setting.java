@@ -82,6 +82,7 @@ record Setting(
               readOnly("in_hot_standby", "off").asReported(),
               readOnly(SUPERUSER, null).asReported(),
               readOnly(USER, null).asReported(),
+              readOnly("default_table_access_method", "heap"),
               readOnly("max_identifier_length", "63"),
               readOnly("max_index_keys", "32"),
               readOnly("lc_collate", "C"),

@@ -215,6 +215,27 @@ class SystemCatalogIT {
         .containsExactly("0");
   }
 
+  @Test
+  void shouldWarnThatTheEngineDoesNotKnowTheUser() throws SQLException {
+    try (Statement statement = weir.createStatement()) {
+      statement.execute("SELECT id FROM orders WHERE customer = current_user");
+
+      assertThat(statement.getWarnings().getMessage()).contains("reads no table");
+    }
+  }
+
+  @Test
+  void shouldTerminateAnotherConnectionOfTheCaller() throws SQLException {
+    try (Connection other = server.connect()) {
+      String process = query(other, "SELECT pg_backend_pid()").getLast().getFirst();
+
+      assertThat(query(weir, "SELECT pg_terminate_backend(" + process + ")").getLast())
+          .containsExactly("t");
+
+      assertThatThrownBy(() -> query(other, "SELECT 1")).isInstanceOf(SQLException.class);
+    }
+  }
+
   private static void execute(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);

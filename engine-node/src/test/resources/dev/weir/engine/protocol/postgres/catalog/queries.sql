@@ -99,6 +99,13 @@ SELECT t.relname, a.attname FROM pg_constraint c JOIN pg_class t ON c.conrelid =
 JOIN pg_attribute a ON c.conrelid = a.attrelid AND a.attnum = ANY (c.conkey)
 WHERE c.contype = 'f'::char OR (c.contype = 'p'::char AND t.relname = 'orders') ORDER BY 2
 
+-- Metabase: indexes
+SELECT "k"."relname", TRIM(BOTH '"' FROM PG_CATALOG.PG_GET_INDEXDEF("k"."id", "k"."position", FALSE)) AS "field"
+FROM (SELECT "t"."relname", "i"."indexrelid" AS "id", (INFORMATION_SCHEMA._PG_EXPANDARRAY("i"."indkey"))."n" AS "position"
+  FROM "pg_catalog"."pg_class" AS "t" INNER JOIN "pg_catalog"."pg_index" AS "i" ON "t"."oid" = "i"."indrelid"
+  WHERE PG_CATALOG.PG_GET_EXPR("i"."indpred", "i"."indrelid") IS NULL AND "t"."relname" LIKE 'order%') AS "k"
+WHERE "k"."position" = 1 ORDER BY 1
+
 -- Metabase: enums
 SELECT nspname, typname FROM pg_type t JOIN pg_namespace n ON n.oid = t.typnamespace
 WHERE t.oid IN (SELECT DISTINCT enumtypid FROM pg_enum e)
