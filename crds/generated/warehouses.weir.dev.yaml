@@ -466,7 +466,7 @@ spec:
                             type: object
                           service:
                             description: The Service that exposes the TLS port, and
-                              no other port.
+                              port 7432 with `postgres.external`.
                             properties:
                               annotations:
                                 additionalProperties:
@@ -647,6 +647,34 @@ spec:
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                     type: object
+                  postgres:
+                    description: The PostgreSQL protocol, on port 7432 of the Service
+                      `NAME-gateway`.
+                    properties:
+                      allowCleartext:
+                        default: false
+                        description: Whether clients may send their tokens without
+                          TLS, for example inside a service mesh.
+                        type: boolean
+                      connectionsMax:
+                        default: 1000
+                        description: Maximum number of connections to each gateway
+                          pod.
+                        maximum: 100000.0
+                        minimum: 1.0
+                        type: integer
+                      external:
+                        default: false
+                        description: Adds port 7432 to the Service `NAME-flight`,
+                          and serves it with the certificate of `flight.tls` instead
+                          of the gateway's own.
+                        type: boolean
+                    type: object
+                    x-kubernetes-validations:
+                    - message: external and allowCleartext are mutually exclusive,
+                        because tokens could cross a public network unencrypted
+                      rule: '!(has(self.external) && self.external && has(self.allowCleartext)
+                        && self.allowCleartext)'
                   replicas:
                     default: 1
                     description: Number of gateway pods.
@@ -681,6 +709,10 @@ spec:
                 - message: replicas and autoscaling are mutually exclusive; use autoscaling.min
                     instead
                   rule: '!has(self.autoscaling) || self.replicas == 1'
+                - message: 'postgres.external requires flight.tls, whose Service and
+                    certificate it uses; for example: flight: {tls: {}}'
+                  rule: '!has(self.postgres) || !has(self.postgres.external) || !self.postgres.external
+                    || (has(self.flight) && has(self.flight.tls))'
               hibernate:
                 description: Stops every pod of the warehouse and its ComputeClusters,
                   and retains the data. Unset it to start them again.
@@ -2687,6 +2719,9 @@ spec:
                   - replicas
                   type: object
                 type: array
+              postgresUrl:
+                description: Endpoint of the PostgreSQL protocol.
+                type: string
               restore:
                 description: Progress and result of `spec.restore`.
                 properties:

@@ -29,6 +29,7 @@ spec:
       tls:
         dnsNames: [sql.example.com]
         service: { type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.0/8] }
+    postgres: { external: true } # port 7432 of the same load balancer
   web:
     replicas: 2
     httpRoute: # or ingress

@@ -319,6 +319,8 @@ spec:
       protocol: "TCP"
     - port: 7410
       protocol: "TCP"
+    - port: 7432
+      protocol: "TCP"
     - port: 7460
       protocol: "TCP"
   podSelector:
@@ -1416,6 +1418,11 @@ metadata:
 spec:
   clusterIP: "None"
   ports:
+  - appProtocol: "tcp"
+    name: "postgres-wire"
+    port: 7432
+    protocol: "TCP"
+    targetPort: "postgres-wire"
   - appProtocol: "tls"
     name: "parts"
     port: 7450
@@ -1456,6 +1463,11 @@ spec:
     port: 7410
     protocol: "TCP"
     targetPort: "flight-sql"
+  - appProtocol: "tcp"
+    name: "postgres-wire"
+    port: 7432
+    protocol: "TCP"
+    targetPort: "postgres-wire"
   - name: "https"
     port: 7443
     protocol: "TCP"
@@ -1591,6 +1603,8 @@ spec:
           name: "http"
         - containerPort: 7410
           name: "flight-sql"
+        - containerPort: 7432
+          name: "postgres-wire"
         - containerPort: 7450
           name: "parts"
         - containerPort: 7460

@@ -331,6 +331,8 @@ spec:
       protocol: "TCP"
     - port: 7410
       protocol: "TCP"
+    - port: 7432
+      protocol: "TCP"
     - port: 7460
       protocol: "TCP"
   podSelector:
@@ -1919,6 +1921,11 @@ metadata:
 spec:
   clusterIP: "None"
   ports:
+  - appProtocol: "tcp"
+    name: "postgres-wire"
+    port: 7432
+    protocol: "TCP"
+    targetPort: "postgres-wire"
   - appProtocol: "tls"
     name: "parts"
     port: 7450
@@ -1959,6 +1966,11 @@ spec:
     port: 7410
     protocol: "TCP"
     targetPort: "flight-sql"
+  - appProtocol: "tcp"
+    name: "postgres-wire"
+    port: 7432
+    protocol: "TCP"
+    targetPort: "postgres-wire"
   - name: "https"
     port: 7443
     protocol: "TCP"
@@ -2094,6 +2106,8 @@ spec:
           name: "http"
         - containerPort: 7410
           name: "flight-sql"
+        - containerPort: 7432
+          name: "postgres-wire"
         - containerPort: 7450
           name: "parts"
         - containerPort: 7460

@@ -10,13 +10,14 @@ public enum PodKind {
   /** A pod that runs Weir's own image. */
   WEIR(
       Set.of(7400, 7410, 7411, 7420, 7430, 7440, 7443, 7450, 7460),
-      "http|https|grpc|raft|flight-sql(-tls)?|parts|scaler|query",
+      "http|https|grpc|raft|flight-sql(-tls)?|parts|postgres-wire|scaler|query",
       "admin|clusters|connections|database(-ca)?|flight-tls|mail|meta-group|oidc(-ca)?|parts|redis"
           + "|search|(backup-)?storage-credentials|tls|tracing|webhook-[0-9]+",
       "/etc/weir(/.*)?|/opt/weir(/.*)?|/var/lib/weir",
       "WEIR_(ADDRESS|BACKUP_(ID|KEEP|KEEP_FOR|OWNER|RESULT_FILE|SOURCE)|CACHE_(BYTES|STRATEGY)"
           + "|CLUSTER|COMPUTE_NAME|DATA|DATABASE_URL|DEFAULT_CLUSTER|FLIGHT_(PLAINTEXT|TLS_DIRECTORY)"
           + "|GATEWAY_(ALL_)?TARGET|MAIL_(FROM|SERVER)|META_(MEMBER|TARGET|URL)|POD|PUBLIC_URL"
+          + "|POSTGRES_(ALLOW_CLEARTEXT|CONNECTIONS_MAX|TLS_DIRECTORY)"
           + "|QUERIES_RUNNING_MAX|(REDIS|SEARCH)_(PREFIX|URL)|ROLE|ROOT|SECRETS"
           + "|(BACKUP_)?STORAGE_(BUCKET|CREDENTIALS|ENCRYPTION|ENDPOINT|KMS_KEY_ID|PATH_STYLE|PREFIX"
           + "|REGION|ROLE_ARN|STS_ENDPOINT|WEB_IDENTITY_TOKEN_FILE)"

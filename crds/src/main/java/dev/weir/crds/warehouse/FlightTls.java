@@ -24,7 +24,8 @@ public record FlightTls(
         @JsonPropertyDescription(
             "Host names that external clients use. They are added to an issued certificate, and the first is reported in `status.flightSqlTlsUrl`.")
         List<@Size(max = 253) String> dnsNames,
-    @JsonPropertyDescription("The Service that exposes the TLS port, and no other port.")
+    @JsonPropertyDescription(
+            "The Service that exposes the TLS port, and port 7432 with `postgres.external`.")
         FlightService service) {
 
   public FlightTls {

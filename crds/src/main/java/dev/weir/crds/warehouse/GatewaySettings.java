@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "!has(self.autoscaling) || self.replicas == 1",
     message = "replicas and autoscaling are mutually exclusive; use autoscaling.min instead")
+@ValidationRule(
+    value =
+        "!has(self.postgres) || !has(self.postgres.external) || !self.postgres.external || (has(self.flight) && has(self.flight.tls))",
+    message =
+        "postgres.external requires flight.tls, whose Service and certificate it uses; for example: flight: {tls: {}}")
 public record GatewaySettings(
     @Default("1") @Min(1) @Max(50) @JsonPropertyDescription("Number of gateway pods.")
         Integer replicas,
@@ -47,6 +52,8 @@ public record GatewaySettings(
         Boolean flightTransactions,
     @JsonPropertyDescription("Flight SQL endpoints. If omitted, only plaintext is served.")
         @Nullable FlightSettings flight,
+    @JsonPropertyDescription("The PostgreSQL protocol, on port 7432 of the Service `NAME-gateway`.")
+        @Nullable PostgresProtocol postgres,
     @JsonPropertyDescription("Resources, scheduling and metadata of the gateway pods.")
         PodSettings pod,
     @JsonPropertyDescription("Pod template merged into the gateway pods.")

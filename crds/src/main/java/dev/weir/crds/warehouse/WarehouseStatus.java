@@ -20,6 +20,7 @@ public record WarehouseStatus(
     @JsonPropertyDescription("URL of the web app.") @Nullable String url,
     @JsonPropertyDescription("Flight SQL endpoint for JDBC and ADBC clients.")
         @Nullable String flightSqlUrl,
+    @JsonPropertyDescription("Endpoint of the PostgreSQL protocol.") @Nullable String postgresUrl,
     @JsonPropertyDescription("URL of the Iceberg REST catalog.") @Nullable String catalogUrl,
     @JsonPropertyDescription("Status of each component.") List<WarehouseComponentStatus> parts,
     @JsonPropertyDescription("Number of tables.") @Nullable Integer tables,
@@ -56,6 +57,7 @@ public record WarehouseStatus(
         version,
         url,
         flightSqlUrl,
+        postgresUrl,
         catalogUrl,
         parts,
         tables,

@@ -29,7 +29,10 @@ public final class PostgresPort {
     return new PostgresConfig(
         postgres.host().orElse(host),
         postgres.port().orElse(flight == 0 ? 0 : flight + distance),
-        postgres.tlsDirectory().or(config.flight()::tlsDirectory).orElse(componentTls),
+        postgres
+            .tlsDirectory()
+            .orElse(
+                componentTls != null ? componentTls : config.flight().tlsDirectory().orElse(null)),
         postgres.allowCleartext().orElse("").equals("true"),
         postgres.connectionsMax().orElse(PostgresConfig.CONNECTIONS_MAX));
   }

@@ -377,7 +377,7 @@ public interface ServerConfig {
 
     /**
      * A directory with {@code tls.crt} and {@code tls.key} for PostgreSQL clients, reloaded when
-     * they change. Defaults to that of Flight SQL, and in a pod then to the gateway's own.
+     * they change. Defaults to that of Flight SQL, or in a pod to the gateway's own.
      */
     Optional<Path> tlsDirectory();
 

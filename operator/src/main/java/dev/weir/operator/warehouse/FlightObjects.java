@@ -112,19 +112,23 @@ final class FlightObjects {
     return IntStream.concat(IntStream.of(others), tls).toArray();
   }
 
-  /** Returns the Service of the TLS port. It may be public, so it has no other port. */
+  /** Returns the Service of the TLS port. It may be public, so it has only ports with TLS. */
   static List<HasMetadata> of(WarehouseModel model) {
     FlightTls tls = settings(model.warehouse()).tls();
     if (tls == null) {
       return List.of();
     }
     FlightService settings = tls.service();
+    Map<String, Integer> ports = new HashMap<>(Map.of(TLS_PORT, PodEnvironment.FLIGHT_TLS_PORT));
+    if (PostgresEndpoint.isExternal(model.warehouse())) {
+      ports.put(PostgresEndpoint.PORT_NAME, PodEnvironment.POSTGRES_PORT);
+    }
     Service service =
         (Service)
             Services.clusterIp(
                 model.metadata(WarehouseNames.GATEWAY, serviceName(model.names())),
                 model.labels().selector(WarehouseNames.GATEWAY),
-                Map.of(TLS_PORT, PodEnvironment.FLIGHT_TLS_PORT));
+                ports);
     return List.of(
         new ServiceBuilder(service)
             .editMetadata()
@@ -150,11 +154,17 @@ final class FlightObjects {
         : tlsUrl(warehouse);
   }
 
-  /**
-   * Returns the TLS endpoint, or null without TLS. For a NodePort Service it is the in-cluster
-   * endpoint, because the port on the nodes differs.
-   */
+  /** Returns the TLS endpoint, or null without TLS. */
   static @Nullable String tlsUrl(Warehouse warehouse) {
+    String host = tlsHost(warehouse);
+    return host == null ? null : "grpc+tls://" + host + ":" + PodEnvironment.FLIGHT_TLS_PORT;
+  }
+
+  /**
+   * Returns the host of the TLS Service, or null without TLS. For a NodePort Service it is the
+   * in-cluster name, because the ports on the nodes differ.
+   */
+  static @Nullable String tlsHost(Warehouse warehouse) {
     FlightTls tls = settings(warehouse).tls();
     if (tls == null) {
       return null;
@@ -162,7 +172,6 @@ final class FlightObjects {
     WarehouseNames names = WarehouseNames.of(warehouse);
     boolean external =
         !tls.dnsNames().isEmpty() && tls.service().type() != FlightService.Type.NODE_PORT;
-    String host = external ? tls.dnsNames().getFirst() : names.host(serviceName(names));
-    return "grpc+tls://" + host + ":" + PodEnvironment.FLIGHT_TLS_PORT;
+    return external ? tls.dnsNames().getFirst() : names.host(serviceName(names));
   }
 }

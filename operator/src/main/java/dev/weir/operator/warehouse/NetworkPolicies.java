@@ -68,6 +68,7 @@ public final class NetworkPolicies {
                         model.warehouse(),
                         PodEnvironment.HTTP_PORT,
                         PodEnvironment.FLIGHT_PORT,
+                        PodEnvironment.POSTGRES_PORT,
                         PodEnvironment.SCALER_PORT)))));
     if (ManagedServices.runsStorage(model.warehouse())) {
       policies.add(

@@ -27,6 +27,7 @@ public final class Services {
           PodEnvironment.RAFT_PORT, "tls",
           PodEnvironment.COMPUTE_PORT, "tls",
           PodEnvironment.INTERNAL_PORT, "tls",
+          PodEnvironment.POSTGRES_PORT, "tcp",
           WarehouseNames.STORAGE_PORT, "tcp",
           WarehouseNames.DATABASE_PORT, "tcp",
           WarehouseNames.REDIS_PORT, "tcp");

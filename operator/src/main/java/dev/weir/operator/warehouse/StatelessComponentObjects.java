@@ -57,6 +57,7 @@ final class StatelessComponentObjects {
             .environment(PodEnvironment.DEFAULT_CLUSTER, model.defaultCluster())
             .configMapVolume("clusters", PodEnvironment.CLUSTERS_FOLDER, names.clusters());
     FlightObjects.addTo(pod, model.warehouse());
+    PostgresEndpoint.addTo(pod, model.warehouse());
     pod.port("parts", PodEnvironment.INTERNAL_PORT)
         .port("scaler", PodEnvironment.SCALER_PORT)
         .port("https", PodEnvironment.HTTPS_PORT);
@@ -81,7 +82,12 @@ final class StatelessComponentObjects {
         Services.headless(
             model.metadata(WarehouseNames.GATEWAY, names.gatewayAll()),
             model.labels().selector(WarehouseNames.GATEWAY),
-            Map.of("parts", PodEnvironment.INTERNAL_PORT)));
+            // A service mesh secures a forwarded cancel request only if a Service lists the port.
+            Map.of(
+                "parts",
+                PodEnvironment.INTERNAL_PORT,
+                PostgresEndpoint.PORT_NAME,
+                PodEnvironment.POSTGRES_PORT)));
     objects.addAll(
         deploymentObjects(
             model,
@@ -96,6 +102,8 @@ final class StatelessComponentObjects {
                     PodEnvironment.HTTP_PORT,
                     "https",
                     PodEnvironment.HTTPS_PORT,
+                    PostgresEndpoint.PORT_NAME,
+                    PodEnvironment.POSTGRES_PORT,
                     "scaler",
                     PodEnvironment.SCALER_PORT))));
     return objects;

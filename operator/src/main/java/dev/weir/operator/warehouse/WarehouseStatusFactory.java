@@ -265,6 +265,7 @@ final class WarehouseStatusFactory {
         version,
         IngressObjects.publicUrl(warehouse),
         FlightObjects.url(warehouse),
+        PostgresEndpoint.url(warehouse),
         IngressObjects.catalogUrl(warehouse),
         components,
         null,

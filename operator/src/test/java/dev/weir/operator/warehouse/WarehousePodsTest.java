@@ -294,8 +294,14 @@ class WarehousePodsTest {
   /** A name that {@link PodKind} misses could be replaced by a template without any message. */
   @Test
   void shouldReserveWhatTheOperatorPutsIntoPods() {
+    // Earlier releases accepted templates that use port 7432, so its number is not reserved.
     Set<String> adjustable =
-        Set.of("HOME", "OPENSEARCH_JAVA_OPTS", "WEIR_JOBS_MAX", "WEIR_WEB_DRAIN");
+        Set.of(
+            "port postgres-wire",
+            "HOME",
+            "OPENSEARCH_JAVA_OPTS",
+            "WEIR_JOBS_MAX",
+            "WEIR_WEB_DRAIN");
     Warehouse all = warehouse(ALL_COMPONENTS + "storage: {managed: {}}\ndatabase: {managed: {}}");
     List<String> missing = new ArrayList<>();
     for (List<HasMetadata> golden :

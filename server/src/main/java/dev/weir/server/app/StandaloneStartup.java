@@ -138,6 +138,7 @@ public class StandaloneStartup {
             version,
             base.toString(),
             node.flightUrls().getFirst(),
+            node.postgresUrl(),
             enabled(settings));
     BackupScheduler backups =
         new BackupScheduler(

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reconciles Warehouses and ComputeClusters in standalone mode, where they map to this process
@@ -50,6 +51,7 @@ public final class ProcessResources {
   private final String version;
   private final String url;
   private final String flightSqlUrl;
+  private final @Nullable String postgresUrl;
   private final List<DisabledComponent> disabled;
 
   /**
@@ -58,6 +60,7 @@ public final class ProcessResources {
    * @param version the version of this process
    * @param url the URL of its HTTP server
    * @param flightSqlUrl the URL of its Flight SQL server
+   * @param postgresUrl the URL of its PostgreSQL server; null if it has none
    * @param enabled the optional components that this process is configured with
    */
   public ProcessResources(
@@ -66,6 +69,7 @@ public final class ProcessResources {
       String version,
       String url,
       String flightSqlUrl,
+      @Nullable String postgresUrl,
       Set<OptionalComponent> enabled) {
     this.settings = new StandaloneSettings(store, meta);
     this.disabled =
@@ -77,6 +81,7 @@ public final class ProcessResources {
     this.version = version;
     this.url = url;
     this.flightSqlUrl = flightSqlUrl;
+    this.postgresUrl = postgresUrl;
   }
 
   /** Returns whether the resource is a Warehouse or a ComputeCluster. */
@@ -132,6 +137,7 @@ public final class ProcessResources {
         version,
         url,
         flightSqlUrl,
+        postgresUrl,
         url + "/iceberg",
         List.of(),
         null,

@@ -41,7 +41,8 @@ class StandaloneSettingsIT {
     meta = MetaServiceGrpc.newBlockingStub(node.inProcessChannel());
     store = new ResourceStore(folder.resolve("resources"));
     process =
-        new ProcessResources(store, meta, "test", "http://127.0.0.1", "grpc://127.0.0.1", Set.of());
+        new ProcessResources(
+            store, meta, "test", "http://127.0.0.1", "grpc://127.0.0.1", null, Set.of());
   }
 
   @AfterEach

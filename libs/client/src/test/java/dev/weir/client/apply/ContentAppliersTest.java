@@ -244,8 +244,8 @@ class ContentAppliersTest extends AppliersFixture {
     warehouse.getMetadata().setGeneration(2L);
     warehouse.setStatus(
         new WarehouseStatus(
-            List.of(), 1L, null, null, null, null, List.of(), null, null, null, null, null, null,
-            null, List.of(), null));
+            List.of(), 1L, null, null, null, null, null, List.of(), null, null, null, null, null,
+            null, null, List.of(), null));
     ApplyResult lagging = appliers.apply(dashboard, NOW);
 
     // Then

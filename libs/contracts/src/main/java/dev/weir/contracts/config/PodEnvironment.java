@@ -304,6 +304,9 @@ public final class PodEnvironment {
   /** {@code true} accepts tokens from PostgreSQL clients without TLS. Read by gateway pods. */
   public static final String POSTGRES_ALLOW_CLEARTEXT = "WEIR_POSTGRES_ALLOW_CLEARTEXT";
 
+  /** Directory with the certificate for PostgreSQL clients. Read by gateway pods. */
+  public static final String POSTGRES_TLS_DIRECTORY = "WEIR_POSTGRES_TLS_DIRECTORY";
+
   /** The maximum number of PostgreSQL connections. Read by gateway pods. */
   public static final String POSTGRES_CONNECTIONS_MAX = "WEIR_POSTGRES_CONNECTIONS_MAX";
 
