@@ -61,6 +61,8 @@ class MetricsReferenceIT {
         // Exclude the metrics of other components: the operator, and the web servers that run jobs.
         .filter(line -> !line.startsWith("| `weir_operator_") && !line.startsWith("| `weir_job"))
         .filter(line -> !line.startsWith("| `weir_backup_"))
+        // PostgresServerIT checks these.
+        .filter(line -> !line.startsWith("| `weir_postgres_"))
         // StreamLogIT checks these.
         .filter(line -> !line.startsWith("| `weir_log_"))
         // BucketStreamIT checks these, because only a running Stream has samples.

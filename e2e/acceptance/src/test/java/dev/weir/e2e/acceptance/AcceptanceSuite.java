@@ -356,6 +356,12 @@ abstract class AcceptanceSuite {
 
   @Test
   @Order(136)
+  void shouldLoadQueryAndCancelThroughPgjdbc() throws Exception {
+    PostgresDriver.verify(this);
+  }
+
+  @Test
+  @Order(136)
   void shouldSwapATableInOneTransaction() throws Exception {
     TransactionalDdl.swap(this);
   }

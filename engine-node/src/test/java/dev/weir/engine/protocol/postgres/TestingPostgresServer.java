@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,6 +78,12 @@ public final class TestingPostgresServer implements AutoCloseable {
 
   void addPeer(TestingPostgresServer other) {
     peers.add(new InetSocketAddress("127.0.0.1", other.port()));
+  }
+
+  List<String> metricNames() {
+    return Collections.list(metrics.metricFamilySamples()).stream()
+        .map(family -> family.name)
+        .toList();
   }
 
   double metric(String name) {

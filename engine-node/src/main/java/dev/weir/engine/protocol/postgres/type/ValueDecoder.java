@@ -94,6 +94,8 @@ public final class ValueDecoder {
           case NUMERIC -> numeric(number(text));
           case BYTEA -> bytea(text);
           case DATE, TIMESTAMP, TIMESTAMPTZ -> temporals.text(text.strip(), type);
+          // PostgreSQL prints a plus sign after a negative part, which DuckDB does not read.
+          case INTERVAL -> text.replace(" +", " ");
           default -> text;
         },
         type);
