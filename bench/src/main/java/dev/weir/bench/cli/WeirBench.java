@@ -15,6 +15,7 @@ import dev.weir.bench.measurement.LookupBenchmark;
 import dev.weir.bench.measurement.PageBenchmark;
 import dev.weir.bench.measurement.PeersBenchmark;
 import dev.weir.bench.measurement.PlanningBenchmark;
+import dev.weir.bench.measurement.PostgresProtocolBenchmark;
 import dev.weir.bench.measurement.RestartBenchmark;
 import dev.weir.bench.measurement.SmallCacheBenchmark;
 import dev.weir.bench.measurement.StreamBenchmark;
@@ -65,6 +66,7 @@ public final class WeirBench implements Callable<Integer> {
           new RestartBenchmark(),
           new TpchBenchmark(),
           new LookupBenchmark(),
+          new PostgresProtocolBenchmark(),
           new WritesBenchmark(),
           new IngestBenchmark(),
           new SustainedIngestBenchmark(),
@@ -85,7 +87,7 @@ public final class WeirBench implements Callable<Integer> {
       split = ",",
       paramLabel = "BENCHMARK",
       description = {
-        "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup.",
+        "Benchmarks to run. Default: charts, page, load, stream, restart, tpch, lookup, postgres.",
         "On request: writes, ingest, ingest-sustained, tpcds, planning, peers, outside, bucket, "
             + "small-cache, trino, clone, clone-empty."
       })

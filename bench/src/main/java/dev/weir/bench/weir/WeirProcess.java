@@ -33,6 +33,8 @@ public final class WeirProcess implements AutoCloseable {
   /** Offset of the Flight SQL port from the HTTP port. */
   private static final int FLIGHT_PORT_OFFSET = 10;
 
+  private static final int POSTGRES_PORT_OFFSET = 32;
+
   /**
    * Environment variables that disable the launcher's build step and the background creation of the
    * JVM's AOT cache. Both would compete with the benchmark for CPU.
@@ -45,6 +47,7 @@ public final class WeirProcess implements AutoCloseable {
   private final long pid;
   private final int httpPort;
   private final int flightPort;
+  private final String postgresUrl;
   private final String token;
 
   private WeirProcess(WeirBuild build, Path data, JsonNode process, String token) {
@@ -53,6 +56,7 @@ public final class WeirProcess implements AutoCloseable {
     this.pid = process.path("pid").asLong();
     this.httpPort = process.path("httpPort").asInt();
     this.flightPort = process.path("flightPort").asInt();
+    this.postgresUrl = process.path("postgresUrl").asText();
     this.token = token;
   }
 
@@ -182,6 +186,10 @@ public final class WeirProcess implements AutoCloseable {
     return flightPort;
   }
 
+  public String postgresUrl() {
+    return postgresUrl;
+  }
+
   public String token() {
     return token;
   }
@@ -204,13 +212,23 @@ public final class WeirProcess implements AutoCloseable {
 
   /** Returns the resident memory in bytes, or -1 on systems without {@code /proc}. */
   public long residentBytes() throws IOException {
+    long kibibytes = status("VmRSS:");
+    return kibibytes < 0 ? -1 : kibibytes * 1024;
+  }
+
+  /** Returns the number of threads, or -1 on systems without {@code /proc}. */
+  public long threads() throws IOException {
+    return status("Threads:");
+  }
+
+  private long status(String field) throws IOException {
     Path status = Path.of("/proc", Long.toString(pid), "status");
     if (!Files.exists(status)) {
       return -1;
     }
     return Files.readAllLines(status).stream()
-        .filter(line -> line.startsWith("VmRSS:"))
-        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
+        .filter(line -> line.startsWith(field))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
         .findFirst()
         .orElse(-1);
   }
@@ -248,11 +266,13 @@ public final class WeirProcess implements AutoCloseable {
     ExternalCommand.run(build.root(), DOWN_SECONDS_MAX, command, ENVIRONMENT);
   }
 
-  /** Finds a free HTTP port whose corresponding Flight SQL port is also free. */
+  /** Finds a free HTTP port whose Flight SQL and PostgreSQL ports are also free. */
   public static int freePort() throws IOException {
     for (int attempt = 0; attempt < 100; attempt++) {
       int port = ThreadLocalRandom.current().nextInt(20_000, 32_000);
-      if (isFree(port) && isFree(port + FLIGHT_PORT_OFFSET)) {
+      if (isFree(port)
+          && isFree(port + FLIGHT_PORT_OFFSET)
+          && isFree(port + POSTGRES_PORT_OFFSET)) {
         return port;
       }
     }

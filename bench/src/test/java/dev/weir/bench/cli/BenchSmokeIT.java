@@ -16,7 +16,7 @@ import picocli.CommandLine;
 class BenchSmokeIT {
   @Test
   void shouldRunLoadWriteStreamAndTpchBenchmarks() throws Exception {
-    BenchReport report = measure("load,writes,stream,tpch,lookup");
+    BenchReport report = measure("load,writes,stream,tpch,lookup,postgres");
 
     assertThat(report.lines())
         .extracting(BenchResult::description)
@@ -24,8 +24,9 @@ class BenchSmokeIT {
         .anyMatch(what -> what.startsWith("one-row UPDATE"))
         .anyMatch(what -> what.contains("over Flight SQL"))
         .anyMatch(what -> what.startsWith("TPC-H SF0.01"))
-        .anyMatch(what -> what.startsWith("lookup by primary key"));
-    assertResultsAreEqual(report, 5);
+        .anyMatch(what -> what.startsWith("lookup by primary key"))
+        .anyMatch(what -> what.startsWith("SELECT 1 through pgjdbc"));
+    assertResultsAreEqual(report, 6);
   }
 
   @Test
