@@ -17,6 +17,7 @@ export const shortName = (name: string) => name.replace(/^default\//, '');
 
 /** Describes the origin of a query: `on-time / by-origin`, or the client type if unnamed. */
 export function originText({ origin }: QueryStatus): string {
+  if (origin.kind === 'FLIGHT_SQL' && origin.part === 'postgres') return 'PostgreSQL';
   const name = origin.name ? shortName(origin.name) : ORIGIN_LABELS[origin.kind];
   return origin.part ? `${name} / ${origin.part}` : name;
 }
