@@ -367,6 +367,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(137)
+  void shouldBuildADbtProjectTwice() throws Exception {
+    DbtBuilds.buildTwice(this);
+  }
+
+  @Test
   @Order(100)
   void shouldShowAFailingReportAndTheRowsOfATableInTheirStatus() throws Exception {
     target.apply(resource("failing-report.yaml"));
