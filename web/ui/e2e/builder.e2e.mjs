@@ -108,11 +108,7 @@ describe('a dashboard built in the browser', () => {
     await dialog.getByRole('button', { name: 'Overwrite' }).click();
     await page.waitForURL(`${url}/d/${slug}`);
     await page.getByRole('heading', { name: `${title}!`, level: 1 }).waitFor();
-    assert.equal(
-      (await (await api(slug)).json()).resource.spec.visibility,
-      'Everyone',
-      'the sharing stays',
-    );
+    assert.equal((await (await api(slug)).json()).resource.spec.visibility, 'Everyone', 'the sharing stays');
   });
 
   test('restores unsaved changes after the page is closed', async () => {

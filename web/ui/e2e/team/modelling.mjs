@@ -231,9 +231,7 @@ export async function checkDashboard(page, { joined, dashboard }, condition = 't
   );
   const table = card(page, 'margin').locator('table');
   await table.waitFor();
-  const shown = (await cellsOf(table))
-    .flat()
-    .filter((text) => text.endsWith('%'));
+  const shown = (await cellsOf(table)).flat().filter((text) => text.endsWith('%'));
   assert.deepEqual(
     shown,
     margins.map((row) => percent(row[3])),

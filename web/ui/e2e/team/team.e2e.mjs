@@ -73,7 +73,10 @@ describe('a team in the browser', () => {
 
     await findQueriesOf(page, user);
     const entries = await findAuditEntries(page, { user, object: names.dashboard });
-    assert.deepEqual(new Set(entries.map(({ action, outcome }) => `${action} ${outcome}`)), new Set(['view OK']));
+    assert.deepEqual(
+      new Set(entries.map(({ action, outcome }) => `${action} ${outcome}`)),
+      new Set(['view OK']),
+    );
     await screenshot(page, 'team-audit');
     await page.getByRole('status').getByRole('link', { name: 'Activity' }).click();
     await page.getByRole('region', { name: 'Queries' }).getByText(user).first().waitFor();

@@ -72,7 +72,9 @@ export type Cursor = [series: number, mark: number];
 
 /** Returns the cursor after an arrow key, Home or End; undefined for other keys. Up and down change the series, if possible. */
 export function moveCursor(marks: CanvasMark[][], [series, mark]: Cursor, key: string): Cursor | undefined {
-  const step = { ArrowRight: 1, ArrowDown: 1, End: Infinity, ArrowLeft: -1, ArrowUp: -1, Home: -Infinity }[key];
+  const step = { ArrowRight: 1, ArrowDown: 1, End: Infinity, ArrowLeft: -1, ArrowUp: -1, Home: -Infinity }[
+    key
+  ];
   if (!step) return undefined;
   const clamp = (index: number, count: number) => Math.max(0, Math.min(index, count - 1));
   const changesSeries = marks.length > 1 && mark >= 0 && (key === 'ArrowUp' || key === 'ArrowDown');
