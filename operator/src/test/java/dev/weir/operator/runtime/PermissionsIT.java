@@ -378,6 +378,8 @@ class PermissionsIT {
             assertThat(deployment.getSpec().getReplicas())
                 .as("%s", status(namespace))
                 .isEqualTo(queries > 1 ? 2 : 1);
+            // A scale-down marks a pod only if its node has registered.
+            assertThat(nodes.listed()).hasSizeGreaterThanOrEqualTo(queries > 1 ? 2 : 1);
           });
     }
   }
