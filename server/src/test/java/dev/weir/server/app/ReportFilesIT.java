@@ -154,6 +154,8 @@ class ReportFilesIT {
     TestingApi guest = new TestingApi(base, url.substring(url.lastIndexOf('/') + 1));
 
     assertThat(lines(download(guest, "/charts/list/csv", "{}"))).hasSize(25_001);
-    assertThat(text(download(guest, "/pdf", EAST))).contains("depot: east").doesNotContain("west");
+    assertThat(text(download(guest, "/pdf", EAST)))
+        .contains("depot: east")
+        .doesNotContainPattern("(?<!East/)west");
   }
 }

@@ -98,13 +98,13 @@ class SubscriptionIT {
     prepare("wages");
     addUser("filtered", "\"#\"");
     addUser("addressed", "\"#\"");
-    addUser("outsider", "");
+    addUser("unshared", "");
     addUser("ungranted", "\"#-guests\"");
     addUser("leaver", "\"#\"");
     String report =
         putReport(
             """
-            "users": ["filtered", "outsider", "ungranted", "leaver", "#"],
+            "users": ["filtered", "unshared", "ungranted", "leaver", "#"],
             "to": ["Addressed@example.com", "external@example.com"]""");
     access.sql("DROP USER leaver");
     TestingApi successor = addUser("leaver", "\"#\"");
@@ -120,7 +120,7 @@ class SubscriptionIT {
     assertThat(rowsSentTo("Addressed@example.com")).containsExactly("2,20");
     assertThat(run.path("message").asText())
         .contains(
-            "Skipped outsider: the dashboard or notebook is not shared",
+            "Skipped unshared: the dashboard or notebook is not shared",
             "Skipped ungranted: no privilege",
             "Skipped leaver: no longer a user",
             "Skipped wages: no email address")

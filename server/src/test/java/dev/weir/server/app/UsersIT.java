@@ -112,11 +112,11 @@ class UsersIT {
 
   @Test
   void shouldReportWhyAnInvitationCannotBeUsed() {
-    admin.call("POST /users", "{'name': 'ivo'}");
-    String replaced = invite(admin, "ivo");
-    String revoked = invite(admin, "ivo");
-    admin.call("DELETE /users/ivo/invitation");
-    String ofDroppedUser = invite(admin, "ivo");
+    admin.call("POST /users", "{'name': 'invitee'}");
+    String replaced = invite(admin, "invitee");
+    String revoked = invite(admin, "invitee");
+    admin.call("DELETE /users/invitee/invitation");
+    String ofDroppedUser = invite(admin, "invitee");
     InstantSource later = InstantSource.offset(InstantSource.system(), Duration.ofDays(8));
     InvitationService nextWeek =
         new InvitationService(
@@ -124,13 +124,13 @@ class UsersIT {
 
     assertThatThrownBy(() -> nextWeek.accept(new InvitationSecret(ofDroppedUser)))
         .hasMessage("This invitation has expired.");
-    admin.api().succeed("DROP USER ivo");
-    admin.api().succeed("CREATE USER ivo ADMIN");
+    admin.api().succeed("DROP USER invitee");
+    admin.api().succeed("CREATE USER invitee ADMIN");
     for (String secret : List.of(replaced, revoked, ofDroppedUser)) {
       assertThat(refusal(secret)).contains("revoked or replaced");
     }
     assertThat(refusal("invite_x")).contains("not valid");
-    admin.call("DELETE /users/ivo");
+    admin.call("DELETE /users/invitee");
   }
 
   @Test
