@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class Cursor {
-  private static final int CHUNKS_MAX = 8;
+  private static final int CHUNKS_MAX = 16;
 
   /** Runs the query into the buffer, which it passes to {@link Cursor#offer} when it is full. */
   @FunctionalInterface

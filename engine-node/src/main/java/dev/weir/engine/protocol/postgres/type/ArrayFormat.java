@@ -78,7 +78,7 @@ final class ArrayFormat {
         out.int32(1);
       }
       for (int i = start; i < end; i++) {
-        DataRows.writeValue(elements, element, i, out);
+        DataRows.writeValue(elements.isNull(i), element, i, out);
       }
     };
   }

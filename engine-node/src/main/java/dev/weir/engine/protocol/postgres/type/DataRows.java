@@ -31,19 +31,21 @@ public final class DataRows {
       VectorSchemaRoot batch, List<PgColumn> columns, Formats formats, ZoneId zone) {
     FieldVector[] vectors = batch.getFieldVectors().toArray(FieldVector[]::new);
     Encoder[] values = new Encoder[vectors.length];
+    boolean[] hasNulls = new boolean[vectors.length];
     for (int i = 0; i < vectors.length; i++) {
+      hasNulls[i] = vectors[i].getNullCount() > 0;
       values[i] = ValueEncoders.of(vectors[i], columns.get(i).type(), formats.isBinary(i), zone);
     }
     return (row, out) -> {
       out.int16(vectors.length);
       for (int i = 0; i < vectors.length; i++) {
-        writeValue(vectors[i], values[i], row, out);
+        writeValue(hasNulls[i] && vectors[i].isNull(row), values[i], row, out);
       }
     };
   }
 
-  static void writeValue(FieldVector vector, Encoder value, int row, MessageBuffer out) {
-    if (vector.isNull(row)) {
+  static void writeValue(boolean isNull, Encoder value, int row, MessageBuffer out) {
+    if (isNull) {
       out.int32(-1);
     } else {
       int start = out.beginValue();

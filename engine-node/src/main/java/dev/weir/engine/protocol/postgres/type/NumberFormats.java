@@ -10,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntToLongFunction;
-import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.vector.BaseIntVector;
 import org.apache.arrow.vector.BigIntVector;
 import org.apache.arrow.vector.DecimalVector;
@@ -51,13 +50,20 @@ final class NumberFormats {
       FieldVector vector, SqlType source, PgType type, boolean binary) {
     return switch (vector) {
       case UInt8Vector v -> decimal(row -> new BigDecimal(v.getObjectNoOverflow(row)), binary);
-      case IntVector v -> integer(v::get, type, binary);
-      case BigIntVector v -> integer(v::get, type, binary);
+      case IntVector v -> {
+        ByteBuffer data = VectorBytes.of(v.getDataBuffer());
+        yield integer(row -> data.getInt(row * Integer.BYTES), type, binary);
+      }
+      case BigIntVector v -> integer(VectorBytes.longs(v), type, binary);
       case UInt1Vector v -> integer(row -> Byte.toUnsignedInt(v.get(row)), type, binary);
       case UInt4Vector v -> integer(row -> Integer.toUnsignedLong(v.get(row)), type, binary);
       case BaseIntVector v -> integer(v::getValueAsLong, type, binary);
       case Float4Vector v -> binary ? real(v::get, type) : (row, out) -> text(v.get(row), out);
-      case Float8Vector v -> binary ? real(v::get, type) : (row, out) -> text(v.get(row), out);
+      case Float8Vector v -> {
+        ByteBuffer data = VectorBytes.of(v.getDataBuffer());
+        IntToDoubleFunction values = row -> data.getDouble(row * Double.BYTES);
+        yield binary ? real(values, type) : (row, out) -> text(values.applyAsDouble(row), out);
+      }
       case DecimalVector v when source.kind().equals("UHUGEINT") ->
           decimal(row -> unsigned(v.getObjectNotNull(row)), binary);
       case DecimalVector v -> binary ? decimal(v::getObjectNotNull, true) : decimalText(v);
@@ -112,10 +118,10 @@ final class NumberFormats {
   private static Encoder decimalText(DecimalVector vector) {
     int scale = vector.getScale();
     long unit = scale > LONG_DIGITS ? 0 : BigInteger.TEN.pow(scale).longValue();
-    ArrowBuf data = vector.getDataBuffer();
+    ByteBuffer data = VectorBytes.of(vector.getDataBuffer());
     return (row, out) -> {
-      long low = data.getLong((long) row * DecimalVector.TYPE_WIDTH);
-      long high = data.getLong((long) row * DecimalVector.TYPE_WIDTH + Long.BYTES);
+      long low = data.getLong(row * DecimalVector.TYPE_WIDTH);
+      long high = data.getLong(row * DecimalVector.TYPE_WIDTH + Long.BYTES);
       if (unit == 0 || high != low >> 63 || low == Long.MIN_VALUE) {
         out.text(vector.getObjectNotNull(row).toPlainString());
         return;

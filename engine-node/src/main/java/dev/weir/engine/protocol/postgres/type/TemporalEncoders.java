@@ -71,10 +71,8 @@ final class TemporalEncoders {
     LocalDate date = LocalDate.ofEpochDay(day);
     int year = date.getYear();
     out.padded(year > 0 ? year : 1L - year, 4);
-    out.int8('-');
-    out.padded(date.getMonthValue(), 2);
-    out.int8('-');
-    out.padded(date.getDayOfMonth(), 2);
+    out.twoDigits('-', date.getMonthValue());
+    out.twoDigits('-', date.getDayOfMonth());
     return year <= 0;
   }
 
@@ -87,10 +85,8 @@ final class TemporalEncoders {
   private static void clock(long nanos, MessageBuffer out) {
     long seconds = nanos / NANOS_PER_SECOND;
     out.padded(seconds / 3_600, 2);
-    out.int8(':');
-    out.padded(seconds / 60 % 60, 2);
-    out.int8(':');
-    out.padded(seconds % 60, 2);
+    out.twoDigits(':', (int) (seconds / 60 % 60));
+    out.twoDigits(':', (int) (seconds % 60));
     long fraction = nanos % NANOS_PER_SECOND;
     if (fraction != 0) {
       int width = NANO_DIGITS;
@@ -113,8 +109,9 @@ final class TemporalEncoders {
         };
     long nanosPerUnit = NANOS_PER_SECOND / perSecond;
     ZoneRules rules = type.getTimezone() == null ? null : zone;
+    IntToLongFunction values = VectorBytes.longs(vector);
     return (row, out) -> {
-      long value = vector.get(row);
+      long value = values.applyAsLong(row);
       long seconds = Math.floorDiv(value, perSecond);
       long nanos = (value - seconds * perSecond) * nanosPerUnit;
       if (Math.abs(value) != Long.MAX_VALUE) {

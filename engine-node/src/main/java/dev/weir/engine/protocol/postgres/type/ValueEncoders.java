@@ -9,13 +9,13 @@ import dev.weir.engine.result.JsonCells;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.SqlType;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
-import org.apache.arrow.memory.ArrowBuf;
 import org.apache.arrow.vector.BaseVariableWidthVector;
 import org.apache.arrow.vector.BitVector;
 import org.apache.arrow.vector.FieldVector;
@@ -142,12 +142,13 @@ public final class ValueEncoders {
   }
 
   private static Encoder bytes(BaseVariableWidthVector vector) {
-    ArrowBuf data = vector.getDataBuffer();
+    ByteBuffer data = VectorBytes.of(vector.getDataBuffer());
+    ByteBuffer offsets = VectorBytes.of(vector.getOffsetBuffer());
     return (row, out) -> {
-      int start = vector.getStartOffset(row);
-      int length = vector.getEndOffset(row) - start;
+      int start = offsets.getInt(row * Integer.BYTES);
+      int length = offsets.getInt((row + 1) * Integer.BYTES) - start;
       int at = out.extend(length);
-      data.getBytes(start, out.array(), at, length);
+      data.get(start, out.array(), at, length);
     };
   }
 

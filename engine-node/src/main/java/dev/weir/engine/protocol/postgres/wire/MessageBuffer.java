@@ -12,6 +12,7 @@ public final class MessageBuffer {
   private static final int BYTES_MAX = 32 << 20;
 
   private static final int IDLE_BYTES = 1 << 10;
+  private static final int LONG_DIGITS = 19;
 
   private byte[] bytes = new byte[IDLE_BYTES];
   private int size;
@@ -135,15 +136,29 @@ public final class MessageBuffer {
   /** Appends a non-negative number with at least {@code width} digits. */
   public void padded(long value, int width) {
     int count = 1;
-    for (long rest = value; rest >= 10; rest /= 10) {
+    for (long limit = 10; count < LONG_DIGITS && value >= limit; limit *= 10) {
       count++;
     }
     int start = extend(Math.max(count, width));
+    byte[] target = bytes;
+    int at = size;
     long rest = value;
-    for (int at = size - 1; at >= start; at--) {
-      bytes[at] = (byte) ('0' + rest % 10);
-      rest /= 10;
+    for (; at - start >= 2; rest /= 100) {
+      int pair = (int) (rest % 100);
+      target[--at] = (byte) ('0' + pair % 10);
+      target[--at] = (byte) ('0' + pair / 10);
     }
+    if (at > start) {
+      target[start] = (byte) ('0' + rest);
+    }
+  }
+
+  /** Appends a number from 0 to 99 with two digits, after a separator. */
+  public void twoDigits(char separator, int value) {
+    int at = extend(3);
+    bytes[at] = (byte) separator;
+    bytes[at + 1] = (byte) ('0' + value / 10);
+    bytes[at + 2] = (byte) ('0' + value % 10);
   }
 
   private void put(int at, int value) {
