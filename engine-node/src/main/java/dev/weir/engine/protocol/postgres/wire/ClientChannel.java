@@ -189,8 +189,11 @@ public final class ClientChannel {
     wake();
   }
 
-  /** Sends an error, if the socket has room for it, and closes the socket. */
-  public void fail(ErrorReport error) {
+  /** Sends an error, if the socket has room for it, and closes the socket unless it is closed. */
+  public synchronized void fail(ErrorReport error) {
+    if (closed) {
+      return;
+    }
     MessageBuffer out = new MessageBuffer();
     error.writeFatal(out);
     send(out);
