@@ -40,7 +40,7 @@ final class CatalogDatabase implements AutoCloseable {
   private static final String MEMORY_MAX = "256MB";
   private static final int IDLE_MAX = 16;
 
-  /** Limits the memory of idle connections, except for the one that was used last. */
+  /** Limits the memory of idle connections, except for the two that were used last. */
   private static final int IDLE_COLUMNS_MAX = 200_000;
 
   private static final String SETTINGS =
