@@ -131,7 +131,8 @@ class DbtIT {
             .in(project)
             .with("POSTGRES_TEST_PORT", String.valueOf(weir.postgresPort()))
             .with("POSTGRES_TEST_DATABASE", "weir")
-            .with("POSTGRES_TEST_USER", "admin")
+            // The suites expect this user to own their tables. The token decides the real user.
+            .with("POSTGRES_TEST_USER", "weir")
             .with("POSTGRES_TEST_PASS", weir.token())
             .with("DBT_SEND_ANONYMOUS_USAGE_STATS", "false")
             .within(Duration.ofMinutes(20))
