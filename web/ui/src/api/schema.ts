@@ -1578,8 +1578,8 @@ export interface RowsResponse {
   stats: QueryStats;
   queryId: string;
   freshness: Freshness;
-  ignoredCrossFilters?: string[] | null;
   ignoredFilters?: string[] | null;
+  ignoredCrossFilters?: string[] | null;
 }
 
 export interface SavedQueryRequest {

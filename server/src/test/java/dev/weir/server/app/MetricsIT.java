@@ -44,7 +44,7 @@ class MetricsIT {
         .doesNotContain("secretive", "admin", "weir_wrong");
     assertThat(labels(response.body()))
         .contains("state", "le")
-        .isSubsetOf("state", "le", "kind", "end", "log");
+        .isSubsetOf("state", "le", "kind", "end", "log", "reason");
   }
 
   private static Set<String> labels(String metrics) {
