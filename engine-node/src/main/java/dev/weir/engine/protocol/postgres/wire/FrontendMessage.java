@@ -28,6 +28,7 @@ public sealed interface FrontendMessage {
    */
   record CancelRequest(int processId, int secret, boolean forwarded) implements FrontendMessage {}
 
+  /** The response to the request for a password. Its string form omits the token. */
   record Password(String token) implements FrontendMessage {
     @Override
     public String toString() {
@@ -35,11 +36,13 @@ public sealed interface FrontendMessage {
     }
   }
 
+  /** Runs any number of statements in the simple protocol. */
   record Query(String sql) implements FrontendMessage {}
 
   /** Prepares a statement. A parameter's OID is 0 if the server is to infer its type. */
   record Parse(String name, String sql, List<Integer> parameterOids) implements FrontendMessage {}
 
+  /** Creates a portal from a prepared statement. A null value is NULL. */
   record Bind(
       String portal,
       String statement,
@@ -48,14 +51,18 @@ public sealed interface FrontendMessage {
       Formats resultFormats)
       implements FrontendMessage {}
 
+  /** Requests the result columns of a portal, or of a statement with its parameter types. */
   record Describe(boolean portal, String name) implements FrontendMessage {}
 
   /** Runs a portal until it has returned {@code rowsMax} rows, or to its end if that is 0. */
   record Execute(String portal, int rowsMax) implements FrontendMessage {}
 
+  /** Closes a portal or a prepared statement. */
   record Close(boolean portal, String name) implements FrontendMessage {}
 
+  /** A part of the data of COPY FROM STDIN. It need not end with a row. */
   record CopyData(ByteBuffer data) implements FrontendMessage {}
 
+  /** Aborts COPY FROM STDIN. */
   record CopyFail(String reason) implements FrontendMessage {}
 }
