@@ -119,9 +119,9 @@ describe('administration', () => {
   test('a colleague is invited, signs in again, is viewed as, audited and disabled', async () => {
     const page = await open(null);
     const person = { name: USER, displayName: 'Nora North', email: 'nora@admin.example', roles: [ROLE] };
-    const link = await invite(page, person, (name) => inspect(page, name));
+    const link = await invite(page, person, (name) => checkAccessibility(page, `admin-${name}`));
     const nora = await open(null, { signedIn: false });
-    const personal = await acceptInvitation(nora, link, (name) => inspect(nora, name));
+    const personal = await acceptInvitation(nora, link, (name) => checkAccessibility(nora, `admin-${name}`));
     assert.deepEqual(await chartRows(nora), VISIBLE);
 
     await nora.goto(link);
