@@ -85,7 +85,9 @@ class FlightsAcceptanceIT {
         .isEqualTo("Dashboard/on-time is unchanged\n");
     assertThat(weir.succeed("diff", "-f", other.toString()).out())
         .contains("Dashboard/on-time changes", "rows differ", "(new)");
-    assertThat(weir.succeed("get", "dashboard", "on-time", "-o", "yaml").out()).isEqualTo(yaml);
+    // The status has the cost, which every query of the dashboard raises.
+    assertThat(weir.succeed("get", "dashboard", "on-time", "-o", "yaml").out())
+        .startsWith(yaml.substring(0, yaml.indexOf("\nstatus:") + "\nstatus:".length()));
   }
 
   @Test
