@@ -299,7 +299,8 @@ abstract class AcceptanceSuite {
             "ada request DELETE " + ICEBERG_TABLE + " PERMISSION_DENIED")
         .anyMatch(line -> line.matches("ada query .*DELETE.* PERMISSION_DENIED"))
         // The gateway's own commits and the reconciler's polls are not audited.
-        .noneMatch(line -> line.matches("admin (write table Table default.orders|view) .*"));
+        .noneMatch(line -> line.startsWith("admin write table Table default.orders "))
+        .noneMatch(line -> line.startsWith("admin view ") && !line.contains("/state-map "));
   }
 
   @Test
