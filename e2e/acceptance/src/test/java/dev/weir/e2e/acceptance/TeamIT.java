@@ -41,9 +41,13 @@ class TeamIT {
     }
 
     try (PDDocument pdf = Loader.loadPDF(folder.resolve("report.pdf").toFile())) {
-      String text = new PDFTextStripper().getText(pdf);
+      PDFTextStripper byRow = new PDFTextStripper();
+      byRow.setSortByPosition(true);
+      String text = byRow.getText(pdf);
       assertThat(text).contains("Online").doesNotContain("Retail");
-      assertThat(PERCENTAGE.matcher(text).results().map(MatchResult::group))
+      // The pivot table exceeds its card, so the PDF repeats it in full at the end.
+      String pivot = text.substring(text.indexOf(": tables"));
+      assertThat(PERCENTAGE.matcher(pivot).results().map(MatchResult::group))
           .containsExactlyElementsOf(Files.readAllLines(folder.resolve("margins.txt")));
     }
   }
