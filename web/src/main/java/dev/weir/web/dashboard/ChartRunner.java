@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.function.Supplier;
 
 /** Runs the query of a chart and encodes its rows. */
-public final class ChartRunner {
+final class ChartRunner {
   private ChartRunner() {}
 
   /**
@@ -27,7 +27,7 @@ public final class ChartRunner {
    *     empty cell
    * @throws WeirException RESULT_TOO_LARGE for such a result, or the query's failure
    */
-  public static EncodedRows run(QueryGateway gateway, PreparedChart chart, boolean pivot) {
+  static EncodedRows run(QueryGateway gateway, PreparedChart chart, boolean pivot) {
     QueryRequest query =
         pivot ? chart.request().withRowsMax(ChartQuery.PIVOT_CELLS_MAX) : chart.request();
     QueryHandle result = explained(gateway, chart, () -> gateway.runForJson(query));

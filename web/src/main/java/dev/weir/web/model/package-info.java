@@ -1,4 +1,4 @@
-/** Models, and structured queries that belong to no dashboard. */
+/** Model storage and validation, and the fields of query sources. */
 @NullMarked
 package dev.weir.web.model;
 

@@ -6,7 +6,7 @@ import dev.weir.web.api.FilterOptions;
 import dev.weir.web.api.RowsResponse;
 import dev.weir.web.api.SourceFields;
 import dev.weir.web.api.StructuredQueryRequest;
-import dev.weir.web.model.StructuredQueryService;
+import dev.weir.web.dashboard.StructuredQueryService;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.Consumes;

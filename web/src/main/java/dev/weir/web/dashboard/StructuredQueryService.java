@@ -1,4 +1,4 @@
-package dev.weir.web.model;
+package dev.weir.web.dashboard;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.content.dashboard.ChartQuery;
@@ -22,8 +22,8 @@ import dev.weir.web.api.FilterOption;
 import dev.weir.web.api.FilterOptions;
 import dev.weir.web.api.SourceFields;
 import dev.weir.web.api.StructuredQueryRequest;
-import dev.weir.web.dashboard.ChartRunner;
-import dev.weir.web.dashboard.FilterOptionService;
+import dev.weir.web.model.FieldLister;
+import dev.weir.web.model.ModelFailures;
 import dev.weir.web.rows.EncodedRows;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
