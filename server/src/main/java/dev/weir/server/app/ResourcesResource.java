@@ -118,7 +118,7 @@ public final class ResourcesResource {
       })
   public Response list(@Context ContainerRequestContext request) {
     Caller caller = requireAdmin(request);
-    return respond(request, resources.list().stream().map(r -> times.addTo(r, caller)).toList());
+    return respond(request, caller, resources.list());
   }
 
   /** Lists the resources of a kind. */
@@ -141,10 +141,8 @@ public final class ResourcesResource {
     Kind requested = kind(kind);
     return respond(
         request,
-        resources.list().stream()
-            .filter(r -> r.key().kind().equals(requested.text()))
-            .map(r -> times.addTo(r, caller))
-            .toList());
+        caller,
+        resources.list().stream().filter(r -> r.key().kind().equals(requested.text())).toList());
   }
 
   /** Returns a resource with its status. */
@@ -167,10 +165,10 @@ public final class ResourcesResource {
       @PathParam("name") String name,
       @QueryParam("namespace") @DefaultValue("default") String namespace) {
     Caller caller = requireAdmin(request);
-    StoredResource resource =
-        times.addTo(resources.require(new ResourceKey(kind(kind).text(), namespace, name)), caller);
+    StoredResource stored = resources.require(new ResourceKey(kind(kind).text(), namespace, name));
+    StoredResource resource = times.addTo(stored, caller);
     ObjectNode body = resource.document().deepCopy();
-    body.put("phase", resources.phase(resource).name());
+    body.put("phase", phase(stored, resource).name());
     return wantsYaml(request)
         ? Response.ok(yaml(List.of(resource)), YAML).build()
         : Response.ok(body, MediaType.APPLICATION_JSON).build();
@@ -194,10 +192,14 @@ public final class ResourcesResource {
         resources.delete(new ResourceKey(kind(kind).text(), namespace, name)));
   }
 
-  private Response respond(ContainerRequestContext request, List<StoredResource> list) {
-    return wantsYaml(request)
-        ? Response.ok(yaml(list), YAML).build()
-        : Response.ok(summaries(list), MediaType.APPLICATION_JSON).build();
+  private Response respond(
+      ContainerRequestContext request, Caller caller, List<StoredResource> list) {
+    if (wantsYaml(request)) {
+      return Response.ok(yaml(list.stream().map(r -> times.addTo(r, caller)).toList()), YAML)
+          .build();
+    }
+    ResourceList summaries = new ResourceList(list.stream().map(r -> summary(r, caller)).toList());
+    return Response.ok(summaries, MediaType.APPLICATION_JSON).build();
   }
 
   /**
@@ -208,19 +210,20 @@ public final class ResourcesResource {
         .anyMatch(type -> YAML.equals(type.getType() + "/" + type.getSubtype()));
   }
 
-  private ResourceList summaries(List<StoredResource> list) {
-    return new ResourceList(
-        list.stream()
-            .map(
-                resource ->
-                    new ResourceSummary(
-                        resource.key().kind(),
-                        resource.key().namespace(),
-                        resource.key().name(),
-                        resources.phase(resource),
-                        resource.ready().path("reason").asText(""),
-                        resource.ready().path("message").asText("")))
-            .toList());
+  private ResourceSummary summary(StoredResource stored, Caller caller) {
+    StoredResource resource = times.addTo(stored, caller);
+    return new ResourceSummary(
+        resource.key().kind(),
+        resource.key().namespace(),
+        resource.key().name(),
+        phase(stored, resource),
+        resource.ready().path("reason").asText(""),
+        resource.ready().path("message").asText(""));
+  }
+
+  /** A failed resource is Pending during a retry, whereas a ready resource stays Ready. */
+  private StoredResource.Phase phase(StoredResource stored, StoredResource shown) {
+    return resources.isRetried(stored) ? StoredResource.Phase.Pending : shown.phase();
   }
 
   private static String yaml(List<StoredResource> list) {

@@ -19,7 +19,7 @@ import dev.weir.server.resources.StandaloneReconciler;
 import dev.weir.server.resources.StandaloneResources;
 import io.prometheus.client.CollectorRegistry;
 import io.quarkus.runtime.Quarkus;
-import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.quarkus.vertx.http.HttpServerStart;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.ObservesAsync;
@@ -90,8 +90,11 @@ public class StandaloneStartup {
     }
   }
 
-  /** Stops reconciliation before the HTTP server that it calls is closed. */
-  void onStop(@Observes ShutdownEvent event) {
+  /**
+   * Stops reconciliation before the HTTP server that it calls is closed, so that no status records
+   * the shutdown as a failure. Quarkus fires its ShutdownEvent only after closing the server.
+   */
+  void onStop(@Observes ShutdownDelayInitiatedEvent event) {
     StandaloneResources all = started;
     if (all != null) {
       all.close();

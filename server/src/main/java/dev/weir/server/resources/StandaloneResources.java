@@ -69,14 +69,17 @@ public final class StandaloneResources implements AutoCloseable {
   }
 
   /**
-   * Returns the phase to show for a resource. A failed resource is shown as Pending while a retry
-   * is queued. A ready resource stays Ready while it is reconciled again, for example after a
-   * restart.
+   * Returns whether a copy of a resource shows a failure that is not final: a retry is queued or
+   * running, or has ended the failure since the copy was read.
    */
-  public StoredResource.Phase phase(StoredResource resource) {
-    StoredResource.Phase phase = resource.phase();
-    boolean retrying = phase == StoredResource.Phase.Failed && loop.isWaiting(resource.key());
-    return retrying ? StoredResource.Phase.Pending : phase;
+  public boolean isRetried(StoredResource resource) {
+    // The loop stores a status before it stops waiting, so the store must be read second.
+    return resource.phase() == StoredResource.Phase.Failed
+        && (loop.isWaiting(resource.key())
+            || store
+                .find(resource.key())
+                .filter(now -> now.phase() != resource.phase())
+                .isPresent());
   }
 
   /** Returns a resource, or fails with RESOURCE_NOT_FOUND. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,24 @@ class ReconcileLoopTest {
       Thread.onSpinWait();
     }
     assertThat(store.find(KEY).orElseThrow().phase()).isEqualTo(StoredResource.Phase.Pending);
+  }
+
+  @Test
+  void shouldNotTreatAFailureAsFinalIfARetryEndedItMeanwhile() {
+    ResourceStore store = new ResourceStore(folder);
+    try (StandaloneResources resources =
+        new StandaloneResources(store, new TestingReconciler(), List.of())) {
+      resources.start();
+      store.put(table(), null);
+      store.putStatus(KEY, 1, status("False"));
+      StoredResource listed = resources.require(KEY);
+      assertThat(resources.isRetried(listed)).isFalse();
+
+      store.putStatus(KEY, 1, status("True"));
+
+      assertThat(resources.isRetried(listed)).isTrue();
+      assertThat(resources.isRetried(resources.require(KEY))).isFalse();
+    }
   }
 
   @Test
