@@ -170,8 +170,7 @@ public final class TrashRepository {
       throws SQLException {
     ContentKey key = new ContentKey(entry.key().tenant(), entry.key().kind(), slug);
     // One query for each row, because MySQL's driver reads the rest of a streamed result into
-    // memory
-    // before it runs another statement.
+    // memory before it runs another statement.
     for (int ordinal = 0; ; ordinal++) {
       Optional<Map.Entry<String, String>> stored =
           JdbcStatements.find(
