@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param parameters the parameters' types and values
  * @param filters the request's table filters
  * @param relations every relation with its pinned version and the hash of the caller's policy
- * @param scope tenant, default namespace and session time zone
+ * @param scope tenant, default namespace, session time zone, and the caller's name if the statement
+ *     may use it
  * @param rowsMax row count at which the result is truncated
  */
 record ResultKey(
@@ -53,6 +54,7 @@ record ResultKey(
                         + entry.getValue().policy().getHash())
             .sorted()
             .collect(Collectors.joining("\n"));
+    String user = resolution.mayUseUser(statement) ? "|" + context.caller().principal() : "";
     return new ResultKey(
         cluster.isTrino()
             ? statement.fingerprint()
@@ -60,7 +62,12 @@ record ResultKey(
         request.parameters().stream().map(ResultKey::text).toList(),
         request.filters(),
         relations,
-        context.caller().tenant() + "|" + context.defaultNamespace() + "|" + request.timeZone(),
+        context.caller().tenant()
+            + "|"
+            + context.defaultNamespace()
+            + "|"
+            + request.timeZone()
+            + user,
         rowsMax);
   }
 

@@ -117,6 +117,7 @@ final class TrinoScan {
             Collections.unmodifiableMap(references),
             repeatable,
             false,
+            Set.of(),
             fingerprint(tokens),
             sql.length());
     return new TrinoStatement(

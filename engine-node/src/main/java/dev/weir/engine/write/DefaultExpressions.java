@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
+import dev.weir.sql.UserFunctions;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
@@ -123,7 +124,7 @@ public final class DefaultExpressions {
         }
         default -> {
           String function = SyntaxTree.text(node, "function_name").toLowerCase(Locale.ROOT);
-          if (SESSION_FUNCTIONS.contains(function)) {
+          if (SESSION_FUNCTIONS.contains(function) || UserFunctions.contains(function)) {
             throw notAllowed("the function " + function);
           }
         }

@@ -111,7 +111,12 @@ class RoleEditingIT {
         .hasToString("{\"problems\":[],\"warnings\":[],\"visibleRows\":2,\"totalRows\":5}");
     for (String filter :
         List.of(
-            "gone = 1", "id IN (FROM checked)", "true) OR (true", "day = `soon`", "sum(id) > 1")) {
+            "gone = 1",
+            "id IN (FROM checked)",
+            "true) OR (true",
+            "day = `soon`",
+            "sum(id) > 1",
+            "id::VARCHAR = current_user")) {
       assertThat(check.apply("'rowFilter': '" + filter + "'").path("problems"))
           .as(filter)
           .hasSize(1);

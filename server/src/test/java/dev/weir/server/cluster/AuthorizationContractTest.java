@@ -121,6 +121,15 @@ abstract class AuthorizationContractTest {
   }
 
   @Test
+  void shouldDenyAccessUnderAPolicyThatUsesTheCallersName() {
+    grant(select("people").setRowFilter("name <> current_user"));
+    assertFails("SELECT id FROM people", ErrorCode.PERMISSION_DENIED);
+
+    grant(select("people").putColumnMasks("name", "session_user()"));
+    assertFails("SELECT name, current_user FROM people", ErrorCode.PERMISSION_DENIED);
+  }
+
+  @Test
   void shouldApplyRequestFiltersToMaskedValues() {
     grant(select("people").putColumnMasks("name", "left(name, 1)"));
     QueryRequest ids = request(user, "SELECT id FROM people");

@@ -3,7 +3,9 @@ package dev.weir.server.cluster;
 import static dev.weir.server.cluster.TestingAccessWarehouse.select;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.contracts.error.ErrorCode;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +28,48 @@ class NativeAuthorizationIT extends AuthorizationContractTest {
     assertThat(isCachedWhenRepeated()).isFalse();
     grant(select("people").putColumnMasks("name", "now()::VARCHAR"));
     assertThat(isCachedWhenRepeated()).isFalse();
+  }
+
+  @Test
+  void shouldReturnEachCallersNameFromQueriesAndViews() {
+    warehouse.administer("CREATE VIEW me AS SELECT current_user AS name FROM people WHERE id = 1");
+    for (String name : List.of("ada", "bob")) {
+      user = warehouse.createUser(name);
+      grant(select("people"), select("me"));
+      String expected = "[['" + name + "']]";
+
+      assertThat(rows("FROM me")).isEqualTo(expected);
+      for (String function :
+          List.of("current_user", "SESSION_USER", "current_role", "user", "current_user()")) {
+        assertThat(rows("SELECT " + function)).isEqualTo(expected);
+        assertThat(rows("SELECT name FROM people WHERE name = " + function)).isEqualTo(expected);
+      }
+    }
+    assertFails("SELECT system.main.current_user()", ErrorCode.FUNCTION_NOT_ALLOWED);
+  }
+
+  @Test
+  void shouldWriteTheCallersName() {
+    warehouse.administer(
+        "CREATE TABLE edits AS SELECT 1 AS id, current_user AS editor",
+        "INSERT INTO edits VALUES (2, current_user), (3, ''), (4, ''), (5, 'admin')",
+        "UPDATE edits SET editor = current_user WHERE id = 3",
+        "MERGE INTO edits USING (VALUES (4), (6)) s(id) ON edits.id = s.id"
+            + " WHEN MATCHED THEN UPDATE SET editor = current_user"
+            + " WHEN NOT MATCHED THEN INSERT VALUES (s.id, session_user)",
+        "DELETE FROM edits WHERE id = 5 AND editor = current_user");
+    grant(select("edits"));
+
+    assertThat(rows("SELECT editor, list(id ORDER BY id) FROM edits GROUP BY 1"))
+        .isEqualTo("[['admin',[1,2,3,4,6]]]");
+  }
+
+  @Test
+  void shouldPreferAColumnToTheCallersName() {
+    warehouse.administer("CREATE TABLE logins AS SELECT unnest(['a', 'b']) AS \"user\"");
+    grant(select("logins").setRowFilter("user = 'a'"));
+
+    assertThat(rows("SELECT user FROM logins")).isEqualTo("[['a']]");
   }
 
   private boolean isCachedWhenRepeated() {

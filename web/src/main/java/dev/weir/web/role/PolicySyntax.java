@@ -2,8 +2,10 @@ package dev.weir.web.role;
 
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
+import dev.weir.sql.UserFunctions;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Recognizes text that the engine would not accept as a row filter or mask. Pure functions. */
 final class PolicySyntax {
@@ -21,6 +23,19 @@ final class PolicySyntax {
           "SUMMARIZE");
 
   private PolicySyntax() {}
+
+  /** Returns the unqualified names that mean the current user, unless they are columns. */
+  static List<String> userNames(String expression) {
+    List<Token> tokens = SqlLexer.tokenize(expression);
+    return IntStream.range(0, tokens.size())
+        .filter(i -> i == 0 || !tokens.get(i - 1).isSymbol('.'))
+        .mapToObj(tokens::get)
+        .filter(Token::isName)
+        .map(Token::value)
+        .filter(UserFunctions::contains)
+        .distinct()
+        .toList();
+  }
 
   /** Returns why the text is not a single expression without subqueries, if it is not. */
   static Optional<String> findProblem(String expression) {

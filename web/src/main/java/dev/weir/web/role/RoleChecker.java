@@ -175,21 +175,29 @@ public final class RoleChecker {
     /** Both kinds of expression are bound in WHERE, which rejects aggregates and windows. */
     private void checkOn(TableName table) {
       String from = " FROM " + sqlName(table) + " WHERE (";
-      if (!grant.getRowFilter().isBlank()) {
-        describe("The row filter", table, "SELECT 1" + from + grant.getRowFilter() + "\n)");
+      String filter = grant.getRowFilter();
+      if (!filter.isBlank()) {
+        checkExpression("The row filter", table, filter, "SELECT 1" + from + filter + "\n)");
       }
       new TreeMap<>(grant.getColumnMasksMap())
           .forEach(
               (column, mask) ->
-                  describe(
+                  checkExpression(
                       "The mask of " + column,
                       table,
+                      mask,
                       "SELECT " + SqlText.name(column) + from + mask + "\n) IS NULL"));
     }
 
-    private void describe(String subject, TableName table, String sql) {
+    private void checkExpression(String subject, TableName table, String expression, String sql) {
       try {
         var unused = gateway.describe(request(sql, 0));
+        for (String name : PolicySyntax.userNames(expression)) {
+          if (!hasColumn(table, name)) {
+            problems.add(
+                subject + " cannot use " + name + ": a policy must be the same for all members.");
+          }
+        }
       } catch (WeirException e) {
         if (TRANSIENT.contains(e.code())) {
           warnings.add(subject + " could not be checked: " + e.getMessage());
@@ -197,6 +205,11 @@ public final class RoleChecker {
           problems.add(subject + " does not fit " + dotted(table) + ": " + e.getMessage());
         }
       }
+    }
+
+    private boolean hasColumn(TableName table, String name) {
+      return gateway.describe(request("SELECT * FROM " + sqlName(table), 0)).columns().stream()
+          .anyMatch(column -> column.name().equalsIgnoreCase(name));
     }
 
     /** Also finds the values that fail only when they are converted, such as an invalid date. */

@@ -47,6 +47,10 @@ final class PostgresDriver {
       connection.commit();
       assertThat(suite.admin.sql("SELECT count(*) FROM wired")).hasToString("[[" + ROWS + "]]");
 
+      try (ResultSet user = statement.executeQuery("SELECT max(current_user) FROM wired")) {
+        user.next();
+        assertThat(user.getString(1)).isEqualTo("admin");
+      }
       assertThat(fetchInParts(connection)).isEqualTo(ROWS);
       connection.setAutoCommit(true);
 

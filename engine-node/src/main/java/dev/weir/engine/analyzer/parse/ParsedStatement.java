@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.SourcePosition;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A query that has been parsed and passed the allow-list checks. Immutable; callers must not modify
@@ -18,6 +19,8 @@ import java.util.Map;
  *     expressions
  * @param repeatable whether the same data always yields the same result
  * @param usesNumbers whether the query calls {@code numbers} or {@code numbers_mt}
+ * @param userNames the expressions that may return the caller's name: a call such as {@code
+ *     user()}, or a name such as {@code user}, which can also be a column
  * @param fingerprint equal for statements that differ only in whitespace, comments and keyword case
  * @param treeBytes size of the syntax tree, for cache weights
  */
@@ -30,6 +33,7 @@ public record ParsedStatement(
     Map<JsonNode, TableReference> tables,
     boolean repeatable,
     boolean usesNumbers,
+    Set<String> userNames,
     String fingerprint,
     int treeBytes) {
 

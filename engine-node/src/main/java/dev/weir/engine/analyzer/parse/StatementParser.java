@@ -87,6 +87,7 @@ public final class StatementParser {
         scan.tables(),
         scan.repeatable(),
         scan.usesNumbers(),
+        scan.userNames(),
         fingerprint(json),
         json.length());
   }

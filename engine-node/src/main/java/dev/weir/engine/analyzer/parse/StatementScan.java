@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.UserFunctions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -49,6 +50,7 @@ final class StatementScan {
   private final FunctionPolicy policy;
   private final Deque<Visit> pending = new ArrayDeque<>();
   private final Map<JsonNode, TableReference> tables = new IdentityHashMap<>();
+  private final Set<String> userNames = new HashSet<>();
   private boolean repeatable = true;
   private boolean usesNumbers;
 
@@ -69,6 +71,10 @@ final class StatementScan {
 
   boolean usesNumbers() {
     return usesNumbers;
+  }
+
+  Set<String> userNames() {
+    return Set.copyOf(userNames);
   }
 
   void scan(JsonNode root) {
@@ -196,7 +202,12 @@ final class StatementScan {
 
   private void scanFunction(JsonNode node, boolean allowed) {
     String name = SyntaxTree.text(node, "function_name").toLowerCase(Locale.ROOT);
-    if (CATALOG_FUNCTIONS.contains(name) && node.path("qualified_name").path("path").size() > 1) {
+    boolean user = UserFunctions.contains(name);
+    if (user) {
+      userNames.add(name + "()");
+    }
+    if ((user || CATALOG_FUNCTIONS.contains(name))
+        && node.path("qualified_name").path("path").size() > 1) {
       throw notAllowed(
           ErrorCode.FUNCTION_NOT_ALLOWED,
           "a schema before " + name,
@@ -213,6 +224,9 @@ final class StatementScan {
   /** Detects {@code current_date} and similar functions, which parse as column references. */
   private void scanColumn(JsonNode node) {
     List<String> names = SyntaxTree.texts(node, "column_names");
+    if (names.size() == 1 && UserFunctions.contains(names.getFirst())) {
+      userNames.add(names.getFirst());
+    }
     if (names.size() == 1 && policy.isVolatile(names.getFirst())) {
       repeatable = false;
     }

@@ -4,6 +4,7 @@ import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.PinnedTable;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
@@ -136,6 +137,12 @@ public record Resolution(
   public boolean repeatable() {
     return !readsExternal()
         && views().stream().allMatch(view -> view.definition().statement().repeatable());
+  }
+
+  /** Returns whether the statement or one of its views may use the caller's name. */
+  public boolean mayUseUser(ParsedStatement statement) {
+    return !statement.userNames().isEmpty()
+        || views().stream().anyMatch(view -> !view.definition().statement().userNames().isEmpty());
   }
 
   /**

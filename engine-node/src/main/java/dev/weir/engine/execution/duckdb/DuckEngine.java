@@ -78,6 +78,7 @@ public final class DuckEngine implements SyntaxReader, AutoCloseable {
           statement.execute(setting);
         }
       }
+      SessionUser.defineMacros(root);
       return new DuckEngine(url, properties, root, config.sqlEngine());
     } catch (SQLException e) {
       throw new WeirException(

@@ -46,6 +46,7 @@ public final class DuckSession implements SqlSession {
   private boolean usable = true;
   private boolean closed;
   private boolean timeZoneChanged;
+  private boolean userSet;
 
   DuckSession(
       DuckEngine engine,
@@ -183,9 +184,25 @@ public final class DuckSession implements SqlSession {
     }
   }
 
-  /** Resets the time zone, because the connection is reused. */
-  private void resetTimeZone() {
+  /** Sets the result of {@code current_user}. Must be called before the statement is prepared. */
+  void useUser(String name) {
+    if (!plan.resolution().mayUseUser(parsed)) {
+      return;
+    }
+    userSet = true;
     try {
+      SessionUser.set(connection, name);
+    } catch (SQLException e) {
+      throw DuckErrors.plain(e);
+    }
+  }
+
+  /** Resets the user and the time zone, because the connection is reused. */
+  private void resetSettings() {
+    try {
+      if (userSet) {
+        SessionUser.reset(connection);
+      }
       if (timeZoneChanged) {
         setTimeZone(ZoneOffset.UTC);
       }
@@ -370,7 +387,7 @@ public final class DuckSession implements SqlSession {
         }
       } finally {
         releaseClaim();
-        resetTimeZone();
+        resetSettings();
         releaseConnection();
       }
     } catch (SQLException e) {

@@ -8,7 +8,9 @@ import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,10 +57,36 @@ public final class PolicyExpressions {
 
   /** Returns whether the policy is valid and depends only on the row, not on the time or chance. */
   boolean isRepeatable(Policy policy) {
+    return expressions(policy)
+        .allMatch(expression -> expression != null && expression.repeatable());
+  }
+
+  /**
+   * Checks that a relation's policy does not use the caller's name. Cached results and stored
+   * output are shared among the users who have the same policy.
+   *
+   * @throws WeirException PERMISSION_DENIED
+   */
+  void requireNoUser(ResolvedRelation relation) {
+    boolean usesUser =
+        expressions(relation.policy())
+            .filter(Objects::nonNull)
+            .flatMap(expression -> expression.userNames().stream())
+            .anyMatch(name -> relation.columns().stream().noneMatch(name::equalsIgnoreCase));
+    if (usesUser) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "access to "
+              + relation.name()
+              + " is denied because one of its row filters or column masks uses the current user",
+          "Ask an administrator to fix the role: a policy must be the same for all members.");
+    }
+  }
+
+  private Stream<@Nullable ParsedStatement> expressions(Policy policy) {
     return Stream.concat(
             policy.getRowFiltersList().stream(), policy.getColumnMasksMap().values().stream())
-        .map(this::find)
-        .allMatch(expression -> expression != null && expression.repeatable());
+        .map(this::find);
   }
 
   /** Returns the syntax tree of an expression, wrapped in {@code SELECT (…)}. */

@@ -111,7 +111,7 @@ final class SessionFactory {
       String template = plain ? null : sql.write();
       EditedText text = sql.pinned(statement, namespace);
       session = connect(statement, leased, text, template, namespace, files, hot);
-      return inTimeZone(session, context);
+      return configure(session, context);
     } catch (WeirException e) {
       if (files != null && e.code() == ErrorCode.CORRUPT_DATA_FILE) {
         boolean ignored = files.markSuspect();
@@ -127,9 +127,10 @@ final class SessionFactory {
     }
   }
 
-  private static DuckSession inTimeZone(DuckSession session, QueryContext context) {
+  private static DuckSession configure(DuckSession session, QueryContext context) {
     try {
       session.useTimeZone(context.request().timeZone());
+      session.useUser(context.caller().principal());
       return session;
     } catch (WeirException e) {
       session.close();

@@ -110,6 +110,7 @@ final class ViewSetSql {
     if (!written.add(key) || relation instanceof ResolvedSchemaView) {
       return;
     }
+    policies.requireNoUser(relation);
     String body =
         switch (relation) {
           case ResolvedTable table -> tableBody(key, table);

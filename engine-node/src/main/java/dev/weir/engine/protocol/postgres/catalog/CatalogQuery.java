@@ -2,7 +2,6 @@ package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.parse.TableReference;
@@ -12,7 +11,6 @@ import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.Token;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A query that reads only system relations, or that reads no table and calls a system function.
@@ -52,17 +50,6 @@ record CatalogQuery(String sql, boolean readsRelations) {
       }
     }
     return evidence;
-  }
-
-  /** Returns whether a statement asks for the user's name, which the engine does not know. */
-  static boolean mentionsUser(String sql) {
-    if (!Dialect.mentions(sql, "current_user") && !Dialect.mentions(sql, "session_user")) {
-      return false;
-    }
-    SqlLexer lexer = new SqlLexer(sql);
-    return Stream.generate(lexer::next)
-        .takeWhile(token -> token.kind() != Token.Kind.END)
-        .anyMatch(token -> token.isWord("current_user") || token.isWord("session_user"));
   }
 
   /**

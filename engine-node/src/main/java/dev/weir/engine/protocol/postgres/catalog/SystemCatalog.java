@@ -87,13 +87,6 @@ public final class SystemCatalog implements AutoCloseable {
         if (query.isPresent()) {
           submit(query.get(), request, sink);
         } else {
-          if (CatalogQuery.mentionsUser(request.sql())) {
-            request
-                .session()
-                .warn(
-                    "current_user and session_user return your name only in a query that reads no"
-                        + " table; select the name first and pass it as a parameter");
-          }
           next.execute(request, sink);
         }
       }

@@ -216,12 +216,9 @@ class SystemCatalogIT {
   }
 
   @Test
-  void shouldWarnThatTheEngineDoesNotKnowTheUser() throws SQLException {
-    try (Statement statement = weir.createStatement()) {
-      statement.execute("SELECT id FROM orders WHERE customer = current_user");
-
-      assertThat(statement.getWarnings().getMessage()).contains("reads no table");
-    }
+  void shouldReturnTheSameUserAsTheEngine() throws SQLException {
+    assertThat(query(weir, "SELECT current_user FROM (SELECT count(*) FROM orders)").getLast())
+        .isEqualTo(query(weir, "SELECT current_user").getLast());
   }
 
   @Test

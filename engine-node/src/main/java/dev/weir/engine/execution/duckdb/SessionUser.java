@@ -1,0 +1,39 @@
+package dev.weir.engine.execution.duckdb;
+
+import dev.weir.sql.SqlText;
+import dev.weir.sql.UserFunctions;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * Replaces DuckDB's {@link UserFunctions}, which always return "duckdb", with macros that read a
+ * variable of the connection. They fail on a connection that has no user. Stateless.
+ */
+final class SessionUser {
+  private static final String MACRO =
+      "CREATE MACRO %s() AS coalesce(getvariable('weir_user')::VARCHAR,"
+          + " error('%s is not available in this expression'))";
+
+  private SessionUser() {}
+
+  static void defineMacros(Connection connection) throws SQLException {
+    for (String name : UserFunctions.NAMES) {
+      execute(connection, MACRO.formatted(SqlText.name(name), name));
+    }
+  }
+
+  static void set(Connection connection, String user) throws SQLException {
+    execute(connection, "SET VARIABLE weir_user = " + SqlText.string(user));
+  }
+
+  static void reset(Connection connection) throws SQLException {
+    execute(connection, "RESET VARIABLE weir_user");
+  }
+
+  private static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+}
