@@ -1,17 +1,11 @@
 package dev.weir.operator.content;
 
-import dev.weir.contracts.config.CredentialKeyFile;
 import dev.weir.contracts.config.JdbcUrl;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.warehouse.Warehouse;
-import dev.weir.operator.apply.Labels;
-import dev.weir.operator.component.WarehouseNames;
-import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import dev.weir.operator.warehouse.CredentialsSecret;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -23,26 +17,10 @@ import org.jspecify.annotations.Nullable;
  * All credentials are in one mounted Secret, so adding a Connection restarts no pod. Each
  * Connection owns its keys of that Secret through server-side apply.
  */
-public final class ConnectionSecrets {
+final class ConnectionSecrets {
   private static final String[] KEYS = {"username", "password", "ca.crt"};
 
   private ConnectionSecrets() {}
-
-  /**
-   * Adds the key that encrypts stored connection credentials to the shared Secret, unless it has
-   * one. Replacing the key would make those credentials unreadable.
-   */
-  public static void ensureKey(KubernetesClient client, Warehouse warehouse) {
-    byte[] key = CredentialKeyFile.generate().getBytes(StandardCharsets.UTF_8);
-    Secret desired =
-        shared(warehouse, Map.of(CredentialKeyFile.NAME, Base64.getEncoder().encodeToString(key)));
-    Secret live = client.resource(desired).get();
-    if (live == null
-        || live.getData() == null
-        || !live.getData().containsKey(CredentialKeyFile.NAME)) {
-      apply(client, "weir-credentials-key", desired);
-    }
-  }
 
   /** Writes a Connection's credentials to the shared Secret if they are missing or outdated. */
   static void sync(KubernetesClient client, Connection connection, Warehouse warehouse) {
@@ -71,18 +49,8 @@ public final class ConnectionSecrets {
   }
 
   private static void apply(KubernetesClient client, Connection connection, Secret desired) {
-    apply(client, "weir-connection-" + connection.getMetadata().getUid(), desired);
-  }
-
-  /** Replaces the entries that one field manager owns. */
-  static void apply(KubernetesClient client, String manager, Secret desired) {
-    PatchContext own =
-        new PatchContext.Builder()
-            .withPatchType(PatchType.SERVER_SIDE_APPLY)
-            .withFieldManager(manager)
-            .withForce(true)
-            .build();
-    var unused = client.resource(desired).patch(own, desired);
+    CredentialsSecret.apply(
+        client, "weir-connection-" + connection.getMetadata().getUid(), desired);
   }
 
   /**
@@ -112,27 +80,6 @@ public final class ConnectionSecrets {
           start + "host." + connection.getMetadata().getName(),
           Base64.getEncoder().encodeToString(host.getBytes(StandardCharsets.UTF_8)));
     }
-    return shared(warehouse, data);
-  }
-
-  /** Builds the shared Secret with the given entries. */
-  static Secret shared(Warehouse warehouse, Map<String, String> data) {
-    WarehouseNames names = WarehouseNames.of(warehouse);
-    return new SecretBuilder()
-        .withNewMetadata()
-        .withName(names.connectionsSecret())
-        .withNamespace(names.namespace())
-        .addToLabels(Labels.MANAGED_BY, Labels.OPERATOR)
-        .addToLabels(Labels.WAREHOUSE, names.name())
-        .withOwnerReferences(
-            new OwnerReferenceBuilder()
-                .withApiVersion(warehouse.getApiVersion())
-                .withKind(warehouse.getKind())
-                .withName(warehouse.getMetadata().getName())
-                .withUid(warehouse.getMetadata().getUid())
-                .build())
-        .endMetadata()
-        .withData(data)
-        .build();
+    return CredentialsSecret.of(warehouse, data);
   }
 }

@@ -4,6 +4,7 @@ import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.stream.KafkaSource;
 import dev.weir.crds.stream.Stream;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.operator.warehouse.CredentialsSecret;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Distributes the credentials of Kafka Streams through the Secret of {@link ConnectionSecrets}. */
+/** Distributes the credentials of Kafka Streams through the {@link CredentialsSecret}. */
 final class StreamSecrets {
   private static final List<String> TLS_KEYS = List.of("ca.crt", "tls.crt", "tls.key");
   private static final List<String> SASL_KEYS = List.of("username", "password");
@@ -34,7 +35,7 @@ final class StreamSecrets {
 
   private static void write(
       KubernetesClient client, Stream stream, Warehouse warehouse, Map<String, String> entries) {
-    Secret desired = ConnectionSecrets.shared(warehouse, entries);
+    Secret desired = CredentialsSecret.of(warehouse, entries);
     Secret live = client.resource(desired).get();
     Map<String, String> stored = live == null || live.getData() == null ? Map.of() : live.getData();
     boolean upToDate =
@@ -43,7 +44,7 @@ final class StreamSecrets {
             : stored.entrySet().containsAll(entries.entrySet());
     if (!upToDate) {
       // The manager has no UID, so that a recreated Stream takes over the entries of its name.
-      ConnectionSecrets.apply(client, "weir-stream-" + stream.getMetadata().getName(), desired);
+      CredentialsSecret.apply(client, "weir-stream-" + stream.getMetadata().getName(), desired);
     }
   }
 

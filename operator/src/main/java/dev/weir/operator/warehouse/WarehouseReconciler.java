@@ -20,7 +20,6 @@ import dev.weir.operator.apply.Watches;
 import dev.weir.operator.component.ComponentCredentials;
 import dev.weir.operator.component.WarehouseNames;
 import dev.weir.operator.config.OperatorConfig;
-import dev.weir.operator.content.ConnectionSecrets;
 import dev.weir.operator.disk.DiskChange;
 import dev.weir.operator.membership.MemberDisks;
 import dev.weir.operator.membership.MembershipPlan;
@@ -199,7 +198,7 @@ public final class WarehouseReconciler implements Reconciler<Warehouse> {
             membership.founded(),
             workers(warehouse, observed));
     List<Secret> secrets = WarehouseSecrets.ensure(context.getClient(), model, observed);
-    ConnectionSecrets.ensureKey(context.getClient(), warehouse);
+    CredentialsSecret.ensureKey(context.getClient(), warehouse);
     InternalTls tls = model.spec().tls();
     if (tls == null) {
       new CertificateSecrets(context.getClient(), model, observed).sync(clock.instant());
