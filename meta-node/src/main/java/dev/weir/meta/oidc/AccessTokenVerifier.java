@@ -234,10 +234,10 @@ public final class AccessTokenVerifier {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    throw new WeirException(
-        ErrorCode.UNAVAILABLE,
+    throw ProviderOutage.error(
         "Too many tokens are waiting for the identity provider.",
-        "Try again, or use a JWT access token.");
+        "Try again, or use a JWT access token.",
+        null);
   }
 
   private void requireIssuer(@Nullable String issuer) {

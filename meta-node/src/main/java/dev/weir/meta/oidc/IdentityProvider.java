@@ -12,7 +12,6 @@ import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.token.BearerAccessToken;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import dev.weir.contracts.config.SecretFolder;
-import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.OidcSettings;
 import java.net.URI;
@@ -104,9 +103,9 @@ public final class IdentityProvider {
 
   /** Omits the parser's message, which may quote a token. */
   WeirException malformedResponse() {
-    return new WeirException(
-        ErrorCode.UNAVAILABLE,
+    return ProviderOutage.error(
         "The identity provider " + settings.getIssuerUrl() + " sent a malformed response.",
-        "Try again later. If the error persists, check the provider's log.");
+        "Try again later. If the error persists, check the provider's log.",
+        null);
   }
 }

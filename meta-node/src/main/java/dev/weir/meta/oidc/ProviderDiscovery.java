@@ -77,8 +77,7 @@ final class ProviderDiscovery {
         return known;
       }
     }
-    return new WeirException(
-        ErrorCode.UNAVAILABLE,
+    return ProviderOutage.error(
         "The signing keys of " + issuer + " cannot be loaded.",
         "Try again in a few seconds. If the error persists, check the provider's jwks_uri.",
         failure);

@@ -157,11 +157,11 @@ final class ProviderHttp {
   }
 
   private WeirException unavailable(String cause) {
-    return new WeirException(
-        ErrorCode.UNAVAILABLE,
+    return ProviderOutage.error(
         "The identity provider " + settings.getIssuerUrl() + " is unavailable: " + cause + ".",
         "Try again later, or use an API token. If the error persists, check"
-            + " spec.auth.oidc.issuerUrl and, for a private CA, spec.auth.oidc.caSecretRef.");
+            + " spec.auth.oidc.issuerUrl and, for a private CA, spec.auth.oidc.caSecretRef.",
+        null);
   }
 
   private static WeirException missing(String field, OidcSettings.SecretKey key) {

@@ -67,6 +67,7 @@ import dev.weir.contracts.meta.v1.StageChangeResponse;
 import dev.weir.contracts.meta.v1.UndropTableResponse;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.meta.catalog.DroppedTableStore;
+import dev.weir.meta.oidc.ProviderOutage;
 import dev.weir.meta.raft.MetaGroup;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
@@ -124,7 +125,9 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
     try {
       response = call.get();
     } catch (WeirException e) {
-      out.onError(MetaErrors.toStatus(e));
+      // Clients would otherwise retry until their deadline, and then report that meta is down.
+      boolean external = e.getCause() instanceof ProviderOutage;
+      out.onError(external ? MetaErrors.toStatusWithoutRetry(e) : MetaErrors.toStatus(e));
       return;
     } catch (RuntimeException e) {
       LOG.error("meta service call failed", e);

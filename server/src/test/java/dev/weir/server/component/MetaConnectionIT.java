@@ -10,10 +10,14 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.MetaRetryPolicy;
+import dev.weir.contracts.meta.v1.BeginSignInRequest;
 import dev.weir.contracts.meta.v1.GetStatusRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc;
 import dev.weir.contracts.meta.v1.MetaStatus;
+import dev.weir.contracts.meta.v1.OidcSettings;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.WarehouseSettings;
+import dev.weir.contracts.testing.TestingPorts;
 import dev.weir.meta.MetaNode;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.config.ObjectStores;
@@ -104,6 +108,26 @@ class MetaConnectionIT {
         assertThat(failure).hasMessage("the catalog did not respond within 1 s");
         assertThat(failure.hint()).contains("a majority of the meta nodes");
       }
+    }
+  }
+
+  @Test
+  void shouldReportAnOutageOfTheIdentityProviderWithoutRetrying() {
+    try (MetaNode node = start(0);
+        MetaConnection link =
+            MetaConnection.to("127.0.0.1:" + node.grpcPort().orElseThrow(), TOKEN, null)) {
+      OidcSettings.Builder provider =
+          OidcSettings.newBuilder()
+              .setIssuerUrl("http://127.0.0.1:" + TestingPorts.findFree())
+              .setClientId("weir");
+      link.stub().putWarehouseSettings(WarehouseSettings.newBuilder().setOidc(provider).build());
+      BeginSignInRequest request =
+          BeginSignInRequest.newBuilder().setRedirectUri("http://127.0.0.1/callback").build();
+
+      WeirException failure = failure(() -> link.stub().beginSignIn(request));
+
+      assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE);
+      assertThat(failure).hasMessageStartingWith("The identity provider");
     }
   }
 

@@ -10,6 +10,7 @@ import io.grpc.StatusRuntimeException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,10 @@ public final class MetaErrors {
   public static final Metadata.Key<String> POSITION =
       Metadata.Key.of("weir-error-position", Metadata.ASCII_STRING_MARSHALLER);
 
+  /** gRPC's trailer for the delay of a retry. A negative value prevents the retry. */
+  private static final Metadata.Key<String> RETRY_PUSHBACK =
+      Metadata.Key.of("grpc-retry-pushback-ms", Metadata.ASCII_STRING_MARSHALLER);
+
   private static final Pattern POSITION_FORM = Pattern.compile("(\\d{1,9}):(\\d{1,9}):(\\d{1,9})");
 
   private MetaErrors() {}
@@ -52,6 +57,13 @@ public final class MetaErrors {
         .withDescription(failure.getMessage())
         .withCause(failure)
         .asRuntimeException(trailers);
+  }
+
+  /** Like {@link #toStatus}, for a failure that the client's channel must not retry. */
+  public static StatusRuntimeException toStatusWithoutRetry(WeirException failure) {
+    StatusRuntimeException status = toStatus(failure);
+    Objects.requireNonNull(status.getTrailers()).put(RETRY_PUSHBACK, "-1");
+    return status;
   }
 
   /**
