@@ -45,6 +45,9 @@ class NativeAuthorizationIT extends AuthorizationContractTest {
         assertThat(rows("SELECT name FROM people WHERE name = " + function)).isEqualTo(expected);
       }
     }
+    assertThat(rows("EXPLAIN SELECT id FROM people WHERE name = current_user"))
+        .contains("bob")
+        .doesNotContain("error");
     assertFails("SELECT system.main.current_user()", ErrorCode.FUNCTION_NOT_ALLOWED);
   }
 

@@ -11,9 +11,11 @@ import java.sql.Statement;
  * variable of the connection. They fail on a connection that has no user. Stateless.
  */
 final class SessionUser {
+  /** DuckDB folds this CASE to a constant, but would not fold the equivalent COALESCE. */
   private static final String MACRO =
-      "CREATE MACRO %s() AS coalesce(getvariable('weir_user')::VARCHAR,"
-          + " error('%s is not available in this expression'))";
+      "CREATE MACRO %s() AS CASE WHEN getvariable('weir_user') IS NULL"
+          + " THEN error('%s is not available in this expression')"
+          + " ELSE getvariable('weir_user')::VARCHAR END";
 
   private SessionUser() {}
 
