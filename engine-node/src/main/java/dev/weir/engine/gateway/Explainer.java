@@ -1,7 +1,9 @@
 package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.contracts.query.StatementDescription;
 import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.execution.duckdb.ArrowExecution;
 import dev.weir.engine.execution.duckdb.DuckSession;
@@ -22,8 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes EXPLAIN, EXPLAIN ANALYZE and EXPLAIN PIPELINE. Thread-safe. */
 final class Explainer {
-  private static final List<ResultColumn> COLUMNS =
-      List.of(new ResultColumn("explain", "VARCHAR", false));
+  static final List<ResultColumn> COLUMNS = List.of(new ResultColumn("explain", "VARCHAR", false));
   private static final BatchSink DISCARD =
       new BatchSink() {
         @Override
@@ -41,6 +42,14 @@ final class Explainer {
     this.allocator = allocator;
     this.threads = threads;
     this.bytesRead = bytesRead;
+  }
+
+  /** Returns the description of a statement, given that of its query without any EXPLAIN. */
+  static StatementDescription describe(ParsedStatement statement, StatementDescription query) {
+    return statement.mode() == Dialect.Mode.RUN
+        ? query
+        : new StatementDescription(
+            query.kind(), COLUMNS, query.parameterTypes(), query.tables(), query.tableColumns());
   }
 
   /**

@@ -253,7 +253,8 @@ final class SelectExecution {
   StatementDescription describe(QueryContext context, ParsedStatement statement) {
     Resolution resolution = sessions.resolve(context, statement);
     try (DuckSession session = sessions.openEmpty(context, statement, resolution)) {
-      return SessionDescription.describe(session, context.request().parameters());
+      return Explainer.describe(
+          statement, SessionDescription.describe(session, context.request().parameters()));
     }
   }
 }

@@ -6,7 +6,6 @@ import dev.weir.contracts.meta.v1.ClusterDefinition;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.StatementDescription;
-import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.execution.duckdb.SessionDescription;
@@ -59,14 +58,7 @@ final class TrinoDescriber {
         }
         StatementDescription described =
             trino.client().describe(definition.getTrino(), context, statement, resolution);
-        return statement.mode() == Dialect.Mode.RUN
-            ? described
-            : new StatementDescription(
-                described.kind(),
-                TrinoExplainer.COLUMNS,
-                described.parameterTypes(),
-                described.tables(),
-                null);
+        return Explainer.describe(statement, described);
       } catch (TrinoLostException e) {
         if (check) {
           return withoutColumns(resolution, parameters);

@@ -2,7 +2,6 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.PinnedTable;
 import dev.weir.contracts.query.QueryStage;
-import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.parse.Dialect;
 import dev.weir.engine.trino.TrinoClient;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats EXPLAIN and EXPLAIN ANALYZE on a Trino cluster. Stateless. */
 final class TrinoExplainer {
-  static final List<ResultColumn> COLUMNS = List.of(new ResultColumn("explain", "VARCHAR", false));
 
   private static final long MICROS_PER_MILLI = 1_000;
 
@@ -48,7 +46,8 @@ final class TrinoExplainer {
       lines.add(
           "The plan and row counts are hidden, because a row filter or a column mask applies.");
     }
-    return new CommandResult(COLUMNS, lines.stream().map(List::<@Nullable Object>of).toList(), -1);
+    return new CommandResult(
+        Explainer.COLUMNS, lines.stream().map(List::<@Nullable Object>of).toList(), -1);
   }
 
   private static String line(QueryStage stage, boolean restricted) {
