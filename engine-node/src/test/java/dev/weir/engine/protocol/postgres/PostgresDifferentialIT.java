@@ -264,6 +264,25 @@ class PostgresDifferentialIT {
     same(client -> client.send('d', 'x').send('c').send('D', 'X', "").send('S'));
   }
 
+  @Test
+  void shouldRefuseAPreparedStatementWhoseColumnsWereReordered() throws IOException {
+    short none = 0;
+    same("CREATE TABLE rebuilt AS SELECT 1 AS cost, 2 AS price");
+    same(
+        client ->
+            client.send('P', "all", "SELECT * FROM rebuilt", none).send('D', 'S', "all").send('S'));
+    same("DROP TABLE rebuilt");
+    same("CREATE TABLE rebuilt AS SELECT 2 AS price, 1 AS cost");
+
+    // PostgreSQL already fails the Bind message, and Weir the Execute message.
+    for (TestingPgClient client : List.of(postgres, weir)) {
+      assertThat(
+              client.send('B', "", "all", none, none, none).send('E', "", 0).send('S').untilReady())
+          .endsWith("E 0A000", "Z I")
+          .noneMatch(message -> message.startsWith("D "));
+    }
+  }
+
   /** Sends the data one byte at a time, because a message need not end with a row. */
   private static List<String> copyIn(String sql, byte[] data) throws IOException {
     return same(

@@ -151,6 +151,39 @@ class PostgresServerIT {
   }
 
   @Test
+  void shouldRunDescribedStatementsWhoseColumnNamesAreGenerated() throws IOException {
+    short none = 0;
+    assertThat(bystander.query("CREATE TABLE named AS SELECT 1 AS a, 'x' AS b"))
+        .contains("C SELECT 1");
+    for (String sql :
+        List.of(
+            "SELECT a, a, A, 1, 1, current_user FROM named",
+            "SELECT $1, a, a, a AS \"A\", 2 AS a_1, a + $1, a + $1 FROM named",
+            "SELECT * FROM named x, named y WHERE x.a = $1",
+            "SELECT (FROM weir.default.named SELECT a), EXISTS (FROM weir.default.named)",
+            "SELECT relname, relname, $1 FROM pg_class",
+            "SELECT indkey, indrelid, indrelid FROM pg_index",
+            "PIVOT named ON b IN ('x') USING sum(a)",
+            "EXPLAIN FROM named",
+            "EXPLAIN ANALYZE FROM named",
+            "DESCRIBE named",
+            "SUMMARIZE named",
+            "SHOW TABLES",
+            "SHOW timezone")) {
+      bystander.send('P', "", sql, none).send('D', 'S', "");
+      if (sql.contains("$1")) {
+        bystander.send('B', "", "", none, (short) 1, 1, '1', none);
+      } else {
+        bystander.send('B', "", "", none, none, none);
+      }
+
+      assertThat(bystander.send('E', "", 0).send('S').untilReady())
+          .as(sql)
+          .noneMatch(message -> message.startsWith("E "));
+    }
+  }
+
+  @Test
   void shouldSendDuckDbTypesWithoutLossOrRefuseThem() throws IOException {
     assertThat(
             bystander.query(

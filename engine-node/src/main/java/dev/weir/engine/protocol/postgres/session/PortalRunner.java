@@ -143,7 +143,7 @@ final class PortalRunner {
             ? portal.columns()
             : prepared.columns();
     return actual -> {
-      if (known != null && known.size() != actual.size()) {
+      if (known != null && !ColumnNames.match(known, actual)) {
         throw ValueEncoders.staleStatement();
       }
       List<PgColumn> columns = known == null ? actual : known;
