@@ -124,7 +124,10 @@ final class Installation {
    */
   static void apply(
       KubernetesClient client, String file, String namespace, Map<String, String> replacements) {
-    namespace(client, namespace);
+    // The default namespace cannot be deleted, so it must not get the label of a test's namespace.
+    if (!namespace.equals("default")) {
+      namespace(client, namespace);
+    }
     try (InputStream content = Installation.class.getResourceAsStream(file)) {
       String yaml =
           new String(Objects.requireNonNull(content, file).readAllBytes(), StandardCharsets.UTF_8);
