@@ -59,6 +59,8 @@ class QueryCompilerDifferentialTest {
        "measures": [
          {"name": "revenue", "aggregate": "Sum", "field": "net"},
          {"name": "paid", "aggregate": "Count", "filters": [{"field": "status", "operator": "In", "values": ["paid"]}]},
+         {"name": "paying_states", "aggregate": "CountDistinct", "field": "customer.state",
+          "filters": [{"field": "status", "operator": "In", "values": ["paid"]}]},
          {"name": "order_value", "ratio": {"numerator": "revenue", "denominator": "paid"}}]}
       """;
 
@@ -76,7 +78,7 @@ class QueryCompilerDifferentialTest {
     execute("SET threads = 1; CREATE SCHEMA \"default\"; USE \"default\"");
     execute("CREATE TABLE customers (id INTEGER, state VARCHAR, rebate INTEGER)");
     execute(
-        "CREATE TABLE orders (customer_id INTEGER, status VARCHAR, amount INTEGER, ordered DATE)");
+        "CREATE TABLE orders (customer_id INTEGER, status VARCHAR, amount DECIMAL(9, 0), ordered DATE)");
     List<String> states = Arrays.asList("TX", "CA", "Other", null, "O'Hio", "TX", "NY", "CA");
     for (int id = 0; id < states.size(); id++) {
       execute("INSERT INTO customers VALUES (%s, %s, %1$s)".formatted(id, literal(states.get(id))));
@@ -202,6 +204,7 @@ class QueryCompilerDifferentialTest {
   @Test
   void shouldNotRoundFilterValuesOrBins() throws IOException {
     execute("DELETE FROM orders; ALTER TABLE orders ADD COLUMN rate DOUBLE");
+    execute("ALTER TABLE orders ALTER amount TYPE INTEGER");
     execute("INSERT INTO orders (amount, rate) VALUES (3, 0.3)");
     String bins =
         """
@@ -209,6 +212,25 @@ class QueryCompilerDifferentialTest {
 
     assertThat(run(parse(bins.formatted("In")))).isEmpty();
     assertThat(run(parse(bins.formatted("GreaterThan")))).hasToString("[[0.3]]");
+  }
+
+  @Test
+  void shouldAccumulateManyGroupsWithoutReadingEarlierRowsAgain() throws IOException {
+    // Joining each row with all later groups would produce 20 billion rows.
+    execute(
+        "DELETE FROM orders; INSERT INTO orders SELECT i % 8, if(i % 4 = 0, 'paid', 'open'), i,"
+            + " DATE '2000-01-01' FROM range(1, 200001) t(i)");
+    String query =
+        """
+        {"model": "sales", "dimensions": [{"field": "amount"}], "sort": [{"by": "amount", "descending": true}], "limit": 1,
+         "measures": [{"aggregate": "Average", "field": "amount", "calculation": "RunningTotal"},
+                      {"aggregate": "Min", "field": "amount", "calculation": "RunningTotal"},
+                      {"aggregate": "CountDistinct", "field": "amount", "calculation": "RunningTotal"},
+                      {"measure": "paying_states", "calculation": "RunningTotal"},
+                      {"measure": "order_value", "calculation": "RunningTotal"}]}""";
+
+    assertThat(run(parse(query)))
+        .hasToString("[[200000.0, 100000.5, 1.0, 200000.0, 2.0, 399988.0]]");
   }
 
   private static StructuredQuery parse(String json) throws IOException {

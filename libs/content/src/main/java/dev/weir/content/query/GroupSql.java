@@ -128,21 +128,9 @@ final class GroupSql {
    * @param positions a table with the groups and their {@code _position} in their partition
    */
   String accumulate(String positions, List<Integer> partition, String measure) {
-    List<String> keys =
-        all.stream().flatMap(i -> Stream.of("_later._d" + i, "_later._g" + i)).toList();
-    String own =
-        all.stream()
-            .map(
-                i ->
-                    "%s IS NOT DISTINCT FROM _own._d%2$s AND %3$s = _own._g%2$s"
-                        .formatted(key(i, 0), i, marker(i)))
-            .collect(Collectors.joining(" AND "));
+    List<String> keys = keys("_later", all);
     return QueryTerms.select(Stream.concat(keys.stream(), Stream.of(measure)).toList())
-        + from(0, true)
-        + "\nJOIN "
-        + positions
-        + " AS _own ON "
-        + own
+        + fromWithPositions(positions)
         + "\nJOIN "
         + positions
         + " AS _later ON "
@@ -150,6 +138,50 @@ final class GroupSql {
         + " AND _own._position <= _later._position"
         + terms.where(0)
         + QueryTerms.clause("GROUP BY", ", ", keys);
+  }
+
+  /**
+   * Writes a pass that counts, for each group, the values that no group before it has. A group
+   * without such values has no row.
+   *
+   * @param positions as for {@link #accumulate}
+   */
+  String countFirstOccurrences(String positions, List<Integer> partition, AggregateCall call) {
+    List<String> own = keys("_own", partition);
+    String first =
+        "min(_own._position) FILTER (WHERE %s IS NOT NULL%s) AS _position"
+            .formatted(call.value(), call.filter() == null ? "" : " AND " + call.filter());
+    List<String> keys = keys("_first", all);
+    return QueryTerms.select(Stream.concat(keys.stream(), Stream.of("count(*) AS _m")).toList())
+        + "FROM (\n"
+        + QueryTerms.select(Stream.concat(own.stream(), Stream.of(first)).toList())
+        + fromWithPositions(positions)
+        + terms.where(0)
+        + QueryTerms.clause(
+            "GROUP BY", ", ", Stream.concat(own.stream(), Stream.of(call.value())).toList())
+        + "\n) AS _values\nJOIN "
+        + positions
+        + " AS _first ON "
+        + sameGroup("_values", "_first", partition)
+        + " AND _values._position = _first._position"
+        + QueryTerms.clause("GROUP BY", ", ", keys);
+  }
+
+  /** Joins each source row with its group, as {@code _own}. */
+  private String fromWithPositions(String positions) {
+    return from(0, true)
+        + all.stream()
+            .map(
+                i ->
+                    "%s IS NOT DISTINCT FROM _own._d%2$s AND %3$s = _own._g%2$s"
+                        .formatted(key(i, 0), i, marker(i)))
+            .collect(Collectors.joining(" AND ", "\nJOIN " + positions + " AS _own ON ", ""));
+  }
+
+  private static List<String> keys(String table, List<Integer> dimensions) {
+    return dimensions.stream()
+        .flatMap(i -> Stream.of(table + "._d" + i, table + "._g" + i))
+        .toList();
   }
 
   /** Returns the condition that rows of two passes agree on these dimensions. */

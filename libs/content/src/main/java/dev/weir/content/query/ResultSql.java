@@ -1,5 +1,6 @@
 package dev.weir.content.query;
 
+import dev.weir.crds.query.Aggregate;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.QuerySort;
 import dev.weir.crds.query.StructuredQuery;
@@ -30,6 +31,9 @@ final class ResultSql {
   private final Map<String, String> tables;
   private final StringBuilder from = new StringBuilder("FROM " + GROUPS);
 
+  /** The columns {@code _mN} of the groups: the query's measures, then other aggregates. */
+  private final List<String> aggregates = new ArrayList<>();
+
   /** The column that holds the measure of each joined pass, by the pass's SQL. */
   private final Map<String, String> passes = new HashMap<>();
 
@@ -46,12 +50,15 @@ final class ResultSql {
   }
 
   String write() {
-    List<String> aggregates =
-        IntStream.range(0, query.measures().size())
-            .mapToObj(i -> terms.measure(i) + " AS _m" + i)
-            .toList();
-    tables.put(GROUPS, groups.aggregate(groups.all(), aggregates, 0, true));
+    IntStream.range(0, query.measures().size()).mapToObj(terms::measure).forEach(aggregates::add);
+    // The groups precede the passes that read them, but a running total can add columns to them.
+    tables.put(GROUPS, "");
     List<String> measures = IntStream.range(0, aggregates.size()).mapToObj(this::measure).toList();
+    List<String> items =
+        IntStream.range(0, aggregates.size())
+            .mapToObj(i -> aggregates.get(i) + " AS _m" + i)
+            .toList();
+    tables.put(GROUPS, groups.aggregate(groups.all(), items, 0, true));
     List<String> columns = new ArrayList<>();
     for (int i : groups.all()) {
       columns.add(cell(i) + " AS " + SqlText.name(query.dimensions().get(i).columnName()));
@@ -99,7 +106,7 @@ final class ResultSql {
             + join(groups.aggregate(within, item(terms.measure(index)), 0, false), within)
             + ", 0)";
       }
-      case RUNNING_TOTAL -> runningTotal(index, value);
+      case RUNNING_TOTAL -> runningTotal(index);
       case PREVIOUS_PERIOD -> previous(index);
       case CHANGE -> value + " - " + previous(index);
       case PERCENT_CHANGE ->
@@ -121,7 +128,7 @@ final class ResultSql {
         + " END";
   }
 
-  private String runningTotal(int index, String value) {
+  private String runningTotal(int index) {
     int along = QueryRules.findTimeAxis(query).orElse(0);
     List<Integer> partition = groups.all().stream().filter(i -> i != along).toList();
     String window =
@@ -134,14 +141,47 @@ final class ResultSql {
             + markerOrder(along)
             + ", "
             + QueryTerms.sortKey(naturalKey(along), false);
-    if (fields.isAdditive(query.measures().get(index))) {
-      return "sum(" + value + ") OVER (" + window + ")";
+    return fields.measure(query.measures().get(index), call -> running(call, partition, window));
+  }
+
+  /**
+   * Accumulates an aggregate along the window. Only a quantile needs all earlier rows for each
+   * group, which takes time in proportion to the rows times the groups.
+   */
+  private String running(AggregateCall call, List<Integer> partition, String window) {
+    String over = ") OVER (" + window + ")";
+    return switch (call.aggregate()) {
+      case COUNT, SUM -> "sum(" + perGroup(call) + over;
+      case MIN -> "min(" + perGroup(call) + over;
+      case MAX -> "max(" + perGroup(call) + over;
+      case AVERAGE ->
+          "(%s / nullif(%s, 0))"
+              .formatted(
+                  running(call.with(Aggregate.SUM), partition, window),
+                  running(call.with(Aggregate.COUNT), partition, window));
+      case COUNT_DISTINCT -> {
+        String firsts = groups.countFirstOccurrences(positions(window), partition, call);
+        yield "sum(coalesce(" + join(firsts, groups.all()) + ", 0)" + over;
+      }
+      case MEDIAN, P25, P75, P90 ->
+          join(
+              groups.accumulate(positions(window), partition, item(call.sql()).getFirst()),
+              groups.all());
+    };
+  }
+
+  /** Returns the column of the groups that holds an aggregate, and adds it if necessary. */
+  private String perGroup(AggregateCall call) {
+    if (!aggregates.contains(call.sql())) {
+      aggregates.add(call.sql());
     }
+    return GROUPS + "._m" + aggregates.indexOf(call.sql());
+  }
+
+  private String positions(String window) {
     tables.put(
         POSITIONS, "SELECT *, row_number() OVER (" + window + ") AS _position FROM " + GROUPS);
-    return join(
-        groups.accumulate(POSITIONS, partition, item(terms.measure(index)).getFirst()),
-        groups.all());
+    return POSITIONS;
   }
 
   private static List<String> item(String measure) {

@@ -1,10 +1,7 @@
 package dev.weir.content.query;
 
 import dev.weir.crds.model.JoinKey;
-import dev.weir.crds.model.MeasureRatio;
 import dev.weir.crds.model.ModelJoin;
-import dev.weir.crds.model.ModelMeasure;
-import dev.weir.crds.query.Aggregate;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.sql.SqlText;
@@ -15,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +31,7 @@ final class SourceSql {
 
   private final Map<Integer, String> joinConditions = new HashMap<>();
   private final Map<List<Integer>, SqlExpression> calculated = new HashMap<>();
-  private final Map<Integer, String> measures = new HashMap<>();
+  private final MeasureSql measures;
 
   /** The number of joins that may be used. A join's keys may use only the joins before it. */
   private int joinsVisible;
@@ -42,6 +39,7 @@ final class SourceSql {
   SourceSql(QuerySource source, LocalDate today) {
     this.source = source;
     this.today = today;
+    this.measures = new MeasureSql(source, this, AggregateCall::sql);
     this.joinsVisible = source.joins().size();
   }
 
@@ -122,95 +120,12 @@ final class SourceSql {
 
   /** Returns the aggregate expression of a measure, without its calculation. */
   String measure(QueryMeasure measure) {
-    return measure.aggregate() != null
-        ? aggregate(measure.aggregate(), measure.field())
-        : modelMeasure(Objects.requireNonNull(measure.measure()), source.measures().size());
+    return measures.of(measure);
   }
 
-  /** Returns whether the measure of a union of groups is the sum of their measures. */
-  boolean isAdditive(QueryMeasure measure) {
-    Aggregate aggregate =
-        measure.measure() == null
-            ? measure.aggregate()
-            : source.measures().get(source.indexOfMeasure(measure.measure())).aggregate();
-    return aggregate == Aggregate.COUNT || aggregate == Aggregate.SUM;
-  }
-
-  private String modelMeasure(String name, int visible) {
-    int index = source.indexOfMeasure(name);
-    if (index < 0 || index >= visible) {
-      String owner = source.model() == null ? "A table" : "The model '" + source.model() + "'";
-      throw QueryErrors.unknown(
-          owner + " has no " + (visible < source.measures().size() ? "earlier " : "") + "measure",
-          name,
-          source.measures().stream().limit(visible).map(ModelMeasure::name).toList());
-    }
-    if (!measures.containsKey(index)) {
-      measures.put(index, define(source.measures().get(index), index));
-    }
-    return measures.get(index);
-  }
-
-  private String define(ModelMeasure measure, int index) {
-    if (measure.aggregate() != null) {
-      String aggregate = aggregate(measure.aggregate(), measure.field());
-      return measure.filters().isEmpty()
-          ? aggregate
-          : measure.filters().stream()
-              .map(this::rowCondition)
-              .collect(Collectors.joining(" AND ", aggregate + " FILTER (WHERE ", ")"));
-    }
-    MeasureRatio ratio = measure.ratio();
-    String expression =
-        ratio == null
-            ? Objects.requireNonNull(measure.expression())
-            : "%s / nullif(%s, 0)"
-                .formatted(SqlText.name(ratio.numerator()), SqlText.name(ratio.denominator()));
-    SqlExpression.Resolver earlier =
-        (name, member) ->
-            new SqlExpression(
-                modelMeasure(member == null ? name : name + "." + member, index), true, false);
-    return SqlExpression.parse(expression, earlier).sql();
-  }
-
-  private String rowCondition(QueryFilter filter) {
-    if (filter.field() == null || filter.measure() != null) {
-      throw QueryErrors.invalid(
-          "The filters of a measure apply to fields.",
-          "Give each filter a 'field' and no 'measure'.");
-    }
-    return condition(filter, field(filter.field()).sql());
-  }
-
-  private String aggregate(Aggregate aggregate, @Nullable String field) {
-    if (field == null) {
-      if (aggregate != Aggregate.COUNT) {
-        throw QueryErrors.invalid(
-            "An aggregate has no field.", "Add 'field'. Only Count works without it.");
-      }
-      return "count(*)";
-    }
-    SqlExpression value = field(field);
-    if (value.fansOut() && !aggregate.ignoresDuplicates()) {
-      throw QueryErrors.invalid(
-          "The join would multiply this measure: '%s' comes from a joined table, so each of its values would count once for every matching row of %s."
-              .formatted(field, source.table().name()),
-          "Use CountDistinct, Min or Max, or measure the field in a model whose base table contains it.");
-    }
-    String call =
-        switch (aggregate) {
-          case COUNT -> "count(%s)";
-          case COUNT_DISTINCT -> "count(DISTINCT %s)";
-          case SUM -> "sum(%s)";
-          case AVERAGE -> "avg(%s)";
-          case MEDIAN -> "median(%s)";
-          case MIN -> "min(%s)";
-          case MAX -> "max(%s)";
-          case P25 -> "quantile_cont(%s, 0.25)";
-          case P75 -> "quantile_cont(%s, 0.75)";
-          case P90 -> "quantile_cont(%s, 0.9)";
-        };
-    return call.formatted(value.sql());
+  /** Like {@link #measure(QueryMeasure)}, with another expression in place of each aggregate. */
+  String measure(QueryMeasure measure, Function<AggregateCall, String> aggregates) {
+    return new MeasureSql(source, this, aggregates).of(measure);
   }
 
   /** Returns the FROM clause with the joins that were used. The others cannot change the rows. */
