@@ -94,7 +94,7 @@ class ContentIT {
   private void awaitReady() throws Exception {
     Eventually.holds(
         () -> {
-          assertThat(condition(dashboard(), "Ready").message()).isEqualTo("1 charts");
+          assertThat(condition(dashboard(), "Ready").message()).isEqualTo("1 chart");
           assertThat(condition(dashboard(), "Ready").status()).isEqualTo("True");
         });
   }

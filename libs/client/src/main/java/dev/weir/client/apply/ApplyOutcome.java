@@ -29,4 +29,9 @@ record ApplyOutcome<T>(
   static <T> ApplyOutcome<T> asSpecified(@Nullable T facts, String message) {
     return new ApplyOutcome<>(facts, true, Reason.AS_SPECIFIED, message);
   }
+
+  /** Formats a number with a noun that has a regular plural. */
+  static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
 }

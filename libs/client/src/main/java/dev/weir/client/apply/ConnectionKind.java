@@ -41,7 +41,7 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
     long tables = found.path(1).asLong();
     return ApplyOutcome.asSpecified(
         new ConnectionStatus(List.of(), null, name, server, tables, null, null),
-        server + " with " + tables + (tables == 1 ? " table" : " tables"));
+        server + " with " + ApplyOutcome.count(tables, "table"));
   }
 
   /** Returns the warehouse's name for a connection type. */

@@ -39,7 +39,7 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
             status.path("url").asText(null),
             null,
             WebContent.cost(status));
-    return ApplyOutcome.asSpecified(facts, spec.charts().size() + " charts");
+    return ApplyOutcome.asSpecified(facts, ApplyOutcome.count(spec.charts().size(), "chart"));
   }
 
   @Override

@@ -31,7 +31,7 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
                 status.path("lastRunState").asText(null),
                 status.path("nextRunTime").asText(null),
                 null),
-            cells + " cells")
+            ApplyOutcome.count(cells, "cell"))
         .with(LastRun.of(status, resource.getSpec().runsAutomatically()));
   }
 

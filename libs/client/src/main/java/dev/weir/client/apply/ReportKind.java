@@ -47,7 +47,7 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
   }
 
   private static String recipients(int count) {
-    return count + (count == 1 ? " recipient" : " recipients");
+    return ApplyOutcome.count(count, "recipient");
   }
 
   private static @Nullable String text(JsonNode status, String field) {

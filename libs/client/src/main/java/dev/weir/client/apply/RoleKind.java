@@ -43,7 +43,7 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
     int grants = spec.grants().size();
     return ApplyOutcome.asSpecified(
         new WarehouseRoleStatus(List.of(), null, name(resource), members, grants, null),
-        members + " members, " + grants + " grants");
+        ApplyOutcome.count(members, "member") + ", " + ApplyOutcome.count(grants, "grant"));
   }
 
   /** Builds the request body. Members and grants are sorted, because their order is irrelevant. */

@@ -85,7 +85,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   private static ApplyOutcome<TableStatus> counted(TableStatus facts) {
-    String rows = facts.rows() + (facts.rows() == 1 ? " row" : " rows");
+    String rows = ApplyOutcome.count(facts.rows(), "row");
     List<String> warnings = facts.warnings();
     if (warnings.isEmpty()) {
       return ApplyOutcome.asSpecified(facts, rows);
