@@ -445,7 +445,7 @@ describe('heat map', () => {
     const list = pieces([0.02, 0.58], ['a', 'b', 'c', 'd', 'e', 'f', 'g'], String);
     expect(list.map((p) => p.gte)).toEqual([0, 0.1, 0.2, 0.3, 0.4, 0.5]);
     expect(list.at(-1)).toMatchObject({ label: '0.5+' });
-    expect(pieces([7], ['a', 'b', 'c', 'd'], String).length).toBeGreaterThan(0);
+    expect(pieces([11, 11], ['a', 'b', 'c', 'd'], String).map((p) => p.label)).toEqual(['11']);
   });
 
   it('should use round steps', () => {

@@ -55,10 +55,12 @@ export function pieces(values: number[], colors: string[], write: (value: number
     const last = i === count - 1;
     const named = !brief || last || i === 0;
     const color = colors[count === 1 ? 3 : Math.round((i * (colors.length - 1)) / (count - 1))];
+    // The lower bound of a single step would read as the value itself.
+    const label = min === max ? write(min) : write(from) + (last && max > from ? '+' : '');
     return {
       gte: from,
       ...(last ? {} : { lt: Number((first + (i + 1) * step).toPrecision(12)) }),
-      label: named ? write(from) + (last && max > from && count > 1 ? '+' : '') : UNNAMED,
+      label: named ? label : UNNAMED,
       color,
     };
   });
