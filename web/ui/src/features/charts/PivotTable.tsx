@@ -11,7 +11,7 @@ import {
   type RowSelection,
 } from './mark.ts';
 import { type Folding, PivotHead, PivotHeaderCell } from './PivotHead.tsx';
-import { headersOf, isTotalLine, linesOf, type PivotAxis, pivot } from './pivot.ts';
+import { headersOf, isTotalLine, linesOf, type PivotAxis, type PivotGroup, pivot } from './pivot.ts';
 import { moveCellFocus } from './pivotFocus.ts';
 import { planChart } from './plan.ts';
 import './pivot.css';
@@ -34,6 +34,11 @@ function useFolding(axis: PivotAxis): Folding {
       );
     return { lines, headers: headersOf(axis, lines, collapsed), collapsed, toggle };
   }, [axis, collapsed]);
+}
+
+function rowClass(axis: PivotAxis, line: PivotGroup): string | undefined {
+  if (!isTotalLine(axis, line)) return undefined;
+  return line === axis.root ? 'total grand' : 'total';
 }
 
 /** A pivot table with nested headers and collapsible groups. Arrow keys move between selectable cells. */
@@ -69,7 +74,7 @@ export function PivotTable({ spec, data, isSelected, onMark }: PivotTableProps) 
           <PivotHead table={table} data={plan.data} columns={columns} />
           <tbody>
             {rows.lines.map((line, i) => (
-              <tr key={line.key} className={isTotalLine(table.rows, line) ? 'total' : undefined}>
+              <tr key={line.key} className={rowClass(table.rows, line)}>
                 {rows.headers[i]?.map((header) => (
                   <PivotHeaderCell key={header.level} scope="row" header={header} folding={rows} />
                 ))}
