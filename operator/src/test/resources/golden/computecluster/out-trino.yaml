@@ -146,6 +146,7 @@ data:
     spill-enabled=true
     spiller-max-used-space-threshold=0.98
     spiller-spill-path=/var/lib/weir/spill
+    task.client.timeout=30s
   trino-worker.jvm.config: |
     -Xmx13107m
     -XX:+ExitOnOutOfMemoryError
@@ -580,7 +581,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict: "true"
-        weir.dev/trino-revision: "45d7136600991735"
+        weir.dev/trino-revision: "a70547041e26a9d9"
       labels:
         app.kubernetes.io/name: "weir"
         app.kubernetes.io/instance: "default"

@@ -96,6 +96,9 @@ final class TrinoConfigFiles {
       server.put("query.max-memory-per-node", bytes + "B");
     }
     server.put("shutdown.grace-period", SHUTDOWN_WAIT_SECONDS + "s");
+    // The tasks of a lost coordinator hold memory and delay a shutdown until they time out, one
+    // stage after the other. The default is two minutes for each stage.
+    server.put("task.client.timeout", "30s");
     Map<String, String> files =
         files(
             model,
