@@ -2,6 +2,7 @@ package dev.weir.e2e.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * An ordered end-to-end scenario through the CLI, REST, Flight SQL and Iceberg REST. It runs
@@ -102,6 +104,14 @@ abstract class AcceptanceSuite {
     }
   }
 
+  /** A step without an order would run last, after steps that replace the installation. */
+  @Test
+  @Order(0)
+  void shouldOrderEveryStep() {
+    assertThat(AnnotationSupport.findAnnotatedMethods(getClass(), Test.class, TOP_DOWN))
+        .allMatch(step -> step.isAnnotationPresent(Order.class));
+  }
+
   @Test
   @Order(10)
   void shouldLoadAFileIntoATable() throws Exception {
@@ -160,6 +170,7 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(142)
   void shouldFilterAndDrillIntoChartsWithSql() throws Exception {
     ExploredCharts.verify(admin);
   }
