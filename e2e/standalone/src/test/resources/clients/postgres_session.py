@@ -24,6 +24,9 @@ def use_psycopg() -> None:
         for binary in (False, True):
             cursor = connection.execute("SELECT * FROM shop.orders WHERE customer = %s", ["Ada"], binary=binary)
             expect(cursor.fetchone(), FIRST_ROW)
+        # This cursor writes its parameters into the statement, as psycopg2 does.
+        values = (b"\xde\xad\x00\\x", [1, None], Decimal("0.00001"))
+        expect(psycopg.ClientCursor(connection).execute("SELECT %s, %s, %s::numeric", values).fetchone(), values)
         info = TypeInfo.fetch(connection, "numeric")
         expect(info and (info.oid, info.array_oid), (1700, 1231))
         names = connection.execute("SELECT relname FROM pg_class WHERE relname = ANY(%s)", [["orders", "missing"]])
@@ -46,6 +49,9 @@ async def use_asyncpg() -> None:
     try:
         # The array column makes asyncpg look up its type in the catalog.
         expect(tuple(await connection.fetchrow("SELECT * FROM shop.orders WHERE id = $1", 1)), FIRST_ROW)
+        # SQLAlchemy casts the parameters of asyncpg in this way.
+        values = (0.1234567890123456, Decimal("123456789.123456789012"))
+        expect(tuple(await connection.fetchrow("SELECT $1::FLOAT, $2::NUMERIC", *values)), values)
         async with connection.transaction():
             rows = connection.cursor("SELECT id FROM shop.orders ORDER BY id", prefetch=1)
             expect([row["id"] async for row in rows], [1, 2])

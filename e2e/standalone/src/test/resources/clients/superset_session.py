@@ -63,6 +63,10 @@ def main() -> None:
     query = {"columns": [month], "metrics": ["count"], "filters": [{"col": "origin", "op": "==", "val": "ORD"}]}
     rows = call("POST", "/chart/data", {"datasource": source, "queries": [query]})["result"][0]["data"]
     assert sum(row["count"] for row in rows) == 166341, rows
+    february = {"col": "date", "op": "TEMPORAL_RANGE", "val": "2001-02-01 : 2001-03-01"}
+    in_range = {**query, "filters": [{"col": "origin", "op": "==", "val": "ORD"}, february]}
+    filtered = call("POST", "/chart/data", {"datasource": source, "queries": [in_range]})["result"][0]["data"]
+    assert filtered == sorted(rows, key=lambda row: row["date"])[1:2], filtered
 
     form = {
         "viz_type": "word_cloud",

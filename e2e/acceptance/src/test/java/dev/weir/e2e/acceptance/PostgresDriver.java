@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.StringReader;
+import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -61,6 +62,24 @@ final class PostgresDriver {
               SQLException.class, failure -> assertThat(failure.getSQLState()).isEqualTo("57014"));
       statement.setQueryTimeout(0);
       statement.execute("DROP TABLE wired");
+    }
+    interpolateValues(url, suite.cli("token").strip());
+  }
+
+  /** In its simple mode, the driver writes parameters into the statement as PostgreSQL literals. */
+  private static void interpolateValues(String url, String token) throws SQLException {
+    byte[] bytes = {(byte) 0xde, (byte) 0xad, 0, '\\'};
+    BigDecimal number = new BigDecimal("123456789.123456789012");
+    try (Connection connection =
+            DriverManager.getConnection(url + "?preferQueryMode=simple", "admin", token);
+        PreparedStatement select = connection.prepareStatement("SELECT ?, ?")) {
+      select.setBytes(1, bytes);
+      select.setBigDecimal(2, number);
+      try (ResultSet row = select.executeQuery()) {
+        row.next();
+        assertThat(row.getBytes(1)).isEqualTo(bytes);
+        assertThat(row.getBigDecimal(2)).isEqualTo(number);
+      }
     }
   }
 

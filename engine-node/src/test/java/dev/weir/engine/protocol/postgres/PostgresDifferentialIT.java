@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends the same messages to Weir and to PostgreSQL, and compares the responses byte for byte. */
@@ -80,7 +81,13 @@ class PostgresDifferentialIT {
         "INTERVAL '0 days', INTERVAL '14 months 1 day 1.5 seconds', INTERVAL '-1 day 2 hours'",
         "INTERVAL '-13 months 3 days -100 hours', INTERVAL '-1 month -1 day -1 second'",
         "ARRAY[1, NULL], ARRAY[]::INTEGER[], ARRAY['a b', '', 'null', 'x\"\\', '{'], ARRAY[1.5]",
-        "ARRAY[TIMESTAMP '2024-01-01'], ARRAY['a'::BYTEA], ARRAY[true]"
+        "ARRAY[TIMESTAMP '2024-01-01'], ARRAY['a'::BYTEA], ARRAY[true]",
+        "'\\xdeadBEEF005c'::bytea, E'\\\\x00ff'::bytea, CAST('a\\001\\\\é' AS BYTEA), ('\\x')::bytea",
+        "('1.23456'::numeric), CAST( -0.0014 AS NUMERIC), '12345678901234567890.5'::decimal",
+        "TO_DATE('2024-02-29', 'YYYY-MM-DD'), to_timestamp('2024-02-29 23:00:00.000001', 'YYYY-MM-DD HH24:MI:SS.US')",
+        "'0.1234567890123456'::float, CAST('NaN' AS FLOAT), '{0.1234567890123456}'::float[]",
+        "'{1,2,NULL}'::int2[], '{}'::int8[], '{1.23456,2.00000}'::numeric[], 2 = ANY('{1,2}'::int[])",
+        "'{\"a,b\",\"\\\"\",\"NULL\",NULL,it''s}'::text[], '{\"\\\\x00ff5c\"}'::bytea[]"
       })
   void shouldEncodeValuesLikePostgres(String values) throws IOException {
     for (boolean binary : new boolean[] {false, true}) {
@@ -152,6 +159,50 @@ class PostgresDifferentialIT {
                           .send('S')))
           .contains("C SELECT 1");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "$1::FLOAT, 0.1234567890123456",
+    "$1::FLOAT,",
+    "$1::FLOAT[], {0.1234567890123456}",
+    "$1::REAL, 0.1234567890123456",
+    "$1::NUMERIC, 123456789.123456789012",
+    "$1::NUMERIC,",
+    "CAST($1::NUMERIC AS NUMERIC), 0.0014"
+  })
+  void shouldPreserveACastParameterLikePostgres(String cast, String value) throws IOException {
+    short none = 0;
+    byte[] bytes = value == null ? new byte[0] : value.getBytes(StandardCharsets.UTF_8);
+    int length = value == null ? -1 : bytes.length;
+    assertThat(
+            same(
+                client ->
+                    client
+                        .send('P', "", "SELECT " + cast, none)
+                        .send('D', 'S', "")
+                        .send('B', "", "", none, (short) 1, length, bytes, none)
+                        .send('E', "", 0)
+                        .send('S')))
+        .contains("C SELECT 1");
+  }
+
+  @Test
+  void shouldStoreAndFindInterpolatedValuesLikePostgres() throws IOException {
+    String bytes = "'\\xdeadbeef005c78'::bytea";
+    same("CREATE TABLE sent (id BIGINT, y BYTEA DEFAULT " + bytes + ", n NUMERIC(30,12))");
+    same("INSERT INTO sent VALUES (1, " + bytes + ", ('0.123456789012'::numeric))");
+    same("INSERT INTO sent (id) VALUES (2)");
+    same("SELECT '\\q'::bytea");
+
+    assertThat(same("COPY (SELECT * FROM sent WHERE y = " + bytes + " ORDER BY id) TO STDOUT CSV"))
+        .contains("d 1,\\xdeadbeef005c78,0.123456789012\n", "C COPY 2");
+  }
+
+  @Test
+  void shouldWarnOfATypeThatIsNarrowerThanInPostgres() throws IOException {
+    assertThat(weir.query("SELECT (1 + 0.23456)::numeric"))
+        .containsExactly("T 1700", "D 1.235", "N 01000", "C SELECT 1", "Z I");
   }
 
   @Test

@@ -4,7 +4,6 @@ import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.protocol.postgres.type.PgType;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /** Names and looks up the types that {@code pg_type} lists. Stateless. */
@@ -13,9 +12,6 @@ final class CatalogTypes {
   private static final int MODIFIER_OFFSET = 4;
 
   private static final int SCALE_BITS = 16;
-
-  private static final Map<String, String> ALIASES =
-      Map.of("int", "int4", "decimal", "numeric", "float", "float8", "char", "bpchar");
 
   private CatalogTypes() {}
 
@@ -51,10 +47,7 @@ final class CatalogTypes {
       String element = name.replace("[]", "");
       return find(element).flatMap(CatalogTypes::arrayOf);
     }
-    String internal = ALIASES.getOrDefault(name, name).replace("\"", "");
-    return Arrays.stream(PgType.values())
-        .filter(type -> type.typeName().equals(internal) || type.displayName().equals(name))
-        .findFirst();
+    return PgType.findByName(name).or(() -> PgType.findByName(name.replace("\"", "")));
   }
 
   static Optional<PgType> arrayOf(PgType element) {

@@ -23,12 +23,13 @@ public final class GatewayExecutor implements StatementExecutor {
 
   @Override
   public String kind(PgRequest request) {
-    return gateway.kind(toGateway(request));
+    return gateway.kind(toGateway(request, translate(request).sql()));
   }
 
   @Override
   public PgDescription describe(PgRequest request) {
-    StatementDescription description = gateway.describe(toGateway(request));
+    StatementDescription description =
+        gateway.describe(toGateway(request, translate(request).sql()));
     return new PgDescription(
         description.parameterTypes().stream().map(PgType::of).toList(),
         description.columns().stream().map(PgColumn::of).toList());
@@ -37,7 +38,8 @@ public final class GatewayExecutor implements StatementExecutor {
   @Override
   public void execute(PgRequest request, BatchSink sink) {
     SessionState session = (SessionState) request.session();
-    String kind = kind(request);
+    DriverValues.Translation translation = translate(request);
+    String kind = gateway.kind(toGateway(request, translation.sql()));
     if (kind.equals(UseClusterCommand.KIND)) {
       useCluster(request, sink);
       return;
@@ -51,7 +53,8 @@ public final class GatewayExecutor implements StatementExecutor {
     } else {
       session.transaction().beforeRead(session.caller());
     }
-    stream(toGateway(request), request, sink);
+    stream(toGateway(request, translation.sql()), request, sink);
+    translation.warnings().forEach(session::warn);
     if (writes) {
       session.transaction().afterWrite();
     }
@@ -73,8 +76,13 @@ public final class GatewayExecutor implements StatementExecutor {
         .forEach(request.session()::warn);
   }
 
-  private static QueryRequest toGateway(PgRequest request) {
-    ((SessionState) request.session()).submitted(request.sql());
-    return request.session().request(request.sql(), request.parameters());
+  private static DriverValues.Translation translate(PgRequest request) {
+    return DriverValues.translate(
+        request.sql(), request.parameters(), request.session().timeZone());
+  }
+
+  private static QueryRequest toGateway(PgRequest request, String sql) {
+    ((SessionState) request.session()).submitted(sql);
+    return request.session().request(sql, request.parameters());
   }
 }

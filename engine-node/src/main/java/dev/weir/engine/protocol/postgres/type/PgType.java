@@ -23,7 +23,7 @@ public enum PgType {
   TEXT(25, -1, "text", "VARCHAR"),
   OID(26, 4, "oid", "BIGINT"),
   JSON(114, -1, "json", "JSON"),
-  FLOAT4(700, 4, "real", "FLOAT"),
+  FLOAT4(700, 4, "real", "REAL"),
   FLOAT8(701, 8, "double precision", "DOUBLE"),
   BPCHAR(1042, -1, "character", "VARCHAR"),
   VARCHAR(1043, -1, "character varying", "VARCHAR"),
@@ -59,11 +59,15 @@ public enum PgType {
   JSONB_ARRAY(3807, JSONB);
 
   private static final Map<Integer, PgType> BY_OID = new HashMap<>();
+  private static final Map<String, PgType> BY_NAME =
+      new HashMap<>(Map.of("int", INT4, "decimal", NUMERIC, "float", FLOAT8, "char", BPCHAR));
   private static final Map<PgType, PgType> ARRAYS = new HashMap<>();
 
   static {
     for (PgType type : values()) {
       BY_OID.put(type.oid, type);
+      BY_NAME.putIfAbsent(type.typeName(), type);
+      BY_NAME.putIfAbsent(type.displayName, type);
       if (type.element != null) {
         ARRAYS.put(type.element, type);
       }
@@ -95,6 +99,11 @@ public enum PgType {
   /** Returns the type with this OID; empty if the server does not support it. */
   public static Optional<PgType> find(int oid) {
     return Optional.ofNullable(BY_OID.get(oid));
+  }
+
+  /** Returns the type with this internal or SQL name, in any case; empty if there is none. */
+  public static Optional<PgType> findByName(String name) {
+    return Optional.ofNullable(BY_NAME.get(name.toLowerCase(Locale.ROOT)));
   }
 
   /**

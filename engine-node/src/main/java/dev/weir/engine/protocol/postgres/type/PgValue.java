@@ -26,7 +26,8 @@ public record PgValue(@Nullable Object value, @Nullable String cast) {
       case null -> null;
       case BigDecimal number -> number.toPlainString();
       case byte[] bytes -> HexFormat.of().withPrefix("\\x").formatHex(bytes);
-      case Double real when "FLOAT".equals(cast) -> Float.toString(real.floatValue());
+      case Double real when PgType.FLOAT4.engineType().equals(cast) ->
+          Float.toString(real.floatValue());
       case LocalDateTime time -> DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time);
       default -> value.toString();
     };

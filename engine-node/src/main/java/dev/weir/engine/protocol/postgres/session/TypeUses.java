@@ -1,0 +1,147 @@
+package dev.weir.engine.protocol.postgres.session;
+
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the type names in a statement's casts and column definitions, in one pass. */
+final class TypeUses {
+  /** DuckDB's parser refuses a statement long before this depth. */
+  private static final int DEPTH_MAX = 10_000;
+
+  /**
+   * One use of a type.
+   *
+   * @param name the first word of the type
+   * @param sized whether a precision or length follows the name
+   * @param value the literal or parameter that is cast; null for any other expression, and in a
+   *     column definition
+   * @param direct whether no other cast applies to the value first
+   */
+  record TypeUse(Token name, boolean sized, boolean array, @Nullable Token value, boolean direct) {}
+
+  /**
+   * An open parenthesis.
+   *
+   * @param start the offset of the expression that it belongs to
+   * @param content the offset of the first token inside
+   */
+  private record Group(int start, int content, boolean cast, boolean call) {}
+
+  private final SqlLexer lexer;
+  private final Consumer<TypeUse> uses;
+  private final Deque<Group> groups = new ArrayDeque<>();
+  private Token previous;
+  private Token next;
+
+  /** The value of the expression that ends here, if it has nothing but casts and parentheses. */
+  private @Nullable Token value;
+
+  private int valueStart;
+  private boolean direct;
+
+  private TypeUses(String sql, Consumer<TypeUse> uses) {
+    this.lexer = new SqlLexer(sql);
+    this.uses = uses;
+    this.previous = new Token(Token.Kind.END, sql, 0, 0);
+    this.next = lexer.next();
+  }
+
+  /** Reports the uses in the order of the text. */
+  static void scan(String sql, Consumer<TypeUse> uses) {
+    new TypeUses(sql, uses).scan();
+  }
+
+  private void scan() {
+    boolean definesColumns = next.isWord("CREATE") || next.isWord("ALTER");
+    while (next.kind() != Token.Kind.END && groups.size() <= DEPTH_MAX) {
+      Token before = previous;
+      Token token = advance();
+      Group group = groups.peek();
+      definesColumns &= !token.isWord("AS");
+      if (isValue(token)) {
+        value = token;
+        valueStart = (before.isSymbol('-') ? before : token).start();
+        direct = true;
+      } else if (token.isSymbol('(')) {
+        open(before, token);
+      } else if (token.isSymbol(')') && group != null) {
+        retainIfAloneIn(groups.pop());
+        valueStart = group.start();
+      } else if (token.isSymbol(':') && accept(':')) {
+        readType();
+      } else if (token.isWord("AS") && group != null && group.cast()) {
+        retainIfAloneIn(group);
+        readType();
+      } else {
+        value = null;
+        if (definesColumns && startsColumn(before, token)) {
+          readType();
+        }
+      }
+    }
+  }
+
+  private static boolean isValue(Token token) {
+    return switch (token.kind()) {
+      case STRING, NUMBER, PARAMETER -> true;
+      default -> false;
+    };
+  }
+
+  /** Returns whether {@code token} is the last one before the type of a column. */
+  private boolean startsColumn(Token before, Token token) {
+    if (groups.isEmpty()) {
+      return token.isWord("TYPE")
+          || before.isWord("COLUMN")
+          || before.isWord("EXISTS")
+          || (before.isWord("ADD") && !token.isWord("COLUMN") && !token.isWord("IF"));
+    }
+    return token.isName() && (before.isSymbol('(') || before.isSymbol(','));
+  }
+
+  private void open(Token before, Token parenthesis) {
+    boolean cast = before.isWord("CAST") || before.isWord("TRY_CAST");
+    int start = (cast ? before : parenthesis).start();
+    groups.push(new Group(start, next.start(), cast, !cast && before.isName()));
+    value = null;
+  }
+
+  private void retainIfAloneIn(Group group) {
+    if (group.call() || valueStart != group.content()) {
+      value = null;
+    }
+  }
+
+  private void readType() {
+    if (next.kind() != Token.Kind.WORD || next.isWord("AS") || next.isWord("IF")) {
+      value = null;
+      return;
+    }
+    Token name = advance();
+    boolean sized = !name.isWord("STRUCT") && accept('(');
+    while (sized && next.kind() != Token.Kind.END && !accept(')')) {
+      advance();
+    }
+    boolean array = accept('[') && accept(']');
+    uses.accept(new TypeUse(name, sized, array, value, direct));
+    direct = false;
+  }
+
+  private boolean accept(char symbol) {
+    boolean found = next.isSymbol(symbol);
+    if (found) {
+      advance();
+    }
+    return found;
+  }
+
+  private Token advance() {
+    previous = next;
+    next = lexer.next();
+    return previous;
+  }
+}
