@@ -28,6 +28,9 @@ public interface EngineGateway extends QueryGateway {
    */
   boolean supportsBatch(QueryRequest request);
 
+  /** Returns whether the request's cluster runs Trino, whose dialect then applies to queries. */
+  boolean usesTrino(QueryRequest request);
+
   /** Returns whether Flight SQL clients can turn autocommit off. */
   default boolean offersFlightTransactions() {
     return true;

@@ -321,6 +321,11 @@ public final class SqlGateway implements EngineGateway, AutoCloseable {
   }
 
   @Override
+  public boolean usesTrino(QueryRequest request) {
+    return clusters.definitions().isTrino(request.cluster());
+  }
+
+  @Override
   public boolean offersFlightTransactions() {
     return clusters.definitions().offersFlightTransactions();
   }

@@ -251,6 +251,47 @@ class TrinoClientsIT {
         .contains("inside a transaction");
   }
 
+  private static Connection connectWithPgjdbc() throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:%d/weir?options=-c%%20cluster=big"
+            .formatted(weir.postgresPort()),
+        "admin",
+        weir.token());
+  }
+
+  @Test
+  void shouldRunPreparedStatementsOverThePostgresProtocol() throws Exception {
+    try (Connection postgres = connectWithPgjdbc();
+        PreparedStatement query =
+            postgres.prepareStatement(
+                "SELECT n_name, n_nationkey / 2 FROM nation WHERE n_nationkey = ?")) {
+      query.setLong(1, 7);
+      try (ResultSet result = query.executeQuery();
+          ResultSet tables = postgres.getMetaData().getTables(null, null, "nation", null)) {
+        assertThat(result.next()).isTrue();
+        assertThat(result.getString(1)).isEqualTo("GERMANY");
+        assertThat(result.getString(2)).isEqualTo("3");
+        assertThat(tables.next()).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void shouldNotTranslateAQueryOfAPostgresClient() throws Exception {
+    String sql =
+        "SELECT CAST('1.23456' AS DECIMAL), CAST(r_regionkey AS DECIMAL) FROM region ORDER BY 2";
+    try (Connection flight = connect();
+        Connection postgres = connectWithPgjdbc();
+        Statement statement = postgres.createStatement()) {
+      assertThat(rows(postgres, sql)).isEqualTo(rows(flight, sql));
+
+      statement.execute(sql);
+      assertThat((Throwable) statement.getWarnings()).isNull();
+      statement.execute("CREATE TABLE prices (price NUMERIC)");
+      assertThat((Throwable) statement.getWarnings()).hasMessageContaining("DECIMAL(18, 3)");
+    }
+  }
+
   @Test
   void shouldRecordTheStagesOfACliQueryInTheHistory() {
     assertThat(

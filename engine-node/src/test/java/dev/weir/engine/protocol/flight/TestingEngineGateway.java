@@ -127,6 +127,11 @@ final class TestingEngineGateway implements EngineGateway, AutoCloseable {
   }
 
   @Override
+  public boolean usesTrino(QueryRequest request) {
+    return false;
+  }
+
+  @Override
   public boolean supportsBatch(QueryRequest request) {
     return false;
   }

@@ -12,9 +12,13 @@ import dev.weir.engine.protocol.driver.StatementKind;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
 import dev.weir.engine.protocol.postgres.type.PgType;
 import dev.weir.engine.result.BatchSink;
+import java.util.Set;
 
 /** Runs statements on the gateway, in the transaction of their session. */
 public final class GatewayExecutor implements StatementExecutor {
+  /** The statements whose types and expressions are in DuckDB's dialect on a Trino cluster too. */
+  private static final Set<String> COLUMN_DEFINITIONS = Set.of("CREATE TABLE", "ALTER TABLE");
+
   private final EngineGateway gateway;
 
   public GatewayExecutor(EngineGateway gateway) {
@@ -76,7 +80,11 @@ public final class GatewayExecutor implements StatementExecutor {
         .forEach(request.session()::warn);
   }
 
-  private static DriverValues.Translation translate(PgRequest request) {
+  private DriverValues.Translation translate(PgRequest request) {
+    QueryRequest original = request.session().request(request.sql(), request.parameters());
+    if (gateway.usesTrino(original) && !COLUMN_DEFINITIONS.contains(gateway.kind(original))) {
+      return new DriverValues.Translation(request.sql(), Set.of());
+    }
     return DriverValues.translate(
         request.sql(), request.parameters(), request.session().timeZone());
   }
