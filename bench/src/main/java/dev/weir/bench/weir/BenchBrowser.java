@@ -18,7 +18,11 @@ public final class BenchBrowser {
   private static final int LOAD_SECONDS_MAX = 180;
   private static final int INSTALL_SECONDS_MAX = 300;
   private static final List<String> EXECUTABLES =
-      List.of("/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome");
+      List.of(
+          "/usr/bin/chromium",
+          "/usr/bin/chromium-browser",
+          "/usr/bin/google-chrome",
+          "/usr/bin/chromium-headless-shell");
 
   private final String executable;
   private final Path playwright;
