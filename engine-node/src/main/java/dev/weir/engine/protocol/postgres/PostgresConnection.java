@@ -164,7 +164,6 @@ final class PostgresConnection extends ChannelInboundHandlerAdapter {
   }
 
   private void work() {
-    client.resetCancellation();
     do {
       try {
         handleFrames();

@@ -112,7 +112,10 @@ public final class MessageHandler {
           describeStatement(prepared.statement(describe.name()));
       case FrontendMessage.Execute execute -> execute(execute, false);
       case FrontendMessage.Close close -> close(close);
-      case FrontendMessage.Signal.FLUSH -> client.send(out);
+      case FrontendMessage.Signal.FLUSH -> {
+        client.endStatements();
+        client.send(out);
+      }
       case FrontendMessage.Signal.TERMINATE -> {
         client.send(out);
         client.close();
@@ -331,7 +334,7 @@ public final class MessageHandler {
     skipping = false;
     ready = true;
     session.expireAuthentication();
-    client.resetCancellation();
+    client.endStatements();
     client.send(out);
   }
 

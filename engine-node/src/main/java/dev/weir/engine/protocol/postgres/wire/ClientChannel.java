@@ -30,6 +30,7 @@ public final class ClientChannel {
   private int currentCharge;
   private boolean claimed;
   private boolean signalled;
+  private boolean awaitingClient = true;
   private volatile boolean closed;
   private volatile Cancellation cancellation = new Cancellation();
 
@@ -95,7 +96,10 @@ public final class ClientChannel {
     Frame frame = closed ? null : inbox.poll();
     memory.release(currentCharge);
     currentCharge = frame == null ? 0 : Frame.charge(frame.body().length);
-    if (frame != null) {
+    if (frame == null) {
+      endStatements();
+    } else {
+      awaitingClient = false;
       inboxBytes -= FRAME_BYTES + frame.body().length;
       if (inboxBytes <= INBOX_BYTES_MAX / 2 && !channel.config().isAutoRead()) {
         // On the event loop, so that it cannot overtake the call that stopped the reading.
@@ -175,17 +179,31 @@ public final class ClientChannel {
     return cancellation;
   }
 
-  /** Discards a cancel request that came too late for the previous statements. */
-  public void resetCancellation() {
+  /**
+   * Ends the current statements and discards a cancel request that came too late for them. Call it
+   * before the client is told that they have ended.
+   */
+  public synchronized void endStatements() {
+    awaitingClient = true;
     cancellation = new Cancellation();
     if (closed) {
       cancellation.cancel();
     }
   }
 
-  /** Stops the current statements. */
+  /**
+   * Stops the statements that the client has sent. As in PostgreSQL, this has no effect on an idle
+   * session, and so none on its next statement.
+   */
   public void cancel() {
-    cancellation.cancel();
+    Cancellation current;
+    synchronized (this) {
+      if (awaitingClient && inbox.isEmpty() && !closed) {
+        return;
+      }
+      current = cancellation;
+    }
+    current.cancel();
     wake();
   }
 
