@@ -4,6 +4,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 
 const SLOWEST = 10;
+const MESSAGE_LENGTH_MAX = 600;
 const begun = Number(process.argv[2]) * 1000;
 const entities = { lt: "<", gt: ">", quot: '"', apos: "'", amp: "&" };
 
@@ -34,7 +35,9 @@ for (const file of reports) {
     const problem = /<(failure|error)(\s[^>]*)?>/.exec(body ?? "");
     const skip = /<skipped(\s[^>]*?)?(?:\/>|>([^<]*))/.exec(body ?? "");
     if (problem) {
-      failures.push(`${name}: ${attribute(problem[2] ?? "", "message").split("\n")[0].slice(0, 200)}`);
+      // AssertJ's messages start with a line break and span several lines.
+      const message = attribute(problem[2] ?? "", "message").replace(/\s+/g, " ").trim();
+      failures.push(`${name}: ${message.slice(0, MESSAGE_LENGTH_MAX) || attribute(problem[2] ?? "", "type")}`);
     } else if (skip) {
       skipped += 1;
       const reason = attribute(skip[1] ?? "", "message") || text(skip[2] ?? "") || "no reason given";
