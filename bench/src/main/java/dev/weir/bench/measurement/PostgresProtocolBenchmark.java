@@ -98,10 +98,11 @@ public final class PostgresProtocolBenchmark implements Benchmark {
           .add(
               BenchResult.absolute(
                   "pgjdbc results equal to PostgreSQL's", equal ? "yes" : "no", "yes", equal));
+      // The comparison has warmed up both sides.
       List<Samples> times =
           InterleavedTimer.measure(
-              run.choose(2, 0),
-              run.choose(7, 1),
+              0,
+              run.choose(5, 1),
               List.of(() -> read(connection, uncached(sql)), () -> read(peer, sql)));
       report(
           run,

@@ -1,6 +1,5 @@
 package dev.weir.bench.measurement;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.bench.Baseline;
 import dev.weir.bench.BenchQueries;
 import dev.weir.bench.BenchResult;
@@ -15,10 +14,10 @@ import dev.weir.bench.peer.MaterializedResult;
 import dev.weir.bench.weir.BenchApi;
 import dev.weir.bench.weir.WeirInstance;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -148,18 +147,20 @@ public final class TpchBenchmark implements Benchmark {
                 .formatted(weir.build().name(), passes, cold.size(), cold.keySet()));
   }
 
-  private static List<String> listColdQueries(BenchApi rest, Map<String, String> statements)
-      throws IOException {
-    List<String> cold = new ArrayList<>();
-    for (Map.Entry<String, String> statement : statements.entrySet()) {
-      for (JsonNode line : rest.rows("EXPLAIN " + statement.getValue())) {
-        String text = line.get(0).asText();
-        if (text.contains(": snapshot=") && !text.endsWith(", hot")) {
-          cold.add(statement.getKey());
-          break;
-        }
-      }
+  private static List<String> listColdQueries(BenchApi rest, Map<String, String> statements) {
+    return List.copyOf(statements.keySet()).parallelStream()
+        .filter(name -> readsDataFiles(rest, statements.get(name)))
+        .toList();
+  }
+
+  private static boolean readsDataFiles(BenchApi rest, String sql) {
+    try {
+      return rest.rows("EXPLAIN " + sql)
+          .valueStream()
+          .map(line -> line.get(0).asText())
+          .anyMatch(text -> text.contains(": snapshot=") && !text.endsWith(", hot"));
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
     }
-    return cold;
   }
 }
