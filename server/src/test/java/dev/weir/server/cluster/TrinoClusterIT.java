@@ -15,6 +15,7 @@ import dev.weir.contracts.query.StatementDescription;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.TableFilter.Operator;
 import dev.weir.contracts.query.TableUse;
+import dev.weir.contracts.trino.TrinoProperties;
 import dev.weir.engine.gateway.DemandSnapshot;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -448,6 +449,22 @@ class TrinoClusterIT {
 
     assertThat(query.await().error()).isNull();
     assertThat(TestingCluster.json(query)).isEqualTo("[[10000]]");
+  }
+
+  @Test
+  @Order(FAULTS + 2)
+  void shouldFailAQueryThatDoesNotGetItsMinimumOfWorkers() throws Exception {
+    // The operator sets the first property from autoscaling.activeMin. The second is 5m by default.
+    big.trino()
+        .coordinator()
+        .append(
+            TrinoProperties.CONFIG,
+            Map.of(
+                "query-manager.required-workers", "2",
+                "query-manager.required-workers-max-wait", "3s"));
+    big.trino().coordinator().restart();
+
+    big.fail(job("SELECT max(n) + 3 FROM numbers"), ErrorCode.UNAVAILABLE, "at least 2 workers");
   }
 
   /** Starts a query that takes several seconds, and returns when Trino has scheduled it. */

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +161,14 @@ public final class TestingTrino implements AutoCloseable {
       Path path = folder.resolve("etc").resolve(file);
       Files.createDirectories(path.getParent());
       Files.writeString(path, TrinoProperties.format(properties));
+    }
+
+    /** Adds properties to a configuration file, which the node reads at its next start. */
+    public void append(String file, Map<String, String> properties) throws IOException {
+      Files.writeString(
+          folder.resolve("etc").resolve(file),
+          TrinoProperties.format(properties),
+          StandardOpenOption.APPEND);
     }
 
     private void launch() throws IOException, InterruptedException {
