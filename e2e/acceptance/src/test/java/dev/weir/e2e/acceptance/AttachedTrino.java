@@ -36,6 +36,11 @@ final class AttachedTrino {
       assertThatThrownBy(
               () -> suite.cli("sql", "--cluster", "big", "SELECT id::VARCHAR FROM orders"))
           .hasMessageContaining("Trino's SQL dialect");
+      // Only Trino's division of integers truncates.
+      String postgres =
+          Jdbc.postgresUrl(suite.target.postgresPort(), suite.cli("token").strip(), "big");
+      assertThat(Jdbc.strings(postgres, "SELECT count(DISTINCT id / 2) FROM orders"))
+          .containsExactly("151");
       admin.rows(admin.submit("CREATE TABLE halves AS SELECT id / 2 AS half FROM orders", "big"));
       assertThat(admin.sql("SELECT count(DISTINCT half) FROM halves")).hasToString("[[151]]");
     }

@@ -17,6 +17,12 @@ final class Jdbc {
     return longs("jdbc:duckdb:", sql);
   }
 
+  /** Returns the pgjdbc URL of a session on a ComputeCluster. */
+  static String postgresUrl(int port, String token, String cluster) {
+    return "jdbc:postgresql://127.0.0.1:%d/weir?user=token&password=%s&options=-c%%20cluster=%s"
+        .formatted(port, token, cluster);
+  }
+
   static List<Long> longs(String url, String sql) throws SQLException {
     return strings(url, sql).stream().map(Long::valueOf).toList();
   }

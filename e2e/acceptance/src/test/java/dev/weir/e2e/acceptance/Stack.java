@@ -81,6 +81,11 @@ final class Stack {
             + operated.forward(namespace, warehouse + "-web", PodEnvironment.HTTP_PORT));
   }
 
+  /** Returns a loopback port that leads to the PostgreSQL port of the gateway's Service. */
+  int postgresPort() {
+    return operated.forward(namespace, warehouse + "-gateway", PodEnvironment.POSTGRES_PORT);
+  }
+
   <T extends HasMetadata> void patch(Class<T> kind, String name, String json) {
     client
         .resources(kind)

@@ -177,6 +177,15 @@ class TrinoE2E {
   }
 
   @Test
+  @Order(15)
+  void shouldRunTheQueryOfAPostgresClientInTheDialectOfTrino() throws Exception {
+    String url = Jdbc.postgresUrl(stack.postgresPort(), stack.adminToken(), TRINO);
+
+    assertThat(Jdbc.strings(url, "SELECT n_nationkey / 2 FROM nation WHERE n_name = 'GERMANY'"))
+        .containsExactly("3");
+  }
+
+  @Test
   @Order(20)
   void shouldUseAWorkerThatIsAddedDuringAScan() throws Exception {
     // Given a scan that outlasts the start of a worker
