@@ -56,6 +56,10 @@ record TestingTrinoClient(String host, int port, Path ca) {
       return page.path("id").asText();
     }
 
+    boolean hasMore() {
+      return page.has("nextUri");
+    }
+
     /** Reads pages until there are more rows than before, or the query has finished. */
     void readMore() throws IOException {
       int before = rows.size();

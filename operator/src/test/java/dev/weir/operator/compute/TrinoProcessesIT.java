@@ -193,11 +193,14 @@ class TrinoProcessesIT {
           trino.run("SELECT sum(id) FROM weir.s.t");
           assertThat(cachedFiles(second)).isNotEmpty();
         });
-    Eventually.holds(
-        () -> {
-          scan.readMore();
-          assertThat(second.run("request.sh", "/v1/task?summarize")).contains(scan.id());
-        });
+    String tasks =
+        "SELECT concat_ws(' ', node_id, state, cast(splits AS varchar)) FROM system.runtime.tasks WHERE query_id = '%s'"
+            .formatted(scan.id());
+    List<JsonNode> atJoin = trino.run(tasks);
+    while (!second.run("request.sh", "/v1/task?summarize").contains(scan.id())) {
+      assertThat(scan.hasMore()).as("the scan, whose tasks were %s at the join", atJoin).isTrue();
+      scan.readMore();
+    }
     first.terminate();
     awaitWorkers(1);
 
