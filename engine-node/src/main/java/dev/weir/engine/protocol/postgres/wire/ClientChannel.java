@@ -181,7 +181,7 @@ public final class ClientChannel {
 
   /**
    * Ends the current statements and discards a cancel request that came too late for them. Call it
-   * before the client is told that they have ended.
+   * before sending the response that completes them.
    */
   public synchronized void endStatements() {
     awaitingClient = true;
