@@ -36,9 +36,12 @@ final class ServerCommandLine {
    *
    * <p>The thresholds of C2 stay at their defaults. Higher thresholds save a quarter of the startup
    * CPU time, but leave the request path in profiling code, which is much slower.
+   *
+   * <p>The AOT cache holds no machine code, because an installation can move to another CPU, and
+   * JDK 25 does not check its features (JDK-8388703).
    */
   private static final List<String> COMPILER =
-      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining");
+      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining", "-XX:-AOTAdapterCaching");
 
   /**
    * The age after which an unfinished training run (the process that creates the JVM's AOT cache)

@@ -129,6 +129,9 @@ public final class WeirImages {
             List.of("java"),
             cache,
             List.of(
+                // Cached machine code would be specific to the CPU that built the image.
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-AOTAdapterCaching",
                 "-Xlog:aot*=off",
                 "-Xlog:cds*=off",
                 "-XX:+UseSerialGC",

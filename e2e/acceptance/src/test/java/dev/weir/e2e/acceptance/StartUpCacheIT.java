@@ -59,7 +59,7 @@ class StartUpCacheIT {
       Path cache = files(CACHE).getFirst();
       down.run("stop Weir");
       up.run("start Weir");
-      assertThat(serverArguments(data)).contains("-XX:AOTCache=" + cache);
+      assertThat(serverArguments(data)).contains("-XX:AOTCache=" + cache, "-XX:-AOTAdapterCaching");
     } finally {
       down.run("stop Weir");
     }
