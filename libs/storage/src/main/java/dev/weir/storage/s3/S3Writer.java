@@ -87,20 +87,26 @@ final class S3Writer {
     return new S3Multipart(key, uploadId, putId);
   }
 
+  /**
+   * Uploads a part and returns it without its checksum. Amazon S3 refuses to complete an upload
+   * with part checksums unless their algorithm was declared when the upload started.
+   */
   Part uploadPart(S3Multipart upload, int number, byte[] content, int length) throws IOException {
-    return calls.call(
-        upload.key().key(),
-        () ->
-            S3Calls.await(
-                    client.uploadPart(
-                        UploadPartArgs.builder()
-                            .bucket(bucket)
-                            .object(upload.key().full())
-                            .uploadId(upload.uploadId())
-                            .partNumber(number)
-                            .data(content, length)
-                            .build()))
-                .part());
+    Part uploaded =
+        calls.call(
+            upload.key().key(),
+            () ->
+                S3Calls.await(
+                        client.uploadPart(
+                            UploadPartArgs.builder()
+                                .bucket(bucket)
+                                .object(upload.key().full())
+                                .uploadId(upload.uploadId())
+                                .partNumber(number)
+                                .data(content, length)
+                                .build()))
+                    .part());
+    return new Part(number, uploaded.etag());
   }
 
   ObjectInfo complete(S3Multipart upload, List<Part> parts, long size, PutCondition condition)
