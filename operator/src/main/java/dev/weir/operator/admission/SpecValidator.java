@@ -11,6 +11,7 @@ import dev.weir.crds.warehouse.Warehouse;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.operator.backup.BackupProblems;
 import dev.weir.operator.compute.ComputeProblems;
+import dev.weir.operator.compute.TrinoProblems;
 import dev.weir.operator.content.ContentPipeline;
 import dev.weir.operator.pod.PodProblems;
 import dev.weir.operator.warehouse.WarehouseProblems;
@@ -79,7 +80,13 @@ public final class SpecValidator {
                           Verdict.Outcome.ALLOWED,
                           WarehouseProblems.warning(warehouse, client).orElse("")));
       case ComputeCluster cluster ->
-          ComputeProblems.find(cluster, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
+          ComputeProblems.find(cluster, client)
+              .map(Verdict::refused)
+              .orElseGet(
+                  () ->
+                      new Verdict(
+                          Verdict.Outcome.ALLOWED,
+                          String.join("; ", TrinoProblems.warnings(cluster.getSpec()))));
       case Backup backup ->
           BackupProblems.find(backup, client).map(Verdict::refused).orElse(Verdict.ALLOWED);
       default -> {

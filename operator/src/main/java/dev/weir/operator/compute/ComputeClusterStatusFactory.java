@@ -18,6 +18,7 @@ import dev.weir.operator.warehouse.Hibernation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -194,11 +195,13 @@ final class ComputeClusterStatusFactory {
 
   private List<String> warnings(Warehouse warehouse) {
     ObjectRef named = warehouse.getSpec().defaultComputeClusterRef();
-    return cluster.getSpec().runsTrino()
-            && named != null
-            && named.name().equals(cluster.getMetadata().getName())
-        ? List.of(WarehouseSettingsFactory.TRINO_AS_DEFAULT)
-        : List.of();
+    List<String> warnings = new ArrayList<>(TrinoProblems.warnings(cluster.getSpec()));
+    if (cluster.getSpec().runsTrino()
+        && named != null
+        && named.name().equals(cluster.getMetadata().getName())) {
+      warnings.add(WarehouseSettingsFactory.TRINO_AS_DEFAULT);
+    }
+    return warnings;
   }
 
   private void accept() {

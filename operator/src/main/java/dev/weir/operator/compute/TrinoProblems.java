@@ -15,12 +15,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the reasons why the operator cannot run a Trino cluster. Has no side effects. */
-final class TrinoProblems {
+public final class TrinoProblems {
   /** The longest name that leaves room for the suffix of the workers' StatefulSet. */
   private static final int NAME_LENGTH_MAX =
       ObjectNames.STATEFUL_SET_MAX - WarehouseNames.TRINO_WORKER.length() - 1;
 
   private TrinoProblems() {}
+
+  /** Returns the warnings about settings that are accepted but unsafe. */
+  public static List<String> warnings(ComputeClusterSpec spec) {
+    return spec.runsTrino() && TrinoSizing.spillBytes(spec) > 0
+        ? List.of(
+            "spec.limits.spill turns on spilling, with which Trino 476 can return wrong GROUP BY"
+                + " results; remove the field unless the image is Trino 477 or newer")
+        : List.of();
+  }
 
   /**
    * Validates a cluster whose pod settings are valid.

@@ -37,7 +37,7 @@ record TrinoSizing(ResourceRequirements resources) {
 
   private static final int HEAP_PERCENT_MAX = 80;
   private static final int CACHE_PERCENT = 70;
-  private static final int SPILL_PERCENT = 25;
+  private static final int USED_PERCENT_MAX = 95;
 
   /** The schema accepts quantities of any size, so larger ones are clamped. */
   private static final BigDecimal AMOUNT_MAX = BigDecimal.valueOf(1L << 50);
@@ -83,17 +83,16 @@ record TrinoSizing(ResourceRequirements resources) {
     return amount(new Quantity(spec.cache().size()));
   }
 
+  /** Defaults to 0, because Trino 476 can return wrong GROUP BY results when it spills. */
   static long spillBytes(ComputeClusterSpec spec) {
     String spill = spec.limits().spill();
-    return spill == null ? diskBytes(spec) * SPILL_PERCENT / 100 : amount(new Quantity(spill));
+    return spill == null ? 0 : amount(new Quantity(spill));
   }
 
   /** Returns the size of the file cache, which shrinks to make room for a larger spill limit. */
   static long cacheBytes(ComputeClusterSpec spec) {
     long disk = diskBytes(spec);
-    return Math.min(
-        disk * CACHE_PERCENT / 100,
-        disk * (CACHE_PERCENT + SPILL_PERCENT) / 100 - spillBytes(spec));
+    return Math.min(disk * CACHE_PERCENT / 100, disk * USED_PERCENT_MAX / 100 - spillBytes(spec));
   }
 
   static long amount(Quantity quantity) {

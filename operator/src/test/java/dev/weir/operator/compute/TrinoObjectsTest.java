@@ -77,6 +77,22 @@ class TrinoObjectsTest {
     assertThat(after.getLast()).isNotEqualTo(before.getLast());
   }
 
+  @ParameterizedTest
+  @CsvSource({"'',false", "limits: {spill: '0'},false", "limits: {spill: 1Gi},true"})
+  void shouldSpillOnlyOnRequestAndWithAWarning(String spec, boolean spills) {
+    ComputeCluster cluster = cluster("a", spec);
+
+    assertThat(
+            ofType(objects(cluster, warehouse, 1), ConfigMap.class)
+                .findFirst()
+                .orElseThrow()
+                .getData())
+        .extractingByKey("trino-worker.config.properties")
+        .asString()
+        .contains("spill-enabled=" + spills);
+    assertThat(TrinoProblems.warnings(cluster.getSpec())).hasSize(spills ? 1 : 0);
+  }
+
   @Test
   void shouldAssumeTheRoleOfTheBucket() {
     Warehouse withRole =
