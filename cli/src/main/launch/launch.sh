@@ -10,13 +10,15 @@ say() { printf '%s\n' "$*" >&2; }
 
 # Tuned for startup time: one compiler tier, the serial collector, and a CDS archive that is created on first use.
 cli() {
-  local jars=("$app"/lib/main/dev.weir.{cli,client,datadir}-*.jar "$app"/lib/main/info.picocli.picocli-*.jar "$app"/lib/main/com.fasterxml.jackson.core.*.jar
+  local jars=("$app"/lib/main/dev.weir.{cli,client,config,datadir}-*.jar "$app"/lib/main/info.picocli.picocli-*.jar "$app"/lib/main/com.fasterxml.jackson.core.*.jar
     "$app"/lib/main/dev.weir.{contracts,sql}-*.jar "$app"/lib/main/org.jspecify.*.jar
     "$app"/lib/main/org.apache.commons.commons-{compress,lang3}-*.jar "$app"/lib/main/commons-{codec,io}.*.jar)
   local archive="$state/weir-cli.jsa" memory=256m
   case "${1:-}" in
-    backup | restore | diff) # these need the S3 client or resource validation, and write files that must be private
+    backup | restore | diff | doctor) # these need the S3 client or validation, and write files that must be private
       jars=("$app"/app/*.jar "$app"/quarkus/generated-bytecode.jar "$app"/lib/main/*.jar "$app"/lib/boot/*.jar)
+      local i # the server's log manager prints an error in a process that has not installed it
+      for i in "${!jars[@]}"; do [[ ${jars[i]} != */org.jboss.logmanager.* ]] || unset 'jars[i]'; done
       archive="$state/weir-backup.jsa" memory=1g
       umask 077
       ;;

@@ -1,12 +1,17 @@
 package dev.weir.cli;
 
 import dev.weir.client.RestClient;
+import dev.weir.config.ServerSettings;
+import dev.weir.config.ServerVariables;
+import dev.weir.contracts.config.PodEnvironment;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.DataDirectory;
 import dev.weir.datadir.ProcessRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -45,6 +50,7 @@ final class DoctorCommand implements Callable<Integer> {
         Files.exists(Path.of(System.getProperty("weir.app"), "quarkus-run.jar")),
         "built",
         "Run ./weir up.");
+    checkSettings(folder);
     checkFolder(folder, running);
     long free = Files.getFileStore(nearestExisting(folder.root())).getUsableSpace();
     report(
@@ -71,6 +77,19 @@ final class DoctorCommand implements Callable<Integer> {
       checkPort(port + 10, "Flight SQL");
     }
     return healthy ? 0 : 1;
+  }
+
+  private void checkSettings(DataDirectory folder) {
+    Map<String, String> variables = new HashMap<>(System.getenv());
+    variables.put(PodEnvironment.DATA, folder.root().toString());
+    try {
+      ServerSettings unused = ServerSettings.of(variables);
+      report("settings", true, "valid", "");
+    } catch (WeirException e) {
+      report("settings", false, e.getMessage(), "Correct or unset these variables.");
+    }
+    ServerVariables.warnings(variables.keySet())
+        .forEach(warning -> System.out.printf("! %-12s %s%n", "settings", warning));
   }
 
   private void checkFolder(DataDirectory folder, Optional<ProcessRecord> running) {

@@ -1,6 +1,7 @@
 package dev.weir.cli;
 
 import dev.weir.client.RestClient;
+import dev.weir.config.ServerVariables;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.datadir.DataDirectory;
@@ -64,6 +65,8 @@ final class UpCommand implements Callable<Integer> {
           ErrorCode.BAD_REQUEST, "--port must be from 1 to " + (65_535 - FLIGHT_PORT_OFFSET) + ".");
     }
     paths.forEach(YamlFiles::under);
+    ServerVariables.warnings(System.getenv().keySet())
+        .forEach(warning -> System.err.println("Warning: " + warning));
     DataDirectory folder = target.folder();
     folder.prepare();
     try (DataDirectoryLock free = DataDirectoryLock.acquire(folder)) {

@@ -1,18 +1,15 @@
 package dev.weir.engine.write;
 
+import dev.weir.contracts.config.ByteSizes;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.storage.iceberg.RowExpiration;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.iceberg.TableProperties;
 
@@ -50,8 +47,6 @@ public final class TableOptions {
   private static final List<String> PASS_THROUGH_PREFIXES =
       List.of("write.", "commit.", "history.", "read.", "gc.", "weir.managed");
 
-  private static final Pattern SIZE =
-      Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*(B|KB|MB|GB|KIB|MIB|GIB)?");
   private static final long FILE_BYTES_MIN = 1_000;
   private static final long FILE_BYTES_MAX = 100_000_000_000L;
   private static final int ROW_GROUP_ROWS_MIN = 2_048;
@@ -155,23 +150,9 @@ public final class TableOptions {
   }
 
   private static long bytes(String name, String value) {
-    Matcher size = SIZE.matcher(value.toUpperCase(Locale.ROOT).strip());
-    if (size.matches()) {
-      long unit =
-          switch (size.group(2) == null ? "B" : size.group(2)) {
-            case "KB" -> 1_000L;
-            case "MB" -> 1_000_000L;
-            case "GB" -> 1_000_000_000L;
-            case "KIB" -> 1L << 10;
-            case "MIB" -> 1L << 20;
-            case "GIB" -> 1L << 30;
-            default -> 1L;
-          };
-      BigDecimal bytes = new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(unit));
-      if (bytes.compareTo(BigDecimal.valueOf(FILE_BYTES_MIN)) >= 0
-          && bytes.compareTo(BigDecimal.valueOf(FILE_BYTES_MAX)) <= 0) {
-        return bytes.longValue();
-      }
+    long bytes = ByteSizes.parse(value).orElse(0);
+    if (bytes >= FILE_BYTES_MIN && bytes <= FILE_BYTES_MAX) {
+      return bytes;
     }
     throw invalidValue(name, value, "Specify a size from 1KB to 100GB, such as '500MB'.");
   }

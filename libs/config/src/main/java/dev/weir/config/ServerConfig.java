@@ -65,7 +65,8 @@ public interface ServerConfig {
    */
   Optional<String> statementTimeout();
 
-  /** The bytes of streamed rows per table that may wait to be applied. Defaults to 1 GiB. */
+  /** The size of the streamed rows per table that may wait to be applied. Defaults to 1 GiB. */
+  @WithConverter(ByteSizeConverter.class)
   OptionalLong backlogBytesMax();
 
   /**
@@ -263,19 +264,20 @@ public interface ServerConfig {
   /** The SQL engine. */
   interface Sql {
     /**
-     * The memory limit of the SQL engine in bytes. Defaults to 45% of the memory of a compute pod,
-     * 20% of a gateway pod, and 25% of the machine's memory in standalone mode, limited to 1 to 8
-     * GiB.
+     * The memory limit of the SQL engine. Defaults to 45% of the memory of a compute pod, 20% of a
+     * gateway pod, and 25% of the machine's memory in standalone mode, limited to 1 to 8 GiB.
      */
+    @WithConverter(ByteSizeConverter.class)
     OptionalLong memory();
   }
 
   /** The disk cache of data files. */
   interface Cache {
     /**
-     * The disk space in bytes for cached data files (60%) and the hot tier (40%). Defaults to 10
-     * GiB in a pod, and 20,000 MiB of data files in standalone mode.
+     * The disk space for cached data files (60%) and the hot tier (40%). Defaults to 10 GiB in a
+     * pod, and 20,000 MiB of data files in standalone mode.
      */
+    @WithConverter(ByteSizeConverter.class)
     OptionalLong bytes();
 
     /** The data that a compute pod prefetches. Defaults to {@code LOAD_ON_DEMAND}. */
@@ -285,9 +287,10 @@ public interface ServerConfig {
   /** The hot tier. */
   interface Hot {
     /**
-     * The capacity of the hot tier in bytes; 0 disables it. Defaults to 40% of {@code
-     * WEIR_CACHE_BYTES}, or 8,000 MiB in standalone mode without that variable.
+     * The capacity of the hot tier; 0 disables it. Defaults to 40% of {@code WEIR_CACHE_BYTES}, or
+     * 8,000 MiB in standalone mode without that variable.
      */
+    @WithConverter(ByteSizeConverter.class)
     OptionalLong bytes();
   }
 

@@ -76,6 +76,9 @@ final class SettingsValidator {
     if (config.backlogBytesMax().orElse(1) < 1) {
       problems.add("WEIR_BACKLOG_BYTES_MAX is not a positive number");
     }
+    if (config.sql().memory().orElse(1) < 1) {
+      problems.add("WEIR_SQL_MEMORY is not a positive size, such as 4GiB");
+    }
     parse(settings::bucket);
     parse(() -> TracingSettings.of(settings));
     parse(settings::tls);

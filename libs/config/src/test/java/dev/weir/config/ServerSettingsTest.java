@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerSettingsTest {
@@ -41,6 +42,53 @@ class ServerSettingsTest {
             PodEnvironment.META_MEMBER, "w-meta-0.w-meta-members.data.svc:7430",
             PodEnvironment.STORAGE_ENDPOINT, "http://minio:9000",
             PodEnvironment.STORAGE_BUCKET, "tables"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1GiB,1073741824",
+    "1G,1000000000",
+    "1.5 gb,1500000000",
+    "512Mi,536870912",
+    "7000000,7000000"
+  })
+  void shouldReadSizesWithUnits(String text, long bytes) {
+    variables.put("WEIR_SQL_MEMORY", text);
+    variables.put("WEIR_HOT_BYTES", text);
+
+    ServerConfig config = ServerSettings.of(variables).config();
+
+    assertThat(config.sql().memory()).hasValue(bytes);
+    assertThat(config.hot().bytes()).hasValue(bytes);
+    assertThat(config.cache().bytes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"much", "1GiBs", "0", "-1G", "99999PiB"})
+  void shouldNameTheVariableWithAnInvalidSize(String text) {
+    variables.put("WEIR_SQL_MEMORY", text);
+
+    assertThatThrownBy(() -> ServerSettings.of(variables))
+        .hasMessageContainingAll("WEIR_SQL_MEMORY", "GiB");
+  }
+
+  @Test
+  void shouldWarnOnlyAboutUnknownVariables() {
+    variables.putAll(
+        Map.of(
+            "WEIR_SQL_MEMROY",
+            "1G",
+            "WEIR_BACKUP_STORAGE_KMS_KEY_ID",
+            "k",
+            "WEIR_AOT",
+            "off",
+            "HOME",
+            "/"));
+
+    assertThat(ServerVariables.warnings(variables.keySet()))
+        .singleElement()
+        .asString()
+        .startsWith("WEIR_SQL_MEMROY ");
   }
 
   @Test

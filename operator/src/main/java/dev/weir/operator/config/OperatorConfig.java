@@ -1,5 +1,6 @@
 package dev.weir.operator.config;
 
+import dev.weir.contracts.config.UnknownVariables;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.net.URI;
@@ -204,6 +205,29 @@ public record OperatorConfig(
         npmRegistry,
         webhook,
         detected);
+  }
+
+  /** Returns a warning for each {@code WEIR_} name that is not a setting of the operator. */
+  public static List<String> warnings(Set<String> present) {
+    return UnknownVariables.warnings(
+        present,
+        Set.of(
+            IMAGE_REPOSITORY,
+            IMAGE_TAG,
+            MINIO_IMAGE,
+            POSTGRES_IMAGE,
+            REDIS_IMAGE,
+            OPEN_SEARCH_IMAGE,
+            TRINO_IMAGE,
+            WATCHED_NAMESPACES,
+            NAMESPACE,
+            POD,
+            LEADER_ELECTION,
+            SCALE_DOWN_SECONDS,
+            NPM_REGISTRY,
+            WebhookConfig.HOST,
+            WebhookConfig.PORT,
+            WebhookConfig.URL));
   }
 
   private static @Nullable URI registry(String text) {

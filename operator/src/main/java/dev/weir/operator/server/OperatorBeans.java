@@ -13,6 +13,7 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.InstantSource;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates and runs the operator of this process. The client uses the in-cluster configuration or
@@ -47,6 +48,8 @@ public class OperatorBeans {
   }
 
   void start(@Observes StartupEvent event) {
+    OperatorConfig.warnings(System.getenv().keySet())
+        .forEach(LoggerFactory.getLogger(OperatorBeans.class)::warn);
     operator.start();
   }
 

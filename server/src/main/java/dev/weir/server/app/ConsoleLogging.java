@@ -22,6 +22,10 @@ final class ConsoleLogging {
 
   private ConsoleLogging() {}
 
+  static boolean isStarted() {
+    return InitialConfigurator.DELAYED_HANDLER.isActivated();
+  }
+
   /** Starts writing the log. Until then, Quarkus buffers all records. */
   static void start() {
     String level = System.getenv("QUARKUS_LOG_LEVEL");

@@ -1,8 +1,11 @@
 package dev.weir.server.app;
 
 import dev.weir.config.Role;
+import dev.weir.config.ServerSettings;
+import dev.weir.config.ServerVariables;
 import dev.weir.contracts.backup.BackupEnvironment;
 import dev.weir.contracts.config.PodEnvironment;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.server.component.TerminationMessage;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -21,6 +24,9 @@ public final class WeirServer {
 
   /** Starts the server, passing the arguments to Quarkus. */
   public static void main(String... args) throws InterruptedException {
+    for (String warning : ServerVariables.warnings(System.getenv().keySet())) {
+      System.err.println("WARN " + warning);
+    }
     // Read the role directly, because the Quarkus configuration is not loaded yet. An invalid role
     // is reported when the configuration is loaded.
     String role =
@@ -39,9 +45,28 @@ public final class WeirServer {
 
   private static void exit(Integer code, @Nullable Throwable failure) {
     if (failure != null) {
-      TerminationMessage.OF_CONTAINER.record(failure);
+      Throwable reason = explain(failure);
+      TerminationMessage.OF_CONTAINER.record(reason);
+      System.err.println(TerminationMessage.summarize(reason));
     }
     System.exit(code);
+  }
+
+  /**
+   * Returns the error that names the invalid variables, if there are any. Quarkus converts settings
+   * before it starts the log, and leaves reporting such a failure to the exit handler.
+   */
+  private static Throwable explain(Throwable failure) {
+    try {
+      ServerSettings unused = ServerSettings.ofProcess();
+    } catch (WeirException invalid) {
+      return invalid;
+    }
+    if (!ConsoleLogging.isStarted()) {
+      ConsoleLogging.start();
+      LoggerFactory.getLogger(WeirServer.class).error("the server failed to start", failure);
+    }
+    return failure;
   }
 
   private static void startEarly(String roleName) {

@@ -36,8 +36,13 @@ public final class TerminationMessage {
    * other exception could contain a secret.
    */
   public void record(Throwable failure) {
-    String text = CREDENTIALS.matcher(describe(failure)).replaceAll("<redacted>");
+    String text = summarize(failure);
     write(text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "…" : text);
+  }
+
+  /** Returns the reason for a failure, without credentials. */
+  public static String summarize(Throwable failure) {
+    return CREDENTIALS.matcher(describe(failure)).replaceAll("<redacted>");
   }
 
   /** Removes a recorded failure that has been overcome. */

@@ -46,7 +46,7 @@ class ServerConfigReferenceTest {
           int.class, "integer",
           Double.class, "number",
           OptionalInt.class, "integer",
-          OptionalLong.class, "integer");
+          OptionalLong.class, "size");
 
   @Test
   void shouldDocumentEverySetting() throws IOException {

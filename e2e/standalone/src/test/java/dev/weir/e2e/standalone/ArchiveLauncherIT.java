@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +38,7 @@ class ArchiveLauncherIT {
       """;
 
   @TempDir Path temp;
+  private final Map<String, String> settings = new HashMap<>();
 
   @Test
   void shouldRunWithoutJavaOrNodeAndWithAnEmptyHome() throws Exception {
@@ -58,6 +61,16 @@ class ArchiveLauncherIT {
     try {
       // When the launcher is started from another working directory
       String port = String.valueOf(TestingPorts.findFreeForWeir());
+      settings.putAll(Map.of("WEIR_SQL_MEMORY", "much", "WEIR_SQL_MEMROY", "1GiB"));
+      assertThat(List.of(weir("up", "--detach", "--port", port), weir("doctor", "--port", port)))
+          .allSatisfy(
+              output ->
+                  assertThat(output)
+                      .contains(
+                          "WEIR_SQL_MEMORY has an invalid value: expected a size",
+                          "WEIR_SQL_MEMROY is not a known setting")
+                      .doesNotContain("LogManager"));
+      settings.put("WEIR_SQL_MEMORY", "1GiB");
       String started = weir("up", "--detach", "--port", port, "-f", "examples/people");
 
       // Then
@@ -81,6 +94,7 @@ class ArchiveLauncherIT {
                     Arrays.stream(arguments))
                 .toList());
     builder.environment().clear();
+    builder.environment().putAll(settings);
     builder.environment().put("PATH", temp.resolve("bin").toString());
     builder.environment().put("HOME", Files.createDirectories(temp.resolve("home")).toString());
     builder.environment().put("WEIR_AOT", "off");
