@@ -3,9 +3,11 @@ package dev.weir.engine.command;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.meta.ViewAuthors;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Derivation;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
@@ -30,6 +32,7 @@ import org.apache.iceberg.Schema;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
+import org.apache.iceberg.view.View;
 import org.apache.iceberg.view.ViewBuilder;
 
 /** Runs DDL for views, which are stored as Iceberg views in DuckDB's dialect. */
@@ -82,6 +85,7 @@ final class ViewStatements {
             .views(context.caller())
             .buildView(name)
             .withSchema(schema(columns))
+            .withProperties(ViewAuthors.definedBy(context.caller()))
             .withProperty(ViewDefinition.ORDERED, ViewDefinition.serializeOrdered(ordered))
             .withDefaultNamespace(Namespace.of(context.defaultNamespace().split("\\.", -1)))
             .withQuery(DIALECT, queries.text(create.query(), create.columns()));
@@ -141,6 +145,13 @@ final class ViewStatements {
     return new Schema(fields);
   }
 
+  /** Runs before a rename, so that the view never has its new name without this author. */
+  private void addAuthor(TableIdentifier name, Caller caller) {
+    View view = catalogs.views(caller).loadView(name);
+    ViewAuthors.alteredBy(caller, view.properties())
+        .forEach((key, value) -> view.updateProperties().set(key, value).commit());
+  }
+
   CommandResult rename(
       TableCommand.RenameRelation rename, QueryContext context, Progress progress) {
     TableIdentifier name =
@@ -149,6 +160,7 @@ final class ViewStatements {
     TableIdentifier newName = CatalogStatements.newName(rename, name, context);
     access.requireCreate(newName.namespace(), context);
     CatalogStatements.requireAbsent(access.find(newName, context), newName);
+    IcebergCatalogCalls.run("rename the view " + name, () -> addAuthor(name, context.caller()));
     IcebergCatalogCalls.run(
         "rename the view " + name,
         () -> catalogs.views(context.caller()).renameView(name, newName));

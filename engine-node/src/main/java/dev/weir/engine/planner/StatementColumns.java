@@ -3,7 +3,7 @@ package dev.weir.engine.planner;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
-import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSource;
@@ -84,16 +84,16 @@ public final class StatementColumns {
   }
 
   private void readAll(ParsedStatement statement, String defaultNamespace) {
-    read(statement, defaultNamespace, resolution.defaultPin());
+    read(statement, table -> resolution.key(table, defaultNamespace, resolution.defaultPin()));
     for (ResolvedView view : resolution.views()) {
-      read(view.definition().statement(), view.definition().defaultNamespace(), view.pin());
+      read(view.definition().statement(), table -> resolution.key(table, view));
     }
   }
 
-  private void read(ParsedStatement statement, String namespace, Pin pin) {
+  private void read(ParsedStatement statement, Function<TableReference, RelationKey> keys) {
     NeededColumns needed = NeededColumns.of(statement);
     for (JsonNode node : statement.tables().keySet()) {
-      add(resolution.key(statement.tables().get(node), namespace, pin), needed.of(node));
+      add(keys.apply(statement.tables().get(node)), needed.of(node));
     }
   }
 

@@ -44,8 +44,12 @@ public record StatementPlan(
     long bytes = files.stream().mapToLong(DataFile::fileSizeInBytes).sum();
     PlannedTable planned =
         new PlannedTable(files, Expressions.alwaysTrue(), files.size(), rows, bytes, Map.of());
-    return new StatementPlan(
-        resolution, Map.of(new RelationKey(table.name(), table.pin()), planned), Map.of());
+    RelationKey key =
+        resolution.relations().keySet().stream()
+            .filter(each -> table.equals(resolution.relations().get(each)))
+            .findFirst()
+            .orElseThrow();
+    return new StatementPlan(resolution, Map.of(key, planned), Map.of());
   }
 
   /**

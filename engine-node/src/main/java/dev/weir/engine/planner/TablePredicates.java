@@ -5,7 +5,6 @@ import dev.weir.contracts.query.TableFilter;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.parse.TableReference;
-import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
@@ -62,22 +61,23 @@ public final class TablePredicates {
       Map<RelationKey, List<TableFilter>> filters,
       Function<String, @Nullable ParsedStatement> policyParser) {
     TablePredicates reader = new TablePredicates(resolution, parameters, policyParser);
-    reader.read(statement, defaultNamespace, resolution.defaultPin());
+    reader.read(
+        statement, table -> resolution.key(table, defaultNamespace, resolution.defaultPin()));
     for (ResolvedView view : resolution.views()) {
-      reader.read(view.definition().statement(), view.definition().defaultNamespace(), view.pin());
+      reader.read(view.definition().statement(), table -> resolution.key(table, view));
     }
     reader.restrict(filters);
     return reader.predicates;
   }
 
-  private void read(ParsedStatement statement, String namespace, Pin pin) {
+  private void read(ParsedStatement statement, Function<TableReference, RelationKey> keys) {
     Map<JsonNode, Expression> found = new IdentityHashMap<>();
     Deque<JsonNode> pending = new ArrayDeque<>();
     pending.push(statement.root());
     while (!pending.isEmpty()) {
       JsonNode node = pending.pop();
       if (SyntaxTree.text(node, "type").equals("SELECT_NODE") && node.has("from_table")) {
-        readSelect(node, statement, namespace, pin, found);
+        readSelect(node, statement, keys, found);
       }
       node.forEach(
           child -> {
@@ -87,7 +87,7 @@ public final class TablePredicates {
           });
     }
     for (Map.Entry<JsonNode, TableReference> entry : statement.tables().entrySet()) {
-      RelationKey key = resolution.key(entry.getValue(), namespace, pin);
+      RelationKey key = keys.apply(entry.getValue());
       Expression expression = found.getOrDefault(entry.getKey(), Expressions.alwaysTrue());
       predicates.merge(key, expression, Expressions::or);
     }
@@ -96,18 +96,17 @@ public final class TablePredicates {
   private void readSelect(
       JsonNode select,
       ParsedStatement statement,
-      String namespace,
-      Pin pin,
+      Function<TableReference, RelationKey> keys,
       Map<JsonNode, Expression> found) {
     FromClause from = FromClause.of(select);
     for (JsonNode item : from.items()) {
       TableReference reference = statement.tables().get(item);
       if (reference == null
-          || !(resolution.find(reference, namespace, pin) instanceof ResolvedSource table)
+          || !(resolution.relations().get(keys.apply(reference)) instanceof ResolvedSource table)
           || !SyntaxTree.texts(item, "column_name_alias").isEmpty()) {
         continue;
       }
-      ColumnScope scope = scope(from, item, table, statement, namespace, pin);
+      ColumnScope scope = scope(from, item, table, statement, keys);
       PredicateReader reader = new PredicateReader(scope, parameters);
       Expression all = Expressions.alwaysTrue();
       for (JsonNode condition : from.conditionsOf(item)) {
@@ -126,8 +125,7 @@ public final class TablePredicates {
       JsonNode item,
       ResolvedSource table,
       ParsedStatement statement,
-      String namespace,
-      Pin pin) {
+      Function<TableReference, RelationKey> keys) {
     return names -> {
       String column = names.getLast();
       boolean matches =
@@ -135,8 +133,7 @@ public final class TablePredicates {
               ? !from.isMerged(column)
                   && from.items().stream()
                       .noneMatch(
-                          other ->
-                              other != item && hasColumn(other, column, statement, namespace, pin))
+                          other -> other != item && hasColumn(other, column, statement, keys))
               : names.size() == 2
                   && from.items().stream()
                       .allMatch(
@@ -153,12 +150,15 @@ public final class TablePredicates {
   }
 
   private boolean hasColumn(
-      JsonNode item, String column, ParsedStatement statement, String namespace, Pin pin) {
+      JsonNode item,
+      String column,
+      ParsedStatement statement,
+      Function<TableReference, RelationKey> keys) {
     TableReference reference = statement.tables().get(item);
     // Only tables need to be checked. If another FROM item, such as a subquery, has a column of the
     // same name, DuckDB rejects the reference as ambiguous.
     return reference != null
-        && resolution.find(reference, namespace, pin) instanceof ResolvedSource table
+        && resolution.relations().get(keys.apply(reference)) instanceof ResolvedSource table
         && table.schema().caseInsensitiveFindField(column) != null;
   }
 

@@ -225,8 +225,12 @@ public final class ContentWriter {
             old.map(stored -> stored.summary().createdEpochMillis()).orElse(now.toEpochMilli()),
             now.toEpochMilli(),
             bind(key, validation, old),
-            before != null && ExecutableSpec.isSame(before, next)
-                ? old.get().summary().authorship()
+            before != null
+                ? ExecutableSpec.authorship(
+                    before,
+                    next,
+                    old.get().summary().authorship(),
+                    new Authorship(change.authorIds(), now.toEpochMilli()))
                 : new Authorship(change.authorIds(), now.toEpochMilli()));
     StoredContent content = new StoredContent(summary, next.toString());
     String savedBy = caller.principal();

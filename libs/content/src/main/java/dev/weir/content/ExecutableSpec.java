@@ -3,7 +3,9 @@ package dev.weir.content;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.database.Authorship;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Compares the executable fields of two versions of a resource: the fields that determine what it
@@ -18,14 +20,35 @@ final class ExecutableSpec {
       List.of(
           "title", "description", "folder", "visibility", "grants", "layout", "tabs", "suspend");
 
+  /** The fields that determine only when and where the work runs. */
+  private static final List<String> SCHEDULE =
+      List.of("schedule", "after", "refresh", "computeClusterRef");
+
   private ExecutableSpec() {}
 
-  /** Returns whether two stored documents have the same executable fields. */
-  static boolean isSame(ObjectNode first, ObjectNode second) {
-    return of(first).equals(of(second));
+  /**
+   * Returns the authorship after a change. Users who change only the schedule join the earlier
+   * authors, so the permissions can only narrow.
+   *
+   * @param change the users who made the change, and its time
+   */
+  static Authorship authorship(
+      ObjectNode before, ObjectNode after, Authorship stored, Authorship change) {
+    ObjectNode first = of(before);
+    ObjectNode second = of(after);
+    if (first.equals(second)) {
+      return stored;
+    }
+    if (!first.remove(SCHEDULE).equals(second.remove(SCHEDULE))) {
+      return change;
+    }
+    // A later time would release a report from the limits of its dashboard's editors.
+    return new Authorship(
+        Stream.concat(stored.userIds().stream(), change.userIds().stream()).distinct().toList(),
+        stored.epochMillis());
   }
 
-  private static JsonNode of(ObjectNode document) {
+  private static ObjectNode of(ObjectNode document) {
     // Serialize and reparse the spec to normalize its numbers: Jackson treats an int node and a
     // long node with the same value as unequal.
     ObjectNode spec = ResourceDocument.read(document.path("spec").toString()).remove(PRESENTATION);

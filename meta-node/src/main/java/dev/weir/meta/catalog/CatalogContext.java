@@ -30,8 +30,8 @@ public record CatalogContext(
     ConditionalWrite.@Nullable RequestId requestId) {
   private static final int SUFFIX_DIGITS = 8;
 
-  /** Returns a context for one idempotent request. */
-  public CatalogContext forRequest(ConditionalWrite.RequestId id) {
+  /** Returns a context for one idempotent request, or for separate writes if {@code id} is null. */
+  public CatalogContext forRequest(ConditionalWrite.@Nullable RequestId id) {
     return new CatalogContext(tenant, log, io, metadata, purges, root, id);
   }
 

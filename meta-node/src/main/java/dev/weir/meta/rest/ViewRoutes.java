@@ -23,7 +23,8 @@ final class ViewRoutes {
       call.authorizer().requireAdmin("choose the location of a view");
     }
     return CatalogResponse.ok(
-        CatalogHandlers.createView(call.catalog(), call.namespace(), request));
+        CatalogHandlers.createView(
+            call.catalog(), call.namespace(), ViewAuthorRecorder.onCreate(call, request)));
   }
 
   static CatalogResponse load(RestCall call) {
@@ -41,7 +42,9 @@ final class ViewRoutes {
     UpdateTableRequest request = call.body(UpdateTableRequest.class);
     call.authorizer().requireViewVisible(call.relation());
     call.authorizer().require(Privilege.ALTER, call.relation());
-    return CatalogResponse.ok(CatalogHandlers.updateView(call.catalog(), call.relation(), request));
+    return CatalogResponse.ok(
+        CatalogHandlers.updateView(
+            call.catalog(), call.relation(), ViewAuthorRecorder.onUpdate(call, request)));
   }
 
   static CatalogResponse drop(RestCall call) {
@@ -57,6 +60,7 @@ final class ViewRoutes {
     call.authorizer().requireViewVisible(request.source());
     call.authorizer().require(Privilege.ALTER, request.source());
     call.authorizer().require(Privilege.CREATE, request.destination().namespace());
+    ViewAuthorRecorder.beforeRename(call, request);
     CatalogHandlers.renameView(call.catalog(), request);
     return CatalogResponse.NO_CONTENT;
   }

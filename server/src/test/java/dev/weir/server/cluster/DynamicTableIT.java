@@ -314,7 +314,10 @@ class DynamicTableIT {
         .contains("FAILED", "only ann and administrators")
         .doesNotContain("h_all", "forged");
     assertThat(gateway.rows(bob, "ALTER DYNAMIC TABLE team.h SET TARGET_LAG = '2 days'"))
-        .contains("refreshed as bob");
+        .contains("still refreshed as ann");
+    assertFails(
+        "ALTER DYNAMIC TABLE team.h REFRESH", ErrorCode.PERMISSION_DENIED, "no longer exists");
+    gateway.run("CREATE OR REPLACE DYNAMIC TABLE team.h TARGET_LAG = '1 day' AS FROM h");
     assertThat(gateway.refresh("team.h")).contains("NONE");
   }
 

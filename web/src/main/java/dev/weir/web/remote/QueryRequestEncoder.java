@@ -57,7 +57,8 @@ final class QueryRequestEncoder {
             .setAdmin(caller.admin())
             .setId(caller.id())
             .putAllRoleRevisions(caller.roleRevisions())
-            .addAllLimitedBy(caller.limitedBy());
+            .addAllLimitedBy(caller.limitedBy())
+            .setUnattended(caller.unattended());
     if (caller.session() != null) {
       name.setSession(caller.session());
     }

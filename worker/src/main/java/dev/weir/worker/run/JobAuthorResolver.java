@@ -8,6 +8,7 @@ import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.OutputAccess;
+import dev.weir.database.ContentKind;
 import dev.weir.database.ContentSummary;
 import dev.weir.queue.Job;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public final class JobAuthorResolver {
         used.authorship().userIds().forEach(id -> authors.add(author(used, id, content)));
       }
     }
-    Caller caller = authors.stream().reduce(Caller::limitedBy).orElseThrow();
+    Caller caller = authors.stream().reduce(Caller::limitedBy).orElseThrow().asUnattended();
     run.errorAccess(OutputAccess.personal(caller));
     return caller;
   }
@@ -103,7 +104,9 @@ public final class JobAuthorResolver {
             + ", who "
             + reason
             + ".",
-        "Review the changes, then edit the SQL or the schedule of the "
+        "Review the changes, then edit the "
+            + (running.key().kind() == ContentKind.REPORT ? "content or recipients" : "SQL")
+            + " of the "
             + running.key().kind().label()
             + " to run it with your own permissions.");
   }

@@ -4,7 +4,7 @@ import dev.weir.contracts.query.Derivation;
 import dev.weir.contracts.query.SourceColumn;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.TableReference;
-import dev.weir.engine.analyzer.resolve.Pin;
+import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedSchemaView;
@@ -34,9 +34,8 @@ public record QuerySources(
       ParsedStatement statement, String defaultNamespace, Resolution resolution) {
     return of(
         statement,
-        defaultNamespace,
         resolution,
-        resolution.defaultPin(),
+        table -> resolution.key(table, defaultNamespace, resolution.defaultPin()),
         resolution.views().stream().map(view -> ofView(view, resolution)).toList());
   }
 
@@ -58,24 +57,22 @@ public record QuerySources(
   static Derivation ofView(ResolvedView view, Resolution resolution) {
     return of(
             view.definition().statement(),
-            view.definition().defaultNamespace(),
             resolution,
-            view.pin(),
+            table -> resolution.key(table, view),
             List.of())
         .derive(view.name().toString(), true, view.columns());
   }
 
   private static QuerySources of(
       ParsedStatement statement,
-      String defaultNamespace,
       Resolution resolution,
-      Pin pin,
+      Function<TableReference, RelationKey> keys,
       List<Derivation> views) {
     if (statement.tables().isEmpty()) {
       return new QuerySources(List.of(), List.of(), List.of());
     }
     Function<TableReference, @Nullable ResolvedRelation> relations =
-        table -> resolution.relations().get(resolution.key(table, defaultNamespace, pin));
+        table -> resolution.relations().get(keys.apply(table));
     return new QuerySources(
         names(statement.tables().values().stream().map(relations)),
         ColumnSources.of(statement, relations),

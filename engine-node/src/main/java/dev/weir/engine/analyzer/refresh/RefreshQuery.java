@@ -107,6 +107,19 @@ public record RefreshQuery(
                         identity(relation),
                         relation.policy().getRowFiltersList(),
                         new TreeMap<>(relation.policy().getColumnMasksMap()))));
+    // Which policy applies through which view matters as soon as an author restricts a relation.
+    if (resolution.relations().keySet().stream().anyMatch(key -> !key.authors().isEmpty())) {
+      parts.add(
+          resolution.relations().keySet().stream()
+              .map(key -> key.name() + " " + key.authors())
+              .sorted()
+              .toList());
+      parts.add(
+          resolution.views().stream()
+              .map(view -> view.name() + " " + view.authors())
+              .sorted()
+              .toList());
+    }
     String json = JsonMappers.STRICT.valueToTree(parts).toString();
     return UUID.nameUUIDFromBytes(json.getBytes(StandardCharsets.UTF_8)).toString();
   }

@@ -29,23 +29,32 @@ public final class MetaClient implements RelationSource {
   public ResolveResponse resolve(Caller caller, Collection<RelationName> names) {
     ResolveRequest.Builder request = Scopes.resolve(caller);
     names.forEach(name -> request.addNames(name.toProto()));
-    ResolveResponse response = call(() -> stub.resolve(request.build()));
+    ResolveResponse response = call(caller, () -> stub.resolve(request.build()));
     Scopes.requireApplied(caller, response.getScoped());
     return response;
   }
 
   @Override
   public ListRelationsResponse listRelations(Caller caller) {
-    ListRelationsResponse response = call(() -> stub.listRelations(Scopes.list(caller).build()));
+    ListRelationsResponse response =
+        call(caller, () -> stub.listRelations(Scopes.list(caller).build()));
     Scopes.requireApplied(caller, response.getScoped());
     return response;
   }
 
-  private static <T> T call(Supplier<T> request) {
+  private static <T> T call(Caller caller, Supplier<T> request) {
     try {
       return request.get();
     } catch (StatusRuntimeException e) {
-      throw failure(e);
+      WeirException failure = failure(e);
+      if (failure.code() == ErrorCode.UNAUTHENTICATED && !caller.limitedBy().isEmpty()) {
+        throw new WeirException(
+            ErrorCode.PERMISSION_DENIED,
+            "the statement runs with the permissions of its authors, but " + failure.getMessage(),
+            "Change the object that this user last changed, to become its author.",
+            failure);
+      }
+      throw failure;
     }
   }
 

@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 public final class PinnedRelations implements RelationSource {
   private final Map<RelationName, Relation> relations = new LinkedHashMap<>();
 
+  private final Map<Reader, Relation> byReader = new LinkedHashMap<>();
   private final @Nullable String schemaRows;
+
+  /** A relation as it is read through the views of these authors. */
+  private record Reader(RelationName name, List<String> authors) {}
 
   /**
    * Creates a source that knows only {@code relations}.
@@ -33,7 +37,11 @@ public final class PinnedRelations implements RelationSource {
   public PinnedRelations(List<Relation> relations, @Nullable String schemaRows) {
     this.schemaRows = schemaRows;
     for (Relation relation : relations) {
-      this.relations.put(key(RelationName.of(relation.getName())), relation);
+      RelationName name = key(RelationName.of(relation.getName()));
+      byReader.put(new Reader(name, List.copyOf(relation.getViewAuthorsList())), relation);
+      if (relation.getViewAuthorsCount() == 0 || !this.relations.containsKey(name)) {
+        this.relations.put(name, relation);
+      }
     }
   }
 
@@ -42,12 +50,17 @@ public final class PinnedRelations implements RelationSource {
    * can be rebuilt.
    */
   public static List<Relation> of(Resolution resolution) {
-    Map<RelationName, Relation> pinned = new LinkedHashMap<>();
-    for (ResolvedRelation relation : resolution.relations().values()) {
-      if (!(relation instanceof ResolvedSchemaView)) {
-        pinned.putIfAbsent(relation.name(), message(relation));
-      }
-    }
+    Map<Reader, Relation> pinned = new LinkedHashMap<>();
+    resolution
+        .relations()
+        .forEach(
+            (key, relation) -> {
+              if (!(relation instanceof ResolvedSchemaView)) {
+                pinned.putIfAbsent(
+                    new Reader(key.name(), key.authors()),
+                    message(relation).toBuilder().addAllViewAuthors(key.authors()).build());
+              }
+            });
     return List.copyOf(pinned.values());
   }
 
@@ -82,7 +95,9 @@ public final class PinnedRelations implements RelationSource {
   public ResolveResponse resolve(Caller caller, Collection<RelationName> names) {
     ResolveResponse.Builder response = ResolveResponse.newBuilder();
     for (RelationName name : names) {
-      Relation pinnedRelation = relations.get(key(name));
+      Relation pinnedRelation =
+          byReader.getOrDefault(
+              new Reader(key(name), caller.limitedBy()), relations.get(key(name)));
       response.addRelations(
           pinnedRelation == null
               ? Relation.newBuilder().setName(name.toProto()).build()

@@ -28,11 +28,13 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.view.ViewMetadata;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the table and view names in a statement, and recursively in its views. Selects each
  * table's snapshot and checks the caller's privileges. Views are read with the caller's privileges,
- * so a view never exposes data that the caller could not read from its tables. Thread-safe.
+ * so a view never exposes data that the caller could not read from its tables. Unattended work is
+ * further subject to {@link AuthorLimits}. Thread-safe.
  */
 public final class RelationResolver {
   private static final int CACHED_NAMES_MAX = 10_000;
@@ -118,7 +120,7 @@ public final class RelationResolver {
     for (int attempt = 0; attempt <= limits.viewDepthMax(); attempt++) {
       Map<RelationName, Relation> fetched = spellings.resolve(names);
       ViewExpansion expansion =
-          new ViewExpansion(caller, fetched, spellings, defaultNamespace, defaultPin);
+          new ViewExpansion(source, caller, fetched, spellings, defaultNamespace, defaultPin);
       expansion.expand(statement);
       if (expansion.missing.isEmpty()) {
         closures.put(closureKey, Set.copyOf(expansion.used));
@@ -148,6 +150,7 @@ public final class RelationResolver {
     private final Caller caller;
     private final Map<RelationName, Relation> fetched;
     private final CaseInsensitiveLookup spellings;
+    private final AuthorLimits authors;
     private final String defaultNamespace;
     private final Pin defaultPin;
     private final Map<RelationKey, ResolvedRelation> relations = new LinkedHashMap<>();
@@ -160,6 +163,7 @@ public final class RelationResolver {
     private boolean scoped;
 
     ViewExpansion(
+        RelationSource source,
         Caller caller,
         Map<RelationName, Relation> fetched,
         CaseInsensitiveLookup spellings,
@@ -168,15 +172,25 @@ public final class RelationResolver {
       this.caller = caller;
       this.fetched = fetched;
       this.spellings = spellings;
+      this.authors = new AuthorLimits(source, caller, fetched.values());
       this.defaultNamespace = defaultNamespace;
       this.defaultPin = defaultPin;
     }
 
-    private record Scope(ParsedStatement statement, String namespace, Pin pin, boolean topLevel) {}
+    private record Scope(
+        ParsedStatement statement, String namespace, Pin pin, @Nullable ResolvedView view) {
+      boolean topLevel() {
+        return view == null;
+      }
+
+      List<String> authors() {
+        return view == null ? List.of() : view.authors();
+      }
+    }
 
     void expand(ParsedStatement statement) {
       Deque<Scope> pending = new ArrayDeque<>();
-      pending.add(new Scope(statement, defaultNamespace, defaultPin, true));
+      pending.add(new Scope(statement, defaultNamespace, defaultPin, null));
       while (!pending.isEmpty()) {
         Scope scope = pending.poll();
         for (TableReference reference : scope.statement().tables().values()) {
@@ -198,7 +212,8 @@ public final class RelationResolver {
         RelationName name = written.folded();
         names.put(written, name);
         relations.putIfAbsent(
-            new RelationKey(name, pin), spellings.schema(metadata).named(name, pin));
+            new RelationKey(name, pin),
+            authors.schema(spellings, scope.authors(), metadata).named(name, pin));
         return;
       }
       Relation relation = fetched.get(written);
@@ -215,7 +230,15 @@ public final class RelationResolver {
       RelationName name = RelationName.of(relation.getName());
       names.put(written, name);
       used.add(written);
-      RelationKey key = new RelationKey(name, pin);
+      add(new RelationKey(name, pin, scope.authors()), relation, reference, scope, pending);
+    }
+
+    private void add(
+        RelationKey key,
+        Relation own,
+        TableReference reference,
+        Scope scope,
+        Deque<Scope> pending) {
       if (relations.containsKey(key)) {
         return;
       }
@@ -225,16 +248,31 @@ public final class RelationResolver {
             "the statement reads more than " + limits.tablesMax() + " tables and views",
             "Split the statement into smaller statements.");
       }
-      if (relation.getKind() == RelationKind.TABLE) {
-        relations.put(key, table(name, relation, pin));
-      } else if (isExternal(relation)) {
-        relations.put(key, external(name, relation, reference, pin));
+      boolean limited = !key.authors().isEmpty();
+      Relation relation = limited ? authors.apply(own, scope.view()) : own;
+      if (relation.getKind() == RelationKind.TABLE || isExternal(relation)) {
+        ResolvedRelation table = rows(key, relation, reference);
+        ResolvedRelation unlimited = limited ? rows(key, own, reference) : table;
+        if (limited && AuthorLimits.hasSameRows(table, unlimited)) {
+          relations.putIfAbsent(new RelationKey(key.name(), key.pin()), unlimited);
+        } else {
+          relations.put(key, table);
+        }
       } else {
-        ResolvedView view = view(name, relation, pin);
+        ResolvedView view =
+            view(
+                key.name(), relation, key.pin(), authors.inside(relation, key.authors(), metadata));
         relations.put(key, view);
         ViewDefinition definition = view.definition();
-        pending.add(new Scope(definition.statement(), definition.defaultNamespace(), pin, false));
+        pending.add(
+            new Scope(definition.statement(), definition.defaultNamespace(), key.pin(), view));
       }
+    }
+
+    private ResolvedRelation rows(RelationKey key, Relation relation, TableReference reference) {
+      return relation.getKind() == RelationKind.TABLE
+          ? table(key.name(), relation, key.pin())
+          : external(key.name(), relation, reference, key.pin());
     }
 
     /** Returns the name that a reference means. A view never reads a temporary table. */
@@ -333,7 +371,7 @@ public final class RelationResolver {
     return table;
   }
 
-  private ResolvedView view(RelationName name, Relation relation, Pin pin) {
+  private ResolvedView view(RelationName name, Relation relation, Pin pin, List<String> authors) {
     if (pin.snapshotId() != null) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -343,6 +381,6 @@ public final class RelationResolver {
     String location = relation.getMetadataLocation();
     ViewDefinition definition =
         views.get(location, key -> ViewDefinition.of(name, key, metadata.view(key), parser));
-    return new ResolvedView(name, relation.getPolicy(), pin, definition);
+    return new ResolvedView(name, relation.getPolicy(), pin, definition, authors);
   }
 }

@@ -72,6 +72,14 @@ public record Resolution(
     return new RelationKey(spellings.getOrDefault(written, written), Pin.of(reference, pin));
   }
 
+  /** Returns the key of a table reference in a view's query. */
+  public RelationKey key(TableReference reference, ResolvedView view) {
+    RelationKey own = key(reference, view.definition().defaultNamespace(), view.pin());
+    RelationKey limited = new RelationKey(own.name(), own.pin(), view.authors());
+    // A table has a separate key only if the authors' policies change its rows.
+    return relations.containsKey(limited) ? limited : own;
+  }
+
   /**
    * Returns the relations whose names equal {@code name} ignoring case, including {@code name}
    * itself, sorted.

@@ -141,8 +141,10 @@ public sealed interface ResolvedRelation {
    * A view.
    *
    * @param definition the view's parsed definition
+   * @param authors the sorted IDs of the users who limit what the view's query reads
    */
-  record ResolvedView(RelationName name, Policy policy, Pin pin, ViewDefinition definition)
+  record ResolvedView(
+      RelationName name, Policy policy, Pin pin, ViewDefinition definition, List<String> authors)
       implements ResolvedRelation {
     @Override
     public String version() {

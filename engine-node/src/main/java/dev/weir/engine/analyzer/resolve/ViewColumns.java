@@ -59,7 +59,7 @@ public final class ViewColumns {
   }
 
   private ResolvedRelation find(ResolvedView view, TableReference reference) {
-    return resolution.find(reference, view.definition().defaultNamespace(), view.pin());
+    return resolution.relations().get(resolution.key(reference, view));
   }
 
   /** Returns the names of the columns that the relation currently yields. */

@@ -56,10 +56,7 @@ final class ViewCycles {
     path.add(key);
     int deepest = 0;
     for (TableReference reference : view.definition().statement().tables().values()) {
-      deepest =
-          Math.max(
-              deepest,
-              depth(resolution.key(reference, view.definition().defaultNamespace(), view.pin())));
+      deepest = Math.max(deepest, depth(resolution.key(reference, view)));
     }
     path.removeLast();
     depths.put(key, deepest + 1);

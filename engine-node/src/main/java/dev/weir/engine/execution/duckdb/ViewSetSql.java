@@ -121,10 +121,7 @@ final class ViewSetSql {
                 .statement()
                 .tables()
                 .values()
-                .forEach(
-                    reference ->
-                        writeView(
-                            resolution.key(reference, definition.defaultNamespace(), view.pin())));
+                .forEach(reference -> writeView(resolution.key(reference, view)));
             yield viewBody(view);
           }
           case ResolvedSchemaView view ->
@@ -245,7 +242,7 @@ final class ViewSetSql {
     ParsedStatement statement = view.definition().statement();
     List<EditedText.Edit> edits = new ArrayList<>();
     for (TableReference reference : statement.tables().values()) {
-      RelationKey key = resolution.key(reference, view.definition().defaultNamespace(), view.pin());
+      RelationKey key = resolution.key(reference, view);
       String name = DATABASE + "." + nameOf(key, resolution.relations().get(key).name());
       String columns = viewColumns.selectList(view, reference);
       if (columns != null) {
@@ -300,11 +297,22 @@ final class ViewSetSql {
 
   /**
    * Returns the schema for a relation. DuckDB ignores case, so relations whose names differ only in
-   * case need separate schemas.
+   * case need separate schemas. So does a relation that is read under several policies.
    */
   private String schemaOf(RelationKey key) {
     int variant = resolution.caseVariants(key.name()).indexOf(key.name());
-    return key.name().namespace() + (variant == 0 ? "" : "@" + variant);
+    int policy = key.authors().isEmpty() ? 0 : policyVariants(key).indexOf(key);
+    return key.name().namespace()
+        + (variant == 0 ? "" : "@" + variant)
+        + (policy == 0 ? "" : "@policy" + policy);
+  }
+
+  /** Returns the keys that differ only in their authors, starting with the caller's own. */
+  private List<RelationKey> policyVariants(RelationKey key) {
+    return resolution.relations().keySet().stream()
+        .filter(other -> other.name().equals(key.name()) && other.pin().equals(key.pin()))
+        .sorted(Comparator.comparing(other -> String.join("\n", other.authors())))
+        .toList();
   }
 
   /** Groups the filters of a request by the relation that they apply to. */

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The meta service as the writes of a compute node see it: a channel that only resolves and lists
  * names, by calling the gateway of the current write. The identity in a request is not forwarded,
- * because the gateway uses the caller of its own statement. Queries arrive resolved and do not use
- * this channel. Thread-safe.
+ * because the gateway uses the caller of its own statement; a request can only limit that caller
+ * further. Queries arrive resolved and do not use this channel. Thread-safe.
  */
 public final class GatewayMeta extends Channel {
   private GatewayMeta() {}
@@ -65,9 +65,12 @@ public final class GatewayMeta extends Channel {
     GatewayRequest.Builder forwarded = GatewayRequest.newBuilder();
     return switch (request) {
       case ResolveRequest names ->
-          call(forwarded.setResolve(message(names.getNamesList()))).getResolved();
+          call(forwarded.setResolve(
+                  message(names.getNamesList()).addAllLimitedBy(names.getLimitedByList())))
+              .getResolved();
       case ListRelationsRequest all when all.getNamespaceCount() == 0 ->
-          call(forwarded.setListRelations(ListVisibleRelations.getDefaultInstance()))
+          call(forwarded.setListRelations(
+                  ListVisibleRelations.newBuilder().addAllLimitedBy(all.getLimitedByList())))
               .getRelations();
       default ->
           throw new UnsupportedOperationException(
@@ -75,8 +78,8 @@ public final class GatewayMeta extends Channel {
     };
   }
 
-  private static RelationNames message(List<TableName> names) {
-    return RelationNames.newBuilder().addAllNames(names).build();
+  private static RelationNames.Builder message(List<TableName> names) {
+    return RelationNames.newBuilder().addAllNames(names);
   }
 
   private static GatewayResponse call(GatewayRequest.Builder request) {

@@ -75,9 +75,16 @@ final class GatewayRequests {
       case RESOLVE -> {
         List<RelationName> names =
             request.getResolve().getNamesList().stream().map(RelationName::of).toList();
-        response.setResolved(sessions.relations().resolve(caller, names));
+        response.setResolved(
+            sessions
+                .relations()
+                .resolve(caller.withLimits(request.getResolve().getLimitedByList()), names));
       }
-      case LIST_RELATIONS -> response.setRelations(sessions.relations().listRelations(caller));
+      case LIST_RELATIONS ->
+          response.setRelations(
+              sessions
+                  .relations()
+                  .listRelations(caller.withLimits(request.getListRelations().getLimitedByList())));
       case REFRESH_COLUMNS -> request.getRefreshColumns().getNamesList().forEach(this::refresh);
       case LOAD_TABLE ->
           response.setTable(tables.load(WriteMessages.identifier(request.getLoadTable())));

@@ -77,7 +77,8 @@ final class TaskMessages {
             .setPrincipal(caller.principal())
             .setDisplayName(caller.displayName())
             .addAllRoles(caller.roles())
-            .setAdmin(caller.admin());
+            .setAdmin(caller.admin())
+            .setUnattended(caller.unattended());
     if (caller.session() != null) {
       message.setSession(caller.session());
     }
@@ -102,17 +103,9 @@ final class TaskMessages {
   }
 
   static QueryContext context(Task task, Origin.Kind origin) {
-    TaskCaller caller = task.getCaller();
     QueryRequest request =
         new QueryRequest(
-                new Caller(
-                        caller.getTenant(),
-                        caller.getPrincipal(),
-                        caller.getDisplayName(),
-                        List.copyOf(caller.getRolesList()),
-                        caller.getAdmin())
-                    .withSession(caller.hasSession() ? caller.getSession() : null)
-                    .withTransaction(caller.hasTransaction() ? caller.getTransaction() : null),
+                caller(task.getCaller()),
                 task.getSql(),
                 TaskValues.values(task.getParametersList()),
                 task.getFiltersList().stream().map(TaskMessages::filter).toList(),
@@ -131,6 +124,19 @@ final class TaskMessages {
         now,
         now.plusMillis(task.getTimeoutMillis()),
         task.hasNeighbour() ? task.getNeighbour() : null);
+  }
+
+  private static Caller caller(TaskCaller message) {
+    Caller caller =
+        new Caller(
+                message.getTenant(),
+                message.getPrincipal(),
+                message.getDisplayName(),
+                List.copyOf(message.getRolesList()),
+                message.getAdmin())
+            .withSession(message.hasSession() ? message.getSession() : null)
+            .withTransaction(message.hasTransaction() ? message.getTransaction() : null);
+    return message.getUnattended() ? caller.asUnattended() : caller;
   }
 
   private static TableFilter filter(Filter filter) {

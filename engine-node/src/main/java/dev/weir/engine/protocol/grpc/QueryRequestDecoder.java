@@ -73,7 +73,8 @@ final class QueryRequestDecoder {
             "",
             name.hasSession() ? name.getSession() : null,
             name.hasTransaction() ? name.getTransaction() : null,
-            name.hasViewer() ? name.getViewer() : null);
+            name.hasViewer() ? name.getViewer() : null,
+            name.getUnattended());
   }
 
   private static Origin origin(Source source) {

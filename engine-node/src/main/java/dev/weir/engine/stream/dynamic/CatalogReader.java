@@ -99,17 +99,18 @@ final class CatalogReader {
                         ErrorCode.PERMISSION_DENIED,
                         "the user "
                             + author.name()
-                            + ", who last changed the dynamic table, no longer exists",
-                        "Take the table over with ALTER DYNAMIC TABLE … SET TARGET_LAG."));
+                            + ", who defined the dynamic table, no longer exists",
+                        "Review the query with SHOW CREATE TABLE, then take the table over with CREATE OR REPLACE DYNAMIC TABLE."));
     return new Caller(
-        user.tenant(),
-        user.principal(),
-        user.displayName(),
-        user.roles(),
-        user.admin() && author.limitedBy().isEmpty(),
-        user.id(),
-        user.roleRevisions(),
-        author.limitedBy(),
-        "");
+            user.tenant(),
+            user.principal(),
+            user.displayName(),
+            user.roles(),
+            user.admin() && author.limitedBy().isEmpty(),
+            user.id(),
+            user.roleRevisions(),
+            author.limitedBy(),
+            "")
+        .asUnattended();
   }
 }

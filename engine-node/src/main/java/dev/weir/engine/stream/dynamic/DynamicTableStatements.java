@@ -200,7 +200,10 @@ final class DynamicTableStatements {
         .toMillis();
   }
 
-  /** Changes the schedule, and returns the statement's status message. */
+  /**
+   * Changes the schedule, and returns the statement's status message. The author remains. A user
+   * who resumes a renamed table chooses who reads its rows, and therefore limits the author.
+   */
   String alter(DynamicTableCommand.Alter alter, QueryContext session) {
     QueryContext context = withoutSession(session);
     Relation relation = access.require(alter.table(), RelationKind.TABLE, Privilege.ALTER, context);
@@ -209,11 +212,10 @@ final class DynamicTableStatements {
     Optional<DynamicTableDefinition> renamed = findRenamed(name, table);
     DynamicTableDefinition definition = renamed.orElseGet(() -> require(name, table));
     Long lag = alter.targetLag() == null ? null : parseLag(alter.targetLag());
-    boolean takesOver = alter.suspended() == null || renamed.isPresent();
-    Author author = Author.of(context.caller());
-    if (takesOver) {
+    if (alter.suspended() == null || renamed.isPresent()) {
+      Author editor = Author.of(context.caller());
       runner.requireWritable(name, context);
-      var unused = graph.resolve(definition.with(definition.schedule(), author), context);
+      var unused = graph.resolve(definition.with(definition.schedule(), editor), context);
     }
     store.update(
         definition.id(),
@@ -227,7 +229,11 @@ final class DynamicTableStatements {
                   Objects.requireNonNullElse(alter.suspended(), before.suspended()));
           return stored
               .boundTo(List.of(name.namespace().levels()), name.name(), table.uuid())
-              .with(schedule, takesOver ? author : stored.author());
+              .with(
+                  schedule,
+                  renamed.isPresent()
+                      ? stored.author().restrictedTo(context.caller())
+                      : stored.author());
         });
     // The change may have removed the cause of a failure, so it ends the backoff.
     store.updateStatus(
@@ -236,9 +242,9 @@ final class DynamicTableStatements {
     return "dynamic table "
         + name
         + " altered"
-        + (takesOver && !author.equals(definition.author())
-            ? "; it is now refreshed as " + author.name()
-            : "");
+        + (context.caller().id().equals(definition.author().id())
+            ? ""
+            : "; it is still refreshed as " + definition.author().name());
   }
 
   /** Returns the definition of a table that an Iceberg client has renamed. */

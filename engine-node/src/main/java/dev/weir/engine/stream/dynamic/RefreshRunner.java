@@ -10,6 +10,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.refresh.RefreshState;
 import dev.weir.engine.analyzer.refresh.RefreshTask;
@@ -21,6 +22,7 @@ import dev.weir.engine.write.TableAccess;
 import java.time.Duration;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,13 +104,15 @@ final class RefreshRunner {
             ? text.substring(0, MESSAGE_CHARACTERS_MAX) + "…"
             : text;
     long now = System.currentTimeMillis();
+    OutputAccess.Producer producer = findProducer(definition);
     store.updateStatus(
         definition.id(),
         status -> {
           Failure before = status.failure();
           int attempts = cause != Cause.REFRESH ? 0 : before == null ? 1 : before.attempts() + 1;
           long retryAt = attempts == 0 ? 0 : now + backoffMillis(attempts);
-          return status.stale(now, new Failure(cause, error.code(), message, attempts, retryAt));
+          return status.stale(
+              now, new Failure(cause, error.code(), message, attempts, retryAt, producer));
         });
     if (cause == Cause.REFRESH) {
       metrics.failed();
@@ -119,6 +123,17 @@ final class RefreshRunner {
               + " code="
               + error.code(),
           error.code() == ErrorCode.INTERNAL ? error : null);
+    }
+  }
+
+  private OutputAccess.@Nullable Producer findProducer(DynamicTableDefinition definition) {
+    try {
+      return OutputAccess.personal(catalog.loadAuthor(definition.author())).producer();
+    } catch (WeirException e) {
+      if (e.code() == ErrorCode.PERMISSION_DENIED) {
+        return null;
+      }
+      throw e;
     }
   }
 

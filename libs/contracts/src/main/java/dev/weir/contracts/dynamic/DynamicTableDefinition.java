@@ -2,6 +2,7 @@ package dev.weir.contracts.dynamic;
 
 import dev.weir.contracts.query.Caller;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,20 @@ public record DynamicTableDefinition(
     /** Returns the caller as an author. */
     public static Author of(Caller caller) {
       return new Author(caller.id(), caller.principal(), caller.limitedBy());
+    }
+
+    /** Returns an author with only the privileges that the caller has too. */
+    public Author restrictedTo(Caller caller) {
+      return caller.admin()
+          ? this
+          : new Author(
+              id,
+              name,
+              Stream.of(limitedBy, List.of(caller.id()), caller.limitedBy())
+                  .flatMap(List::stream)
+                  .filter(limit -> !limit.equals(id))
+                  .distinct()
+                  .toList());
     }
   }
 

@@ -89,7 +89,10 @@ public record DynamicTableInfo(
 
   private static String error(Failure failure, DynamicTableDefinition definition, Caller viewer) {
     boolean visible =
-        failure.cause() == Cause.RENAMED || viewer.isAdminOr(definition.author().id());
+        failure.cause() == Cause.RENAMED
+            || viewer.admin()
+            || (viewer.id().equals(definition.author().id())
+                && (failure.producer() == null || failure.producer().matches(viewer)));
     return failure.code() + ": " + (visible ? failure.message() : hiddenMessage(definition));
   }
 

@@ -1,6 +1,7 @@
 package dev.weir.contracts.dynamic;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.query.OutputAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +48,15 @@ public record DynamicTableStatus(
    *
    * @param message may quote rows that only the author can read
    * @param attempts the number of consecutive failures
+   * @param producer the author at the time of the failure; null if unknown
    */
   public record Failure(
-      Cause cause, ErrorCode code, String message, int attempts, long retryAtMillis) {}
+      Cause cause,
+      ErrorCode code,
+      String message,
+      int attempts,
+      long retryAtMillis,
+      OutputAccess.@Nullable Producer producer) {}
 
   /** Returns how far the rows are behind the sources; 0 if they are up to date. */
   public double lagSeconds(long nowMillis) {

@@ -65,8 +65,7 @@ public final class OutputGuard {
       if (viewer.admin()) {
         return true;
       }
-      if (access == null
-          || (access.producer() != null && !isProducerWithSamePermissions(access.producer()))) {
+      if (access == null || (access.producer() != null && !access.producer().matches(viewer))) {
         return false;
       }
       resolve(access.sources().stream().map(OutputGuard::name).toList());
@@ -96,16 +95,6 @@ public final class OutputGuard {
     /** Returns the error, with its message hidden if the viewer may not see it. */
     public ErrorBody.Detail redact(ErrorBody.Detail error, @Nullable OutputAccess access) {
       return allows(access) ? error : hidden(error);
-    }
-
-    /**
-     * Returns whether the viewer is the user who produced the output and has lost no permission
-     * since then.
-     */
-    private boolean isProducerWithSamePermissions(OutputAccess.Producer producer) {
-      return !producer.admin()
-          && viewer.id().equals(producer.id())
-          && viewer.roleRevisions().entrySet().containsAll(producer.roleRevisions().entrySet());
     }
 
     private boolean mayRead(OutputAccess.Source source) {

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *     stored either
  * @param viewer the ID of the administrator who views Weir as this principal, in which case the
  *     caller may only read; null otherwise. Never stored, because such a caller creates no job
+ * @param unattended whether the caller runs a refresh, a scheduled notebook, a report or a guest
+ *     link. The authors of a view or model then limit what is read through it
  */
 public record Caller(
     String tenant,
@@ -41,7 +43,8 @@ public record Caller(
     String tokenId,
     @JsonIgnore @Nullable String session,
     @JsonIgnore @Nullable String transaction,
-    @JsonIgnore @Nullable String viewer) {
+    @JsonIgnore @Nullable String viewer,
+    @JsonIgnore boolean unattended) {
   /** The prefix of a guest principal, which has the permissions of one role: {@code role/sales}. */
   public static final String ROLE_PREFIX = "role/";
 
@@ -68,7 +71,8 @@ public record Caller(
         tokenId,
         null,
         null,
-        null);
+        null,
+        false);
   }
 
   /**
@@ -127,7 +131,8 @@ public record Caller(
         tokenId,
         sessionId,
         transaction,
-        viewer);
+        viewer,
+        unattended);
   }
 
   /** Returns a copy in the given transaction, or in none if {@code transactionId} is null. */
@@ -144,7 +149,8 @@ public record Caller(
         tokenId,
         session,
         transactionId,
-        viewer);
+        viewer,
+        unattended);
   }
 
   /** Returns a read-only copy for the administrator with this ID. */
@@ -161,7 +167,8 @@ public record Caller(
         "",
         null,
         null,
-        adminId);
+        adminId,
+        false);
   }
 
   /**
@@ -222,32 +229,46 @@ public record Caller(
    * non-administrator, for whom the result is {@code other}.
    */
   public Caller limitedBy(Caller other) {
-    if (other.admin) {
-      return this;
-    }
-    if (admin) {
-      return other;
-    }
-    List<String> limits =
-        Stream.of(limitedBy, other.limitedBy, List.of(other.id))
-            .flatMap(List::stream)
-            .filter(limit -> !limit.equals(id))
-            .distinct()
-            .toList();
-    return limits.isEmpty()
-        ? this
-        : new Caller(
-            tenant,
-            principal,
-            displayName,
-            roles,
-            false,
-            id,
-            roleRevisions,
-            limits,
-            tokenId,
-            session,
-            transaction,
-            viewer);
+    Caller common =
+        other.admin
+            ? this
+            : admin
+                ? other
+                : withLimits(
+                    Stream.concat(other.limitedBy.stream(), Stream.of(other.id))
+                        .filter(limit -> !limit.equals(id))
+                        .toList());
+    return unattended || other.unattended ? common.asUnattended() : common;
+  }
+
+  /**
+   * Returns a copy that reads only what the users with these IDs may read too. An administrator
+   * remains one, so a command needs {@link #limitedBy(Caller)} instead.
+   */
+  public Caller withLimits(List<String> userIds) {
+    return copy(
+        Stream.concat(limitedBy.stream(), userIds.stream()).distinct().toList(), unattended);
+  }
+
+  /** Returns a copy for work that runs without its user. */
+  public Caller asUnattended() {
+    return copy(limitedBy, true);
+  }
+
+  private Caller copy(List<String> limits, boolean runsUnattended) {
+    return new Caller(
+        tenant,
+        principal,
+        displayName,
+        roles,
+        admin,
+        id,
+        roleRevisions,
+        limits,
+        tokenId,
+        session,
+        transaction,
+        viewer,
+        runsUnattended);
   }
 }

@@ -13,6 +13,9 @@ public final class Ids {
    */
   private static final char SEPARATOR = '\u001f';
 
+  /** The ID of the built-in administrator, who cannot be dropped or lose a privilege. */
+  public static final String BUILT_IN_ADMIN = "admin";
+
   private Ids() {}
 
   /** Returns the ID for a name and generation. */

@@ -41,7 +41,17 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
    * The user who produced an output, with the revisions of their roles. The fields are those of
    * {@link Caller}.
    */
-  public record Producer(String id, boolean admin, Map<String, Long> roleRevisions) {}
+  public record Producer(String id, boolean admin, Map<String, Long> roleRevisions) {
+    /**
+     * Returns whether a viewer who is no administrator is this user and has lost no permission
+     * since.
+     */
+    public boolean matches(Caller viewer) {
+      return !admin
+          && viewer.id().equals(id)
+          && viewer.roleRevisions().entrySet().containsAll(roleRevisions.entrySet());
+    }
+  }
 
   /** Requires no permissions. Used for an output that contains no table data. */
   public static final OutputAccess PUBLIC = new OutputAccess(List.of(), null);
