@@ -9,6 +9,7 @@ import dev.weir.storage.result.JobResultStore;
 import dev.weir.worker.export.ExportRunner;
 import dev.weir.worker.maintenance.MaintenancePlanner;
 import dev.weir.worker.maintenance.MaintenanceRunner;
+import dev.weir.worker.maintenance.ReportSnapshots;
 import dev.weir.worker.maintenance.VacuumRunner;
 import dev.weir.worker.notebook.CellJobPublisher;
 import dev.weir.worker.notebook.NotebookRunner;
@@ -84,6 +85,7 @@ public final class WorkerNode implements AutoCloseable {
                     authors,
                     ports.reports(),
                     ports.store(),
+                    new ReportSnapshots(ports.catalog()),
                     clock),
                 new MaintenanceRunner(ports.gateway(), authors, ports.catalog()),
                 new VacuumRunner(ports.gateway(), authors)),

@@ -46,6 +46,7 @@ final class CatalogStatements {
   private final DroppedTables dropped;
   private final ColumnStatements columns;
   private final CommentStatements comments;
+  private final TagStatements tags;
   private final DdlRetries retries = new DdlRetries();
 
   CatalogStatements(
@@ -64,6 +65,7 @@ final class CatalogStatements {
     this.drops = drops;
     this.dropped = dropped;
     this.columns = new ColumnStatements(catalogs, access, data);
+    this.tags = new TagStatements(catalogs, access);
     this.comments = new CommentStatements(catalogs, access);
   }
 
@@ -103,6 +105,8 @@ final class CatalogStatements {
       case TableCommand.CommentRelation comment -> comments.relation(comment, context);
       case TableCommand.CommentNamespace comment -> comments.namespace(comment, context);
       case TableCommand.SetOptions set -> setOptions(set, context);
+      case TableCommand.CreateTag create -> tags.create(create, context);
+      case TableCommand.DropTag drop -> tags.drop(drop, context);
       case TableCommand.Optimize optimize -> optimize(optimize, context, progress);
       case TableCommand.Vacuum vacuum -> vacuum(vacuum, context);
       case TableCommand.RenameRelation rename

@@ -15,9 +15,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries a statement with IF [NOT] EXISTS or OR REPLACE when a concurrent statement changed the
- * object between the existence check and the commit. Such a statement should succeed regardless of
- * which one commits first. Thread-safe.
+ * Retries a change to a tag, or a statement with IF [NOT] EXISTS or OR REPLACE when a concurrent
+ * statement changed the object between the existence check and the commit. Such a statement should
+ * succeed regardless of which one commits first. Thread-safe.
  */
 final class DdlRetries {
   /**
@@ -50,6 +50,8 @@ final class DdlRetries {
         switch (command) {
           case TableCommand.DropRelation drop -> DROP_RACES;
           case TableCommand.AlterIfExists alter -> Set.of(ErrorCode.TABLE_NOT_FOUND);
+          case TableCommand.CreateTag _, TableCommand.DropTag _ ->
+              Set.of(ErrorCode.COMMIT_CONFLICT);
           default -> CREATE_RACES;
         };
     for (int retries = 0; ; retries++) {
@@ -74,8 +76,8 @@ final class DdlRetries {
   }
 
   /**
-   * Returns the name of the object that a statement with IF [NOT] EXISTS or OR REPLACE changes, or
-   * null for any other statement.
+   * Returns the name of the object that a retried statement changes, or null for any other
+   * statement.
    */
   private static @Nullable String targetOf(TableCommand command, QueryContext context) {
     return switch (command) {
@@ -91,6 +93,9 @@ final class DdlRetries {
           TableAccess.qualified(add.table(), context).toString();
       case TableCommand.DropRelation drop when drop.ifExists() ->
           TableAccess.qualified(drop.name(), context).toString();
+      case TableCommand.CreateTag create ->
+          TableAccess.qualified(create.table(), context).toString();
+      case TableCommand.DropTag drop -> TableAccess.qualified(drop.table(), context).toString();
       case TableCommand.CreateTableLike create -> targetOf(create.declared(), context);
       case TableCommand.AlterIfExists alter ->
           TableAccess.qualified(alter.name(), context).toString();

@@ -52,6 +52,7 @@ final class ShowStatements {
       case ShowCommand.ShowDropped show -> dropped.show(show, context, progress);
       case ShowCommand.ShowRejectedRows show -> rejected.run(show, context, progress);
       case ShowCommand.ShowSnapshots show -> tables.snapshots(show.table(), context);
+      case ShowCommand.ShowRefs show -> tables.refs(show, context);
       case ShowCommand.ShowFiles show -> tables.files(show, context);
       case ShowCommand.ShowList show -> lists.list(show.subject(), context.caller());
     };

@@ -13,8 +13,10 @@ import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.storage.iceberg.Replication;
+import dev.weir.storage.iceberg.SnapshotTags;
 import java.time.Instant;
 import java.util.Map;
+import java.util.TreeSet;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
@@ -131,6 +133,32 @@ final class TableDescriptions {
           number(summary, SnapshotSummary.ADDED_FILES_PROP),
           number(summary, SnapshotSummary.TOTAL_DATA_FILES_PROP),
           snapshot.equals(table.currentSnapshot()));
+    }
+    return result.result();
+  }
+
+  CommandResult refs(ShowCommand.ShowRefs show, QueryContext context) {
+    Table table =
+        table(access.require(show.table(), RelationKind.TABLE, Privilege.SELECT, context), context);
+    CommandResults.Table result =
+        CommandResults.table(
+            "name",
+            "VARCHAR",
+            "snapshot_id",
+            "BIGINT",
+            "committed_at",
+            "VARCHAR",
+            "expires_at",
+            "VARCHAR");
+    for (String name : new TreeSet<>(table.refs().keySet())) {
+      if (table.refs().get(name).isBranch() == show.branches()) {
+        Snapshot snapshot = table.snapshot(name);
+        result.add(
+            name,
+            snapshot.snapshotId(),
+            Instant.ofEpochMilli(snapshot.timestampMillis()).toString(),
+            SnapshotTags.expiry(table, name).map(Instant::toString).orElse(null));
+      }
     }
     return result.result();
   }

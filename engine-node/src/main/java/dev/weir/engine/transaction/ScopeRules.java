@@ -88,6 +88,9 @@ public final class ScopeRules {
       case TableCommand.CommentNamespace comment -> false;
       case TableCommand.Undrop undrop -> false;
       case TableCommand.Purge purge -> false;
+      case TableCommand.CreateTag create -> false;
+      case TableCommand.DropTag drop -> false;
+      case TableCommand.AlterIfExists alter -> takesPart(alter.change());
       case TableCommand other -> true;
       case DataCommand change -> true;
       case AccessCommand.ChangeGrant grant -> true;

@@ -38,6 +38,7 @@ import io.trino.grammar.sql.SqlBaseParser.SampleTypeContext;
 import io.trino.grammar.sql.SqlBaseParser.SessionPropertyContext;
 import io.trino.grammar.sql.SqlBaseParser.StatementContext;
 import io.trino.grammar.sql.SqlBaseParser.StatementDefaultContext;
+import io.trino.grammar.sql.SqlBaseParser.StringLiteralContext;
 import io.trino.grammar.sql.SqlBaseParser.TableContext;
 import io.trino.grammar.sql.SqlBaseParser.TableFunctionInvocationContext;
 import io.trino.grammar.sql.SqlBaseParser.TableNameContext;
@@ -265,6 +266,10 @@ final class TrinoScan {
     String text;
     if (value instanceof NumericLiteralContext number) {
       text = number.getText();
+    } else if (period.rangeType().VERSION() != null
+        && value instanceof StringLiteralContext literal
+        && literal.string() instanceof BasicStringLiteralContext name) {
+      text = name.getText().substring(1, name.getText().length() - 1).replace("''", "'");
     } else if (value instanceof TypeConstructorContext typed
         && typed.string() instanceof BasicStringLiteralContext string) {
       String quoted = string.getText();

@@ -290,7 +290,9 @@ class ReportIT {
     assertThat(run.path("state").asText()).as(run.toString()).isEqualTo("SENT");
     Message mail = mails.mailsTo("pdf@example.com").getFirst();
     assertThat(new String(attachment(mail), 0, 5, StandardCharsets.US_ASCII)).isEqualTo("%PDF-");
-    assertThat(GreenMailUtil.getBody(mail)).contains("origin: JFK", "/d/delays?asof=", "&f.origin");
+    assertThat(GreenMailUtil.getBody(mail))
+        .contains("origin: JFK", "/d/delays?asof=", "&f.origin", "The link shows this data until ");
+    assertThat(admin.rows("SHOW TAGS FROM sent").toString()).contains("weir-report-");
     assertThat(admin.get("/api/v1/reports/delays/file").headers().firstValue("Content-Type"))
         .contains("application/pdf");
 

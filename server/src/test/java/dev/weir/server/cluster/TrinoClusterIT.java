@@ -252,6 +252,9 @@ class TrinoClusterIT {
     assertThat(big.rows("SELECT b FROM changing")).isEqualTo("[[\"x\"]]");
     assertThat(big.rows("SELECT count(*) FROM changing FOR VERSION AS OF " + first))
         .isEqualTo("[[2]]");
+    big.rows("ALTER TABLE changing CREATE TAG \"it's first\" AS OF VERSION " + first);
+    assertThat(big.rows("SELECT count(*) FROM changing FOR VERSION AS OF 'it''s first'"))
+        .isEqualTo(big.rows("SELECT count(*) FROM changing FOR VERSION AS OF " + first));
     assertThat(big.rows("EXPLAIN SELECT * FROM changing FOR VERSION AS OF " + first))
         .contains("default.changing: snapshot=" + first);
   }

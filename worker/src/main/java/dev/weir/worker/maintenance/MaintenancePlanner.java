@@ -17,6 +17,7 @@ import dev.weir.storage.iceberg.KeyRanges;
 import dev.weir.storage.iceberg.LocationGuard;
 import dev.weir.storage.iceberg.RangeMerges;
 import dev.weir.storage.iceberg.RowExpiration;
+import dev.weir.storage.iceberg.SnapshotTags;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -40,6 +41,7 @@ import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.io.CloseableIterable;
@@ -48,7 +50,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Submits a maintenance job for the table that needs it most: one table at a time, each at most
- * once an hour, at the lowest priority. Also submits the daily VACUUM. Not thread-safe.
+ * once an hour, at the lowest priority. Also submits the daily VACUUM and removes expired tags. Not
+ * thread-safe.
  */
 public final class MaintenancePlanner {
   private static final String TENANT = "default";
@@ -181,9 +184,13 @@ public final class MaintenancePlanner {
     long files;
     try {
       Table table = catalog.get().loadTable(name(relation));
+      // This needs no job, which would resume a ComputeCluster to compact the table.
+      SnapshotTags.removeExpired(table, now);
       files = Math.max(need(table, isCompacted(relation), now), rowsNeed(table, relation, now));
     } catch (NoSuchTableException | NotFoundException droppedOrDamaged) {
       files = 0;
+    } catch (CommitFailedException tagsChanged) {
+      return 0;
     }
     needsByTable.put(
         relation.getUuid(), new Need(relation.getMetadataLocation(), files, now.toEpochMilli()));

@@ -33,6 +33,7 @@ import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ConditionRows;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.storage.ObjectStore;
+import dev.weir.worker.maintenance.ReportSnapshots;
 import dev.weir.worker.run.JobAuthorResolver;
 import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
@@ -85,6 +86,7 @@ public final class ReportRunner implements JobHandler {
       JobAuthorResolver authors,
       Dependencies dependencies,
       Supplier<ObjectStore> store,
+      ReportSnapshots snapshots,
       InstantSource clock) {
     this.contents = new ContentRepository(database);
     this.runs = new ReportRunRepository(database);
@@ -92,7 +94,7 @@ public final class ReportRunner implements JobHandler {
     this.gateway = gateway;
     this.authors = authors;
     this.dependencies = dependencies;
-    this.sender = new ReportSender(dependencies.settings(), store);
+    this.sender = new ReportSender(dependencies.settings(), store, snapshots);
     this.clock = clock;
   }
 

@@ -10,6 +10,7 @@ import dev.weir.report.rows.ReportRows;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.StorageFailures;
+import dev.weir.worker.maintenance.ReportSnapshots;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -29,9 +30,12 @@ final class ReportSender {
   private final WebhookClient webhooks;
   private final SecretFolder secrets;
   private final Supplier<ObjectStore> store;
+  private final ReportSnapshots snapshots;
   private final String publicUrl;
 
-  ReportSender(ReportDeliveryConfig settings, Supplier<ObjectStore> store) {
+  ReportSender(
+      ReportDeliveryConfig settings, Supplier<ObjectStore> store, ReportSnapshots snapshots) {
+    this.snapshots = snapshots;
     this.secrets = new SecretFolder(settings.secrets());
     this.mails = new MailSender(settings, secrets);
     this.webhooks = new WebhookClient(new WebhookAddressPolicy(settings.webhookAllow()));
@@ -77,7 +81,7 @@ final class ReportSender {
           webhook.urlSecretRef() == null
               ? Objects.requireNonNull(webhook.url())
               : secrets.require(webhook.urlSecretRef().name(), webhook.urlSecretRef().key());
-      String link = publicUrl + rows.link();
+      ReportLink link = ReportLink.create(publicUrl, rows, envelope.asOf(), snapshots);
       webhooks.post(
           url,
           id,
@@ -111,6 +115,7 @@ final class ReportSender {
   }
 
   private String text(Envelope envelope, ReportRows rows, Document file) {
+    ReportLink link = ReportLink.create(publicUrl, rows, envelope.asOf(), snapshots);
     String notices =
         file.notices().stream().map(notice -> "\n- " + notice).collect(Collectors.joining());
     return (envelope.alert().isEmpty() ? "" : envelope.alert() + "\n\n")
@@ -120,8 +125,7 @@ final class ReportSender {
         + (notices.isEmpty() ? "" : "\n\nNotes on the attached file:" + notices)
         + "\n\nView in the browser"
         + (rows.zone().equals(ZoneOffset.UTC) ? ": " : ", where queries run in UTC: ")
-        + publicUrl
-        + rows.link()
+        + (link.url() + "\n" + link.note()).strip()
         + "\n\nSent by the report "
         + envelope.name()
         + ", owned by "

@@ -9,6 +9,8 @@ import dev.weir.report.document.Document;
 import dev.weir.report.rows.ChartRows;
 import dev.weir.report.rows.ReportRows;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Builds the webhook payload of a report for Slack, Teams or a generic JSON receiver. Pure
@@ -24,16 +26,24 @@ final class WebhookMessage {
    *
    * @param name the report as {@code namespace/name}
    * @param alert description of the alert condition; may be empty
-   * @param link URL of the same content in the web UI
+   * @param link opens the same content in the web UI
    * @param file included only in the generic JSON payload
    */
   static ObjectNode of(
-      WebhookType type, String name, ReportRows report, String alert, String link, Document file) {
-    String note = alert.isEmpty() ? report.note() : alert + " · " + report.note();
+      WebhookType type,
+      String name,
+      ReportRows report,
+      String alert,
+      ReportLink link,
+      Document file) {
+    String note =
+        Stream.of(alert, report.note(), link.note())
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(" · "));
     return switch (type) {
-      case JSON -> plain(name, report, alert, link, file);
-      case SLACK -> JSON.createObjectNode().put("text", slack(report, note, link));
-      case TEAMS -> teams(report, note, link);
+      case JSON -> plain(name, report, alert, link.url(), file).put("linkNote", link.note());
+      case SLACK -> JSON.createObjectNode().put("text", slack(report, note, link.url()));
+      case TEAMS -> teams(report, note, link.url());
     };
   }
 

@@ -2,6 +2,7 @@ package dev.weir.worker.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.storage.iceberg.SnapshotTags;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,6 +67,23 @@ class SnapshotExpirationTest {
 
     table.manageSnapshots().createBranch("test", table.history().get(1).snapshotId()).commit();
     assertThat(SnapshotExpiration.count(table, NEXT_MONTH)).isZero();
+  }
+
+  @Test
+  void shouldRemoveOnlyExpiredTags() {
+    Table table = table(Map.of());
+    long id = table.currentSnapshot().snapshotId();
+    table
+        .manageSnapshots()
+        .createTag("lasting", id)
+        .createTag("daily", id)
+        .setMaxRefAgeMs("daily", 86_400_000)
+        .commit();
+
+    SnapshotTags.removeExpired(table, Instant.now());
+    assertThat(table.refs()).containsKey("daily");
+    SnapshotTags.removeExpired(table, NEXT_MONTH);
+    assertThat(table.refs()).containsOnlyKeys("main", "lasting");
   }
 
   @Test

@@ -40,7 +40,7 @@ class WebhookMessageTest {
             List.of(),
             ZoneOffset.UTC);
     Document file = new Document("a.pdf", "application/pdf", new byte[1], List.of("a notice"));
-    return WebhookMessage.of(type, "default/stock", report, "", "/", file);
+    return WebhookMessage.of(type, "default/stock", report, "", new ReportLink("/", ""), file);
   }
 
   @Test

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 /**
  * The acceptance step that checks that a frequently changed table retains its snapshots but not its
- * metadata files, and that row counts exclude deleted rows.
+ * metadata files, that row counts exclude deleted rows, and that a tag names a snapshot.
  */
 final class TableHistory {
   private TableHistory() {}
@@ -35,6 +35,13 @@ final class TableHistory {
     assertThat(ranges).hasSize(1);
     assertThat(ranges.at("/0/4").asText()).startsWith("id = ");
     assertThat(ranges.at("/0/8").asText()).as("one owner").isNotEmpty().doesNotContain(",");
+
+    admin.sql("ALTER TABLE tickets CREATE TAG opened AS OF VERSION " + first + " RETAIN 90 DAYS");
+    assertThat(admin.sql("SHOW TAGS FROM tickets").at("/0/1").asText()).isEqualTo(first);
+    assertThat(admin.sql("SELECT count(*) FROM tickets AT (VERSION => 'opened')"))
+        .hasToString("[[1000]]");
+    admin.sql("ALTER TABLE tickets DROP TAG opened");
+    assertThat(admin.sql("SHOW TAGS FROM tickets")).isEmpty();
 
     admin.sql("DROP TABLE tickets");
   }

@@ -148,6 +148,9 @@ final class AlterParser {
     if (reader.accept("RENAME", "TO")) {
       return new TableCommand.RenameRelation(name, newName(reader, name), view);
     }
+    if (!view && TagParser.isNext(reader)) {
+      return TagParser.parse(reader, name);
+    }
     if (!view && reader.accept("RENAME")) {
       reader.accept("COLUMN");
       String column = reader.name("the name of a column");
@@ -186,7 +189,7 @@ final class AlterParser {
         "ALTER " + (view ? "VIEW" : "TABLE") + " … " + keyword.value() + " is not supported",
         view
             ? "ALTER VIEW supports only RENAME TO."
-            : "ALTER TABLE supports ADD, DROP, RENAME and ALTER COLUMN, SET and RENAME TO.");
+            : "ALTER TABLE supports ADD, DROP, RENAME and ALTER COLUMN, CREATE and DROP TAG, SET and RENAME TO.");
   }
 
   private static TableCommand alterColumn(

@@ -39,16 +39,23 @@ final class RecoveryParser {
   }
 
   private static Command target(TokenReader reader, TableIdentifier table, boolean byTime) {
+    return new TableCommand.Restore(table, byTime, snapshot(reader, byTime));
+  }
+
+  /**
+   * Parses a snapshot ID, the quoted name of a tag or branch or, if {@code byTime}, a timestamp.
+   */
+  static String snapshot(TokenReader reader, boolean byTime) {
     if (byTime) {
       if (!reader.accept("TIMESTAMP")) {
         reader.accept("TIMESTAMPTZ");
       }
-      return new TableCommand.Restore(table, true, reader.string("a timestamp"));
+      return reader.string("a timestamp");
     }
     Token id = reader.peek();
     if (id.kind() != Token.Kind.NUMBER && id.kind() != Token.Kind.STRING) {
-      throw reader.unexpected("a snapshot ID from SHOW SNAPSHOTS");
+      throw reader.unexpected("a snapshot ID from SHOW SNAPSHOTS, or a tag in single quotes");
     }
-    return new TableCommand.Restore(table, false, reader.next().value());
+    return reader.next().value();
   }
 }

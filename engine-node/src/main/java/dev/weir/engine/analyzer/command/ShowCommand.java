@@ -74,6 +74,14 @@ public sealed interface ShowCommand extends Command {
     }
   }
 
+  /** A parsed {@code SHOW TAGS FROM} or {@code SHOW BRANCHES FROM} statement. */
+  record ShowRefs(TableIdentifier table, boolean branches) implements ShowCommand {
+    @Override
+    public String kind() {
+      return branches ? "SHOW BRANCHES" : "SHOW TAGS";
+    }
+  }
+
   /** A parsed {@code SHOW SNAPSHOTS FROM} statement. */
   record ShowSnapshots(TableIdentifier table) implements ShowCommand {
     @Override

@@ -48,6 +48,11 @@ final class ShowParser {
         reader.expectOneOf("FROM", "IN");
         yield new ShowCommand.ShowSnapshots(reader.tableName("the name of a table"));
       }
+      case "TAGS", "BRANCHES" -> {
+        reader.expectOneOf("FROM", "IN");
+        yield new ShowCommand.ShowRefs(
+            reader.tableName("the name of a table"), keyword.isWord("BRANCHES"));
+      }
       case "FILES", "PARTITIONS" -> {
         if (keyword.isWord("FILES")) {
           reader.expectOneOf("FROM", "IN");
@@ -63,7 +68,7 @@ final class ShowParser {
               keyword,
               "SHOW " + TokenReader.upper(keyword.value()) + " is not supported",
               "SHOW supports TABLES, DROPPED TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
-                  + "FROM, FILES FROM, PARTITIONS FROM, BACKLOG FROM, CHANNELS FROM, REJECTED ROWS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
+                  + "FROM, TAGS FROM, BRANCHES FROM, FILES FROM, PARTITIONS FROM, BACKLOG FROM, CHANNELS FROM, REJECTED ROWS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
                   + ", STREAMS and CONNECTIONS.");
     };
   }

@@ -279,12 +279,41 @@ public sealed interface TableCommand extends Command {
   /**
    * A parsed {@code RESTORE TABLE} statement.
    *
-   * @param target a snapshot ID or, if {@code byTime}, a timestamp
+   * @param target a snapshot ID, a tag, a branch or, if {@code byTime}, a timestamp
    */
   record Restore(TableIdentifier table, boolean byTime, String target) implements TableCommand {
     @Override
     public String kind() {
       return "RESTORE TABLE";
+    }
+  }
+
+  /**
+   * A parsed {@code ALTER TABLE … CREATE TAG} statement.
+   *
+   * @param target as in {@link Restore}; null for the current snapshot
+   * @param retention how long the tag lasts from now; null for no limit of its own
+   */
+  record CreateTag(
+      TableIdentifier table,
+      String tag,
+      boolean ifNotExists,
+      boolean orReplace,
+      boolean byTime,
+      @Nullable String target,
+      @Nullable Duration retention)
+      implements TableCommand {
+    @Override
+    public String kind() {
+      return "CREATE TAG";
+    }
+  }
+
+  /** A parsed {@code ALTER TABLE … DROP TAG} statement. */
+  record DropTag(TableIdentifier table, String tag, boolean ifExists) implements TableCommand {
+    @Override
+    public String kind() {
+      return "DROP TAG";
     }
   }
 

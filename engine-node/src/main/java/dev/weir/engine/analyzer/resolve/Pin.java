@@ -6,28 +6,37 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.parse.SyntaxTree;
 import dev.weir.engine.analyzer.parse.TableReference;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Objects;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.TableMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the snapshot of a table to read. At most one component is set; if neither is, the current
+ * Selects the snapshot of a table to read. At most one component is set; if none is, the current
  * snapshot is read.
  *
  * @param snapshotId selects this snapshot
  * @param epochMillis selects the snapshot that was current at this time
+ * @param ref selects the snapshot of this tag or branch
  */
-public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
+public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis, @Nullable String ref) {
   /** Selects the current snapshot. */
   public static final Pin NOW = new Pin(null, null);
+
+  /** Selects a snapshot by ID or by time. */
+  public Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
+    this(snapshotId, epochMillis, null);
+  }
 
   /**
    * Returns the snapshot selection of a table reference's AT clause, or {@code general} if the
@@ -38,17 +47,18 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
     if (reference.atUnit() == null || expression == null) {
       return general;
     }
-    return parse(
-        !reference.atUnit().toUpperCase(Locale.ROOT).equals("VERSION"), literal(expression));
+    Pin pin =
+        parse(!reference.atUnit().toUpperCase(Locale.ROOT).equals("VERSION"), literal(expression));
+    return SnapshotRef.MAIN_BRANCH.equals(pin.ref()) ? general : pin;
   }
 
-  /** Parses a snapshot ID or, if {@code byTime}, a timestamp. */
+  /** Parses a snapshot ID, the name of a tag or branch or, if {@code byTime}, a timestamp. */
   public static Pin parse(boolean byTime, String text) {
     if (!byTime) {
       try {
         return new Pin(Long.parseLong(text), null);
       } catch (NumberFormatException e) {
-        throw invalid("'" + text + "' is not a valid snapshot id", e);
+        return new Pin(null, null, text);
       }
     }
     return new Pin(null, millis(text));
@@ -70,6 +80,14 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
   public Snapshot snapshotOf(RelationName name, TableMetadata table) {
     return Objects.requireNonNull(
         SnapshotResolver.choose(name, Policy.getDefaultInstance(), table, this).snapshot());
+  }
+
+  /** Encodes a tag's name, because the result is part of a view name, whose case DuckDB ignores. */
+  @Override
+  public String toString() {
+    return ref == null
+        ? "Pin[snapshotId=" + snapshotId + ", epochMillis=" + epochMillis + "]"
+        : "Pin[ref=" + HexFormat.of().formatHex(ref.getBytes(StandardCharsets.UTF_8)) + "]";
   }
 
   private static String literal(JsonNode expression) {
@@ -108,7 +126,7 @@ public record Pin(@Nullable Long snapshotId, @Nullable Long epochMillis) {
     return new WeirException(
         ErrorCode.VALUE_ERROR,
         message,
-        "Write AT (VERSION => snapshot id) or AT (TIMESTAMP => '2026-01-31 12:00:00').",
+        "Write AT (VERSION => snapshot id), AT (VERSION => 'tag') or AT (TIMESTAMP => '2026-01-31 12:00:00').",
         cause);
   }
 }

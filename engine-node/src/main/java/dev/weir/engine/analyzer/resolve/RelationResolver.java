@@ -372,7 +372,7 @@ public final class RelationResolver {
   }
 
   private ResolvedView view(RelationName name, Relation relation, Pin pin, List<String> authors) {
-    if (pin.snapshotId() != null) {
+    if (pin.snapshotId() != null || pin.ref() != null) {
       throw new WeirException(
           ErrorCode.STATEMENT_NOT_SUPPORTED,
           "view " + name + " has no snapshots of its own",

@@ -4,12 +4,14 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.storage.iceberg.SnapshotTags;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.time.Instant;
 import java.util.Objects;
 import org.apache.iceberg.HistoryEntry;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.TableMetadata;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +23,12 @@ final class SnapshotResolver {
     if (pin.equals(Pin.NOW)) {
       return new ResolvedTable(name, policy, pin, table, table.schema(), table.currentSnapshot());
     }
-    Long id =
-        pin.snapshotId() != null ? pin.snapshotId() : snapshotAt(name, table, pin.epochMillis());
+    Long id = pin.snapshotId();
+    if (pin.ref() != null) {
+      id = snapshotNamed(name, table, pin.ref());
+    } else if (pin.epochMillis() != null) {
+      id = snapshotAt(name, table, pin.epochMillis());
+    }
     Snapshot snapshot = id == null ? null : table.snapshot(id);
     if (snapshot == null) {
       throw new WeirException(
@@ -38,17 +44,36 @@ final class SnapshotResolver {
         name, policy, pin, table, schema == null ? table.schema() : schema, snapshot);
   }
 
+  private static long snapshotNamed(RelationName name, TableMetadata table, String ref) {
+    SnapshotRef found = table.ref(ref);
+    if (found == null) {
+      throw new WeirException(
+          ErrorCode.VALUE_ERROR,
+          "table " + name + " has no tag or branch " + ref,
+          "SHOW TAGS FROM and SHOW BRANCHES FROM list them. Their names are case-sensitive.");
+    }
+    return found.snapshotId();
+  }
+
   private static @Nullable Long snapshotAt(
-      RelationName name, TableMetadata table, @Nullable Long epochMillis) {
+      RelationName name, TableMetadata table, long epochMillis) {
     Long found = null;
     for (HistoryEntry entry : table.snapshotLog()) {
-      if (epochMillis != null && entry.timestampMillis() <= epochMillis) {
+      if (entry.timestampMillis() <= epochMillis) {
         found = entry.snapshotId();
       }
     }
-    return found == null && epochMillis != null && ThinnedHistory.start(table).isPresent()
+    if (found != null) {
+      return found;
+    }
+    // A report's tag records the snapshot of its time, which the snapshot log may have forgotten.
+    SnapshotRef report = table.ref(SnapshotTags.ofReport(epochMillis));
+    if (report != null) {
+      return report.snapshotId();
+    }
+    return ThinnedHistory.start(table).isPresent()
         ? thinnedSnapshotAt(name, table, epochMillis)
-        : found;
+        : null;
   }
 
   /**
