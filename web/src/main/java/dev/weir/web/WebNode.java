@@ -12,6 +12,7 @@ import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.owner.OwnershipStore;
 import dev.weir.contracts.query.Authenticator;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.ConsoleRepository;
@@ -40,6 +41,7 @@ import dev.weir.web.content.ContentChanges;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.content.ContentIndex;
 import dev.weir.web.content.ContentStore;
+import dev.weir.web.content.ManagedTrash;
 import dev.weir.web.content.UseScores;
 import dev.weir.web.content.VisitLog;
 import dev.weir.web.dashboard.DashboardDownloads;
@@ -59,6 +61,7 @@ import dev.weir.web.model.FieldLister;
 import dev.weir.web.model.ModelService;
 import dev.weir.web.notebook.NotebookService;
 import dev.weir.web.notebook.Notebooks;
+import dev.weir.web.owner.OwnershipService;
 import dev.weir.web.report.Reports;
 import dev.weir.web.role.RoleService;
 import dev.weir.web.search.SearchServer;
@@ -99,6 +102,7 @@ public final class WebNode implements AutoCloseable {
   private final SearchService search;
   private final SharingService sharing;
   private final TrashService trash;
+  private final OwnershipService ownership;
   private final UploadTargetFinder uploadTargets;
   private final ConsoleService console;
   private final GuestService guests;
@@ -127,6 +131,8 @@ public final class WebNode implements AutoCloseable {
     ContentUseRepository contentUses = new ContentUseRepository(database);
     VisitLog visits = new VisitLog(marks, contentUses, audit, clock);
     ContentChanges changes = new ContentChanges();
+    OwnershipStore owners = new OwnershipStore(ports.meta());
+    ManagedTrash managed = new ManagedTrash(database, owners, changes, audit, clock);
     ContentStore.Dependencies contentDependencies =
         new ContentStore.Dependencies(
             new ContentWriter(repository, audit, users, clock),
@@ -134,7 +140,8 @@ public final class WebNode implements AutoCloseable {
             marks,
             visits,
             health,
-            changes);
+            changes,
+            managed);
     MetaServiceInvoker meta = new MetaServiceInvoker(ports.meta());
     this.catalog = new CatalogService(meta, ports.catalog());
     ContentCache<LoadedDashboard> dashboardCache =
@@ -232,7 +239,8 @@ public final class WebNode implements AutoCloseable {
     this.console = new ConsoleService(consoles, visits, audit, clock);
     RecipientInspector recipients = new RecipientInspector(users, catalog, ports.gateway());
     this.sharing = new SharingService(repository, contentDependencies, console, users, recipients);
-    this.trash = new TrashService(database, console, changes, models::requireUnused, audit, clock);
+    this.trash =
+        new TrashService(database, console, changes, managed, models::requireUnused, audit, clock);
     TableUseRepository tableUses = new TableUseRepository(database);
     this.uses = new TableUseCollector(ports.gateway(), tableUses);
     this.lineage =
@@ -249,6 +257,7 @@ public final class WebNode implements AutoCloseable {
             audit,
             config.publicUrl(),
             clock);
+    this.ownership = new OwnershipService(owners, meta, repository, managed);
     this.roles = new RoleService(meta, audit);
     this.tokens = new TokenService(meta, audit);
     this.administration = Administration.create(ports, config.publicUrl(), clock);
@@ -360,6 +369,10 @@ public final class WebNode implements AutoCloseable {
 
   public TrashService trash() {
     return trash;
+  }
+
+  public OwnershipService ownership() {
+    return ownership;
   }
 
   public UploadTargetFinder uploadTargets() {

@@ -33,6 +33,10 @@ public enum Reason {
   APPLY_FAILED("ApplyFailed"),
   /** A concurrent change was committed first. The operation is retried. */
   CONFLICT("Conflict"),
+  /** Another resource manages the same object, which is adopted when that resource is deleted. */
+  ALREADY_OWNED("AlreadyOwned"),
+  /** The table of a Table resource was dropped or renamed manually. */
+  TABLE_MISSING("TableMissing"),
   /** Data is being loaded into the table. */
   LOADING("Loading"),
   /** Data could not be loaded. */

@@ -5,6 +5,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.sharing.ContentGrant;
 import dev.weir.crds.sharing.Visibility;
@@ -258,7 +259,14 @@ public final class ContentWriter {
         before ->
             ContentPermissions.checkEditor(caller, before, validation.sharing(), expectedVersion));
     checkVersion(key, expectedVersion, old);
-    boolean stated = submitted.path("spec").has("visibility");
+    // An applier that reverts a manual edit confirms the object by its UID instead.
+    boolean reverts =
+        caller.admin()
+            && submitted.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)
+            && old.map(stored -> ResourceDocument.read(stored.resource()).at("/metadata/uid"))
+                .filter(submitted.at("/metadata/uid")::equals)
+                .isPresent();
+    boolean stated = reverts || submitted.path("spec").has("visibility");
     summary.ifPresent(before -> ContentPermissions.checkVisibilityStated(before, stated));
   }
 

@@ -184,7 +184,7 @@ public final class TrashRepository {
         return;
       }
       ObjectNode row = RowJson.parse(stored.get().getValue());
-      if (row.has("slug") && !key.equals(entry.key())) {
+      if (row.has("slug")) {
         row.put("slug", slug);
         if (row.has("resource")) {
           row.put("resource", rename.apply(row.path("resource").asText()));

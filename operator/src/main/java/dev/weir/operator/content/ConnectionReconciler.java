@@ -1,5 +1,6 @@
 package dev.weir.operator.content;
 
+import dev.weir.client.apply.Claimants;
 import dev.weir.client.apply.ContentAppliers;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.connection.Connection;
@@ -47,6 +48,7 @@ public final class ConnectionReconciler
   @Override
   public DeleteControl cleanup(Connection resource, Context<Connection> context) {
     if (context.getSecondaryResource(Warehouse.class).isPresent()
+        && !Claimants.hasRival(resource, listPeers(context))
         && isUsedByStream(resource, context)) {
       return DeleteControl.noFinalizerRemoval().rescheduleAfter(STREAM_POLL.toMillis());
     }

@@ -7,13 +7,16 @@ import dev.weir.client.apply.ResourceLookup;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.cluster.ComputeCluster;
 import dev.weir.crds.condition.Reason;
+import dev.weir.crds.kind.Kind;
 import dev.weir.crds.warehouse.Warehouse;
+import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.operator.warehouse.WarehouseAvailability;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,9 +32,21 @@ public final class ContentPipeline {
 
   private final WarehouseApis apis;
   private final KubernetesClient client;
+  private final Function<WeirResource<?, ?>, List<? extends WeirResource<?, ?>>> peers;
 
   /** Resolves references between resources through {@code client}. */
   public ContentPipeline(WarehouseApis apis, KubernetesClient client) {
+    this(apis, client, resource -> loadPeers(client, resource));
+  }
+
+  /**
+   * @param peers lists the resources of a resource's kind and Warehouse
+   */
+  ContentPipeline(
+      WarehouseApis apis,
+      KubernetesClient client,
+      Function<WeirResource<?, ?>, List<? extends WeirResource<?, ?>>> peers) {
+    this.peers = peers;
     this.apis = apis;
     this.client = client;
   }
@@ -119,15 +134,41 @@ public final class ContentPipeline {
   }
 
   private ResourceLookup lookup(Warehouse warehouse) {
-    return (kind, namespace, name) ->
-        switch (kind) {
+    return new ResourceLookup() {
+      @Override
+      public Optional<? extends WeirResource<?, ?>> find(Kind kind, String namespace, String name) {
+        return switch (kind) {
           case WAREHOUSE -> Optional.of(warehouse);
-          case COMPUTE_CLUSTER -> find(ComputeCluster.class, namespace, name);
+          case COMPUTE_CLUSTER -> load(ComputeCluster.class, namespace, name);
           default -> Optional.empty();
         };
+      }
+
+      @Override
+      public List<? extends WeirResource<?, ?>> listPeers(WeirResource<?, ?> resource) {
+        return peers.apply(resource);
+      }
+    };
   }
 
-  private <X extends WeirResource<?, ?>> Optional<X> find(
+  private static List<? extends WeirResource<?, ?>> loadPeers(
+      KubernetesClient client, WeirResource<?, ?> resource) {
+    String warehouse = warehouseName(resource);
+    return client
+        .resources(Kind.find(resource.getKind()).orElseThrow().type())
+        .inNamespace(resource.namespaceOrDefault())
+        .list()
+        .getItems()
+        .stream()
+        .filter(peer -> warehouseName(peer).equals(warehouse))
+        .toList();
+  }
+
+  private static String warehouseName(WeirResource<?, ?> resource) {
+    return ResourceWriter.toTree(resource).at("/spec/warehouseRef/name").asText();
+  }
+
+  private <X extends WeirResource<?, ?>> Optional<X> load(
       Class<X> type, String namespace, String name) {
     return Optional.ofNullable(client.resources(type).inNamespace(namespace).withName(name).get());
   }

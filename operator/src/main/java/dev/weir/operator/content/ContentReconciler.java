@@ -2,6 +2,7 @@ package dev.weir.operator.content;
 
 import dev.weir.client.apply.ApplyResult;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.ConditionType;
@@ -66,11 +67,14 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
 
   @Override
   public List<EventSource<?, R>> prepareEventSources(EventSourceContext<R> context) {
-    return List.of(
+    EventSource<Warehouse, R> warehouses =
         WarehouseWatch.of(
             context,
             resource -> warehouse.apply(resource.getSpec()).name(),
-            WarehouseWatch::servingChanged));
+            WarehouseWatch::servingChanged);
+    ManagedKind kind = ManagedKind.find(empty.get().getKind()).orElseThrow();
+    return List.of(
+        warehouses, new DriftEvents<>(kind, apis, context.getPrimaryCache()::list, warehouses));
   }
 
   @Override
@@ -152,7 +156,21 @@ abstract class ContentReconciler<R extends WeirResource<S, T>, S, T extends Weir
   }
 
   private ContentPipeline pipeline(Context<R> context) {
-    return new ContentPipeline(apis, context.getClient());
+    return new ContentPipeline(apis, context.getClient(), resource -> listPeers(context));
+  }
+
+  /**
+   * Lists the resources of this kind and Warehouse. The cache receives events in order, so it has
+   * every resource that was created before the current one was deleted.
+   */
+  List<R> listPeers(Context<R> context) {
+    R resource = context.getPrimaryResource();
+    ObjectRef reference = warehouse.apply(resource.getSpec());
+    return context
+        .getPrimaryCache()
+        .list(resource.getMetadata().getNamespace())
+        .filter(peer -> warehouse.apply(peer.getSpec()).equals(reference))
+        .toList();
   }
 
   @Override

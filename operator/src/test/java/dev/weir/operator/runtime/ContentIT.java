@@ -2,15 +2,18 @@ package dev.weir.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.connection.Connection;
 import dev.weir.crds.dashboard.Dashboard;
+import dev.weir.crds.role.WarehouseRole;
 import dev.weir.crds.warehouse.Warehouse;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -193,6 +196,38 @@ class ContentIT {
                         .at("/resource/spec/title")
                         .asText())
                 .isEqualTo("Sales of today"));
+  }
+
+  @Test
+  void shouldHandARoleToItsSecondClaimAndRevertDrift() throws Exception {
+    createWarehouse();
+    serve();
+    createDashboard();
+    awaitReady();
+    var roles = client.resources(WarehouseRole.class).inNamespace(namespace);
+    for (String name : List.of("first", "second")) {
+      String yaml =
+          "apiVersion: weir.dev/v1alpha1\nkind: WarehouseRole\nmetadata: {name: %s}\nspec: {warehouseRef: {name: local}, roleName: readers}"
+              .formatted(name);
+      roles.resource(Serialization.unmarshal(yaml, WarehouseRole.class)).create();
+    }
+    Eventually.holds(
+        () ->
+            assertThat(condition(roles.withName("second").get(), "Ready").message())
+                .contains("managed by WarehouseRole " + namespace + "/first"));
+
+    roles.withName("first").delete();
+    String slug = namespace + "~sales";
+    web.set(PATH + slug, "/resource/spec", "title", TextNode.valueOf("By hand"));
+    web.set("/api/v1/owners/DASHBOARD/revisions", "", slug, TextNode.valueOf("2"));
+
+    Eventually.holds(
+        () -> {
+          assertThat(condition(roles.withName("second").get(), "Ready").status()).isEqualTo("True");
+          assertThat(web.stored().get(PATH + slug).at("/resource/spec/title").asText())
+              .isEqualTo("Sales");
+        });
+    assertThat(web.writes()).noneMatch(write -> write.startsWith("DELETE"));
   }
 
   @Test

@@ -16,6 +16,7 @@ import dev.weir.engine.analyzer.resolve.MetaClient;
 import dev.weir.engine.command.ClusterDirectory;
 import dev.weir.engine.command.CommandDispatcher;
 import dev.weir.engine.command.DataStatementExecutor;
+import dev.weir.engine.command.ManagedObjectCommands;
 import dev.weir.engine.command.WriteScheduler;
 import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
@@ -278,7 +279,7 @@ public final class GatewayComponent implements AutoCloseable {
             maintenance::afterCommit,
             metrics);
     streams.tasks().register("dynamic-tables", tables.scheduler());
-    return tables.around(commands);
+    return new ManagedObjectCommands(tables.around(commands), adapters.meta());
   }
 
   public FlightSqlServer flight() {

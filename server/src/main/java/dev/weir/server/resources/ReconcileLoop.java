@@ -1,5 +1,10 @@
 package dev.weir.server.resources;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.weir.client.apply.DriftDetector;
+import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.crds.condition.Reason;
 import dev.weir.crds.kind.Kind;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,6 +43,14 @@ public final class ReconcileLoop implements AutoCloseable {
       new TreeSet<>(Comparator.comparingInt(ReconcileLoop::rank).thenComparing(key -> key));
   private @Nullable ResourceKey current;
   private boolean started;
+
+  /** Serializes deletions, so that two resources cannot hand their object to each other. */
+  private final Object deletions = new Object();
+
+  /** A resource is not reconciled while it is deleted, which would restore its object. */
+  private final LoadingCache<ResourceKey, Object> locks =
+      Caffeine.newBuilder().weakValues().build(key -> new Object());
+
   private final Map<ResourceKey, Integer> failures = new HashMap<>();
   private final ScheduledExecutorService worker =
       Executors.newSingleThreadScheduledExecutor(
@@ -65,6 +78,35 @@ public final class ReconcileLoop implements AutoCloseable {
     var unused =
         worker.scheduleWithFixedDelay(
             this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+    long interval = DriftDetector.INTERVAL.toMillis();
+    var unusedDrift =
+        worker.scheduleWithFixedDelay(
+            this::enqueueDrifted, interval, interval, TimeUnit.MILLISECONDS);
+  }
+
+  private void enqueueDrifted() {
+    for (ManagedKind kind : ManagedKind.values()) {
+      try {
+        reconciler.listDrifted(kind).forEach(this::enqueue);
+      } catch (RuntimeException e) {
+        LOG.debug("cannot check the resources of kind {} for drift", kind.resourceKind(), e);
+      }
+    }
+  }
+
+  /** Deletes a resource once its running reconciliation has ended, and describes the outcome. */
+  String delete(ResourceKey key) {
+    String outcome;
+    synchronized (locks.get(key)) {
+      synchronized (deletions) {
+        outcome = store.find(key).map(reconciler::delete).orElse(key + " deleted");
+        store.delete(key);
+      }
+    }
+    store.list().stream()
+        .filter(other -> other.ready().path("reason").asText().equals(Reason.ALREADY_OWNED.text()))
+        .forEach(other -> enqueue(other.key()));
+    return outcome;
   }
 
   /** Refreshes the status of every ready resource. */
@@ -109,7 +151,9 @@ public final class ReconcileLoop implements AutoCloseable {
       current = key;
     }
     if (key != null) {
-      store.find(key).ifPresent(this::reconcile);
+      synchronized (locks.get(key)) {
+        store.find(key).ifPresent(this::reconcile);
+      }
     }
     synchronized (waiting) {
       current = null;

@@ -26,7 +26,7 @@ public final class ResourceFileWatcher implements AutoCloseable {
   private static final int FILES_MAX = 10_000;
 
   private final List<Path> paths;
-  private final Consumer<Change> listener;
+  private final Consumer<List<Change>> listener;
   private final Map<Path, Fingerprint> seen = new HashMap<>();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -45,9 +45,10 @@ public final class ResourceFileWatcher implements AutoCloseable {
 
   /**
    * @param paths the files and directories to watch; directories are not searched recursively
-   * @param listener called from one thread at a time, in file name order; its exceptions are logged
+   * @param listener called from one thread at a time, with the changes of one scan; its exceptions
+   *     are logged
    */
-  public ResourceFileWatcher(List<Path> paths, Consumer<Change> listener) {
+  public ResourceFileWatcher(List<Path> paths, Consumer<List<Change>> listener) {
     this.paths = List.copyOf(paths);
     this.listener = listener;
   }
@@ -71,26 +72,20 @@ public final class ResourceFileWatcher implements AutoCloseable {
   private void poll() {
     try {
       Map<Path, Fingerprint> now = scan();
+      List<Change> changes = new ArrayList<>();
       for (Path file : new ArrayList<>(seen.keySet())) {
         if (!now.containsKey(file)) {
           seen.remove(file);
-          notifyListener(new Change(file, true));
+          changes.add(new Change(file, true));
         }
       }
       now.entrySet().stream()
           .sorted(Map.Entry.comparingByKey())
           .filter(entry -> !entry.getValue().equals(seen.put(entry.getKey(), entry.getValue())))
-          .forEach(entry -> notifyListener(new Change(entry.getKey(), false)));
+          .forEach(entry -> changes.add(new Change(entry.getKey(), false)));
+      listener.accept(changes);
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot scan {} for changed resource files", paths, e);
-    }
-  }
-
-  private void notifyListener(Change change) {
-    try {
-      listener.accept(change);
-    } catch (RuntimeException e) {
-      LOG.warn("cannot apply {}: {}", change.file(), e.getMessage());
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.weir.server.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.contracts.owner.ManagedKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -27,6 +29,11 @@ public interface ResourceReconciler {
    */
   default Optional<JsonNode> refresh(StoredResource resource) {
     return Optional.empty();
+  }
+
+  /** Lists the resources whose objects or owners have changed since the last call. */
+  default List<ResourceKey> listDrifted(ManagedKind kind) {
+    return List.of();
   }
 
   /**

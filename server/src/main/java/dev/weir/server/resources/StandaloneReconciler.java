@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.client.RestClient;
 import dev.weir.client.apply.ApplyResult;
 import dev.weir.client.apply.ContentAppliers;
+import dev.weir.client.apply.DriftDetector;
 import dev.weir.client.apply.InitialTableLoader;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.contracts.owner.ManagedKind;
 import dev.weir.crds.WeirResource;
 import dev.weir.crds.backup.Backup;
 import dev.weir.crds.condition.Reason;
@@ -15,6 +17,9 @@ import dev.weir.crds.kind.Kind;
 import dev.weir.crds.stream.Stream;
 import dev.weir.crds.table.Table;
 import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -26,6 +31,9 @@ import java.util.function.Consumer;
 public final class StandaloneReconciler implements ResourceReconciler {
   private static final ObjectMapper JSON = JsonMappers.LENIENT;
 
+  private final RestClient api;
+  private final StoreLookup lookup;
+  private final Map<ManagedKind, DriftDetector> drift = new EnumMap<>(ManagedKind.class);
   private final ContentAppliers appliers;
   private final InitialTableLoader filler;
   private final ProcessResources process;
@@ -45,17 +53,13 @@ public final class StandaloneReconciler implements ResourceReconciler {
       InitialTableLoader filler,
       ProcessResources process,
       BackupScheduler backups) {
-    this.appliers =
-        new ContentAppliers(
-            api,
-            (kind, namespace, name) ->
-                store
-                    .find(new ResourceKey(kind.text(), namespace, name))
-                    .map(StandaloneReconciler::typed));
+    this.api = api;
+    this.lookup = new StoreLookup(store);
+    this.appliers = new ContentAppliers(api, lookup);
     this.filler = filler;
     this.process = process;
     this.backups = backups;
-    this.streams = new StandaloneStreams(appliers, store);
+    this.streams = new StandaloneStreams(appliers);
   }
 
   @Override
@@ -105,13 +109,26 @@ public final class StandaloneReconciler implements ResourceReconciler {
   }
 
   @Override
+  public List<ResourceKey> listDrifted(ManagedKind kind) {
+    if (!lookup.hasAny(kind.resourceKind())) {
+      return List.of();
+    }
+    return drift
+        .computeIfAbsent(kind, DriftDetector::new)
+        .poll(api, () -> lookup.list(kind.resourceKind()))
+        .stream()
+        .map(
+            found ->
+                new ResourceKey(
+                    found.getKind(), found.namespaceOrDefault(), found.getMetadata().getName()))
+        .toList();
+  }
+
+  @Override
   public String delete(StoredResource resource) {
     WeirResource<?, ?> typed = typed(resource);
     if (typed instanceof Backup) {
       return backups.delete(resource.key());
-    }
-    if (typed instanceof Stream stream) {
-      return streams.delete(resource.key(), stream);
     }
     if (!ProcessResources.covers(typed)) {
       return appliers.delete(typed);

@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +45,7 @@ public final class StandaloneResources implements AutoCloseable {
     this.store = store;
     this.reconciler = reconciler;
     this.loop = new ReconcileLoop(store, reconciler);
-    this.watch = new ResourceFileWatcher(watched, this::onFileChange);
+    this.watch = new ResourceFileWatcher(watched, this::onFileChanges);
   }
 
   /** Applies the watched files and starts reconciling. The REST API must already be available. */
@@ -96,34 +98,45 @@ public final class StandaloneResources implements AutoCloseable {
 
   /** Deletes a resource and returns a message that describes what happened to its data. */
   public String delete(ResourceKey key) {
-    String message = reconciler.delete(require(key));
-    store.delete(key);
-    return message;
+    return loop.delete(require(key).key());
   }
 
-  private void onFileChange(ResourceFileWatcher.Change change) {
-    String source = change.file().toString();
-    if (change.deleted()) {
-      deleteAllFrom(source, Set.of());
-      return;
-    }
-    try {
-      Set<ResourceKey> present = new HashSet<>();
-      for (ParsedResource parsed :
-          ResourceParser.parse(
-              change.file().getFileName().toString(), Files.readString(change.file()))) {
-        Applied applied = apply(parsed.resource(), source);
-        present.add(applied.key());
-        if (applied.outcome() != ResourceStore.Outcome.unchanged) {
-          LOG.info("resource {} {}; applied from {}", applied.key(), applied.outcome(), source);
-          UnimplementedField.warnings(parsed.resource())
-              .forEach(warning -> LOG.warn("{} {}", applied.key(), warning));
-        }
+  /** Applies before it prunes, so that a resource that is moved or renamed keeps its object. */
+  private void onFileChanges(List<ResourceFileWatcher.Change> changes) {
+    Map<String, Set<ResourceKey>> defined = new LinkedHashMap<>();
+    for (ResourceFileWatcher.Change change : changes) {
+      try {
+        defined.put(
+            change.file().toString(), change.deleted() ? Set.of() : applyFile(change.file()));
+      } catch (IOException e) {
+        LOG.warn("cannot read the resource file {}", change.file(), e);
+      } catch (RuntimeException e) {
+        LOG.warn("cannot apply {}: {}", change.file(), e.getMessage());
       }
-      deleteAllFrom(source, present);
-    } catch (IOException e) {
-      LOG.warn("cannot read the resource file {}", source, e);
     }
+    defined.forEach(
+        (source, retained) -> {
+          try {
+            deleteAllFrom(source, retained);
+          } catch (RuntimeException e) {
+            LOG.warn("cannot apply {}: {}", source, e.getMessage());
+          }
+        });
+  }
+
+  private Set<ResourceKey> applyFile(Path file) throws IOException {
+    Set<ResourceKey> present = new HashSet<>();
+    for (ParsedResource parsed :
+        ResourceParser.parse(file.getFileName().toString(), Files.readString(file))) {
+      Applied applied = apply(parsed.resource(), file.toString());
+      present.add(applied.key());
+      if (applied.outcome() != ResourceStore.Outcome.unchanged) {
+        LOG.info("resource {} {}; applied from {}", applied.key(), applied.outcome(), file);
+        UnimplementedField.warnings(parsed.resource())
+            .forEach(warning -> LOG.warn("{} {}", applied.key(), warning));
+      }
+    }
+    return present;
   }
 
   /**

@@ -135,7 +135,7 @@ public final class TableService {
     if (DescriptionProperties.isManaged(loaded.metadata().properties())) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
-          relation.qualifiedName() + " is managed by a Table resource, which would undo the drop.",
+          relation.qualifiedName() + " is managed by a Table resource.",
           "First change or delete the Table resource in its YAML file, in Git or with kubectl.");
     }
     String found = column == null ? null : loaded.metadata().findColumn(column).name();

@@ -80,7 +80,8 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
       FavoriteAndVisitRepository marks,
       VisitLog visits,
       ContentHealth health,
-      ContentChanges changes) {}
+      ContentChanges changes,
+      ManagedTrash managed) {}
 
   /** Lists the objects that the caller may view, sorted by title. */
   public List<ContentSummary> list(Caller caller) {
@@ -182,14 +183,17 @@ public final class ContentStore<R extends WeirResource<?, ?>, P> {
   }
 
   /**
-   * Deletes a stored resource, and removes it from all users' favorites and recent visits.
+   * Deletes a stored resource, and removes it from all users' favorites and recent visits. A
+   * managed object moves to the trash instead.
    *
    * @throws WeirException RESOURCE_NOT_FOUND, PERMISSION_DENIED
    */
   public void delete(Caller caller, Slug slug) {
     ContentKey key = key(caller, slug);
     try {
-      dependencies.writer().delete(caller, key);
+      if (!dependencies.managed().add(caller, key)) {
+        dependencies.writer().delete(caller, key);
+      }
     } finally {
       cache.invalidate(key);
       dependencies.health().clear(key);

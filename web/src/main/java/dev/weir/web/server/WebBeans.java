@@ -34,6 +34,7 @@ import dev.weir.web.live.LiveConnectionLimiter;
 import dev.weir.web.model.ModelService;
 import dev.weir.web.notebook.NotebookCommentService;
 import dev.weir.web.notebook.NotebookService;
+import dev.weir.web.owner.OwnershipService;
 import dev.weir.web.report.ReportFormService;
 import dev.weir.web.report.ReportService;
 import dev.weir.web.report.SubscriptionService;
@@ -277,5 +278,11 @@ public class WebBeans {
   @Singleton
   AuditService auditService(WebNode node) {
     return node.auditService();
+  }
+
+  @Produces
+  @Singleton
+  OwnershipService ownership(WebNode node) {
+    return node.ownership();
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.web.trash;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ResourceDocument;
 import dev.weir.content.Slug;
+import dev.weir.crds.ApiGroup;
 import dev.weir.crds.Patterns;
 import java.util.UUID;
 
@@ -28,10 +29,16 @@ final class RestoredName {
     return new Slug(original.namespace(), stem.replaceFirst("[.-]+$", "") + suffix);
   }
 
-  /** Returns the JSON of a stored resource with the name and the link of {@code slug}. */
+  /**
+   * Returns the JSON of a stored resource with the name and the link of {@code slug}. It is no
+   * longer marked as managed, so that it can be edited if its resource is gone.
+   */
   static String rename(String resource, Slug slug) {
     ObjectNode document = ResourceDocument.read(resource);
     document.withObject("/metadata").put("name", slug.name());
+    if (document.at("/metadata/annotations") instanceof ObjectNode annotations) {
+      annotations.remove(ApiGroup.MANAGED_BY);
+    }
     if (document.path("status") instanceof ObjectNode status && status.hasNonNull("url")) {
       String url = status.path("url").asText();
       status.put("url", url.substring(0, url.lastIndexOf('/') + 1) + slug.text());

@@ -24,6 +24,7 @@ import dev.weir.web.api.TrashResponse;
 import dev.weir.web.console.ConsoleService;
 import dev.weir.web.content.ContentChanges;
 import dev.weir.web.content.ContentStore;
+import dev.weir.web.content.ManagedTrash;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TrashService implements AutoCloseable {
   /** The time after which an item is deleted permanently. */
-  public static final Duration RETENTION = Duration.ofDays(30);
+  public static final Duration RETENTION = ManagedTrash.RETENTION;
 
   /** Maximum number of items per owner. */
   private static final int ITEMS_MAX = 1_000;
@@ -55,6 +56,7 @@ public final class TrashService implements AutoCloseable {
   private final ContentRepository content;
   private final ConsoleService console;
   private final ContentChanges changes;
+  private final ManagedTrash managed;
   private final BiConsumer<Caller, ContentKey> checkUnused;
   private final AuditLog audit;
   private final InstantSource clock;
@@ -71,6 +73,7 @@ public final class TrashService implements AutoCloseable {
       MetadataDatabase database,
       ConsoleService console,
       ContentChanges changes,
+      ManagedTrash managed,
       BiConsumer<Caller, ContentKey> checkUnused,
       AuditLog audit,
       InstantSource clock) {
@@ -78,6 +81,7 @@ public final class TrashService implements AutoCloseable {
     this.content = new ContentRepository(database);
     this.console = console;
     this.changes = changes;
+    this.managed = managed;
     this.checkUnused = checkUnused;
     this.audit = audit;
     this.clock = clock;
@@ -197,7 +201,12 @@ public final class TrashService implements AutoCloseable {
     ContentStore.checkUnmanaged(stored, "Delete it at its source.");
     checkUnused.accept(caller, key);
     return new TrashEntry(
-        id, key, stored.summary().title(), stored.summary().ownerId(), caller.id(), clock.millis());
+        managed.newEntryId(stored).orElse(id),
+        key,
+        stored.summary().title(),
+        stored.summary().ownerId(),
+        caller.id(),
+        clock.millis());
   }
 
   private List<TrashEntry> entries(Caller caller) {

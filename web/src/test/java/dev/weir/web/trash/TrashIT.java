@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.owner.OwnershipStore;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.sharing.Visibility;
 import dev.weir.database.ContentKind;
@@ -27,6 +28,7 @@ import dev.weir.web.api.SharingRequest;
 import dev.weir.web.api.TrashItem;
 import dev.weir.web.api.TrashRequest;
 import dev.weir.web.content.ContentChanges;
+import dev.weir.web.content.ManagedTrash;
 import dev.weir.web.notebook.NotebookService;
 import dev.weir.web.testing.TestingDashboards;
 import dev.weir.web.testing.TestingWebWarehouse;
@@ -234,6 +236,12 @@ class TrashIT {
             ports.database(),
             node.console(),
             new ContentChanges(),
+            new ManagedTrash(
+                ports.database(),
+                new OwnershipStore(ports.meta()),
+                new ContentChanges(),
+                ports.audit(),
+                clock),
             (caller, key) -> {},
             ports.audit(),
             clock)) {

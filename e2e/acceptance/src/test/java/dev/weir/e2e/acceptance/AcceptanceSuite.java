@@ -569,6 +569,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(240)
+  void shouldGiveEachManagedObjectOneOwner() throws Exception {
+    ResourceOwners.verify(this);
+  }
+
+  @Test
   @Order(245)
   void shouldAnswerAQuestionThroughMcp() throws Exception {
     McpQuestions.verify(this);

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reconciliation pipeline for one resource kind: validate, resolve references, apply, compute
- * the status. Failures are reported as conditions, not thrown.
+ * The reconciliation pipeline for one resource kind: validate, resolve references, claim, apply,
+ * compute the status. Failures are reported as conditions, not thrown.
  */
 final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   private static final String VALID = "the specification is valid";
@@ -35,12 +35,46 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   }
 
   ApplyResult apply(RestClient api, R resource, ResourceLookup lookup, Instant now) {
-    return attempt(resource, lookup, now, desired -> kind.apply(api, desired));
+    return attempt(resource, lookup, now, desired -> claimAndApply(api, desired, lookup));
+  }
+
+  private ApplyOutcome<T> claimAndApply(RestClient api, R resource, ResourceLookup lookup) {
+    Claim claim = new Claim(api, resource, lookup);
+    Optional<String> other = claim.findOtherOwner();
+    if (other.isPresent()) {
+      return alreadyOwned(resource, other.get());
+    }
+    claim.acquire();
+    releaseFormerName(api, resource, lookup);
+    return kind.apply(api, resource, claim);
+  }
+
+  private ApplyOutcome<T> alreadyOwned(R resource, String ownership) {
+    return new ApplyOutcome<>(
+        resource.getStatus(),
+        false,
+        Reason.ALREADY_OWNED,
+        ownership + "; this resource changes nothing, and adopts it when that resource is deleted");
+  }
+
+  private void releaseFormerName(RestClient api, R resource, ResourceLookup lookup) {
+    String former = kind.findAppliedName(resource).orElse(null);
+    if (former != null && !former.equalsIgnoreCase(Claimants.objectOf(resource))) {
+      String unused =
+          new Claim(api, resource, lookup, former)
+              .release(() -> kind.deleteNamed(api, former), false);
+    }
+  }
+
+  private ApplyOutcome<T> checkClaimAndSpec(RestClient api, R resource, ResourceLookup lookup) {
+    Claim claim = new Claim(api, resource, lookup);
+    Optional<String> other = claim.isContested() ? claim.findOtherOwner() : Optional.empty();
+    return other.isPresent() ? alreadyOwned(resource, other.get()) : kind.check(api, resource);
   }
 
   /** Predicts the result of {@link #apply} as far as possible without writing. */
   ApplyResult check(RestClient api, R resource, ResourceLookup lookup, Instant now) {
-    return attempt(resource, lookup, now, desired -> kind.check(api, desired));
+    return attempt(resource, lookup, now, desired -> checkClaimAndSpec(api, desired, lookup));
   }
 
   /** Runs the pipeline with {@code applyStep} as its apply step. */
@@ -144,7 +178,9 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
       }
       String error = run == null ? null : run.error();
       T status = kind.status(resource, outcome.facts(), conditions.toList(), generation, error);
-      return new ApplyResult(status, false);
+      return new ApplyResult(
+          status,
+          outcome.reason() == Reason.ALREADY_OWNED || outcome.reason() == Reason.TABLE_MISSING);
     } catch (WeirException e) {
       Reason reason = FailureClassifier.reason(e.code());
       String message = FailureClassifier.message(e);
@@ -191,7 +227,9 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
     return generation != null && observed != null && observed < generation;
   }
 
-  String delete(RestClient api, R resource) {
-    return kind.delete(api, resource);
+  String delete(RestClient api, R resource, ResourceLookup lookup) {
+    releaseFormerName(api, resource, lookup);
+    Claim claim = new Claim(api, resource, lookup);
+    return claim.release(() -> kind.delete(api, resource, claim), kind.retainsRecord(resource));
   }
 }

@@ -1,9 +1,11 @@
 package dev.weir.client.apply;
 
+import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.ConditionType;
 import dev.weir.crds.condition.Conditions;
 import dev.weir.crds.condition.Reason;
+import java.util.Objects;
 
 /**
  * The result of one attempt to apply a resource.
@@ -28,5 +30,19 @@ public record ApplyResult(WeirStatus status, boolean retry) {
   /** Returns whether the {@code Ready} condition is true. */
   public boolean isReady() {
     return Conditions.isTrue(status.conditions(), ConditionType.READY);
+  }
+
+  /** Returns whether the stored {@code Ready} condition of a resource has this reason. */
+  static boolean hasReason(WeirResource<?, ?> resource, Reason reason) {
+    return resource.getStatus() != null
+        && new ApplyResult(resource.getStatus(), false).hasReason(reason);
+  }
+
+  /** Returns whether the stored status of a resource is ready for its current spec. */
+  static boolean isApplied(WeirResource<?, ?> resource) {
+    WeirStatus status = resource.getStatus();
+    return status != null
+        && Objects.equals(status.observedGeneration(), resource.getMetadata().getGeneration())
+        && Conditions.isTrue(status.conditions(), ConditionType.READY);
   }
 }

@@ -10,6 +10,7 @@ import dev.weir.crds.connection.ConnectionStatus;
 import dev.weir.crds.connection.ConnectionType;
 import dev.weir.sql.SqlText;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,8 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
   }
 
   @Override
-  public ApplyOutcome<ConnectionStatus> apply(RestClient api, Connection resource) {
+  public ApplyOutcome<ConnectionStatus> apply(RestClient api, Connection resource, Claim claim) {
     String name = name(resource);
-    ConnectionStatus before = resource.getStatus();
-    if (before != null && before.catalogName() != null && !before.catalogName().equals(name)) {
-      drop(api, before.catalogName());
-    }
     JsonNode found =
         RestSqlRunner.queryFirstRow(
             api,
@@ -37,6 +34,7 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
                 + SqlText.name(name)
                 + " AS "
                 + SqlText.string(settings(resource.getSpec()).toString()));
+    claim.bind(name);
     String server = found.path(0).asText();
     long tables = found.path(1).asLong();
     return ApplyOutcome.asSpecified(
@@ -99,16 +97,22 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
   }
 
   @Override
-  public String delete(RestClient api, Connection resource) {
-    drop(api, name(resource));
-    return "connection " + name(resource) + " was dropped; the external database is unchanged";
+  public String delete(RestClient api, Connection resource, Claim claim) {
+    return deleteNamed(api, name(resource));
   }
 
-  private static void drop(RestClient api, String name) {
+  @Override
+  public Optional<String> findAppliedName(Connection resource) {
+    return Optional.ofNullable(resource.getStatus()).map(ConnectionStatus::catalogName);
+  }
+
+  @Override
+  public String deleteNamed(RestClient api, String name) {
     RestSqlRunner.run(api, "DROP CONNECTION IF EXISTS " + SqlText.name(name));
+    return "connection " + name + " was dropped; the external database is unchanged";
   }
 
-  private static String name(Connection resource) {
+  static String name(Connection resource) {
     String name = resource.getSpec().catalogName();
     return name == null ? resource.getMetadata().getName().replace('-', '_') : name;
   }

@@ -137,21 +137,22 @@ public final class ContentAppliers {
   }
 
   /**
-   * Removes the objects that a resource created, as far as its deletion policy allows.
+   * Removes the objects that a resource created, as far as its deletion policy allows. An object
+   * that another resource declares is kept.
    *
    * @return a description of the outcome for the user
    * @throws WeirException if the deletion fails; retry later
    */
   public String delete(WeirResource<?, ?> resource) {
     return switch (resource) {
-      case Table table -> TABLES.delete(api, table);
-      case Model model -> MODELS.delete(api, model);
-      case Dashboard dashboard -> DASHBOARDS.delete(api, dashboard);
-      case Notebook notebook -> NOTEBOOKS.delete(api, notebook);
-      case WarehouseRole role -> ROLES.delete(api, role);
-      case Report report -> REPORTS.delete(api, report);
-      case Connection connection -> CONNECTIONS.delete(api, connection);
-      case Stream stream -> STREAMS.delete(api, stream);
+      case Table table -> TABLES.delete(api, table, lookup);
+      case Model model -> MODELS.delete(api, model, lookup);
+      case Dashboard dashboard -> DASHBOARDS.delete(api, dashboard, lookup);
+      case Notebook notebook -> NOTEBOOKS.delete(api, notebook, lookup);
+      case WarehouseRole role -> ROLES.delete(api, role, lookup);
+      case Report report -> REPORTS.delete(api, report, lookup);
+      case Connection connection -> CONNECTIONS.delete(api, connection, lookup);
+      case Stream stream -> STREAMS.delete(api, stream, lookup);
       default -> throw notContent(resource);
     };
   }

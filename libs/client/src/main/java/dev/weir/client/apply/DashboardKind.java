@@ -22,8 +22,8 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
   }
 
   @Override
-  public ApplyOutcome<DashboardStatus> apply(RestClient api, Dashboard resource) {
-    JsonNode status = WebContent.apply(api, COLLECTION, resource);
+  public ApplyOutcome<DashboardStatus> apply(RestClient api, Dashboard resource, Claim claim) {
+    JsonNode status = WebContent.apply(api, COLLECTION, resource, claim);
     DashboardSpec spec = resource.getSpec();
     int inlineQueries =
         (int)
@@ -68,9 +68,7 @@ final class DashboardKind implements KindApplier<Dashboard, DashboardStatus> {
   }
 
   @Override
-  public String delete(RestClient api, Dashboard resource) {
-    return WebContent.delete(api, COLLECTION, resource)
-        ? resource.label() + " was deleted"
-        : resource.label() + " did not exist";
+  public String delete(RestClient api, Dashboard resource, Claim claim) {
+    return WebContent.delete(api, COLLECTION, resource, claim);
   }
 }

@@ -5,6 +5,7 @@ import dev.weir.crds.WeirResource;
 import dev.weir.crds.WeirStatus;
 import dev.weir.crds.condition.Condition;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The kind-specific steps of the {@link Applier} pipeline. Implementations are stateless. */
@@ -14,11 +15,11 @@ interface KindApplier<R extends WeirResource<?, T>, T extends WeirStatus> {
   List<Reference> references(R resource);
 
   /**
-   * Applies the resource. Writes nothing if the warehouse already matches it.
+   * Applies a resource that owns its object. Writes nothing if the warehouse already matches it.
    *
    * @throws dev.weir.contracts.error.WeirException if the resource cannot be applied
    */
-  ApplyOutcome<T> apply(RestClient api, R resource);
+  ApplyOutcome<T> apply(RestClient api, R resource, Claim claim);
 
   /**
    * Predicts the outcome of {@link #apply} without writing, and throws the failures that it can
@@ -41,8 +42,23 @@ interface KindApplier<R extends WeirResource<?, T>, T extends WeirStatus> {
       @Nullable String lastError);
 
   /**
-   * Performs the cleanup for a deleted resource and returns a description of the outcome for the
-   * user. Fails like {@link #apply}.
+   * Performs the cleanup for the last owner of an object and returns a description of the outcome
+   * for the user. Fails like {@link #apply}.
    */
-  String delete(RestClient api, R resource);
+  String delete(RestClient api, R resource, Claim claim);
+
+  /** Returns whether the ownership record must outlive the resource, to recover its object. */
+  default boolean retainsRecord(R resource) {
+    return false;
+  }
+
+  /** Returns the name of the object that the status describes, if the spec can change that name. */
+  default Optional<String> findAppliedName(R resource) {
+    return Optional.empty();
+  }
+
+  /** Deletes the object that {@link #findAppliedName} returned, and describes the outcome. */
+  default String deleteNamed(RestClient api, String name) {
+    throw new UnsupportedOperationException();
+  }
 }

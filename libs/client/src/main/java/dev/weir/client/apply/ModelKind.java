@@ -21,8 +21,8 @@ final class ModelKind implements KindApplier<Model, ModelStatus> {
   }
 
   @Override
-  public ApplyOutcome<ModelStatus> apply(RestClient api, Model resource) {
-    JsonNode status = WebContent.apply(api, COLLECTION, resource);
+  public ApplyOutcome<ModelStatus> apply(RestClient api, Model resource, Claim claim) {
+    JsonNode status = WebContent.apply(api, COLLECTION, resource, claim);
     ModelStatus facts = JsonMappers.LENIENT.convertValue(status, ModelStatus.class);
     if (facts.lastError() != null) {
       // The spec is stored, but its tables have changed since. This code is retried.
@@ -51,9 +51,7 @@ final class ModelKind implements KindApplier<Model, ModelStatus> {
   }
 
   @Override
-  public String delete(RestClient api, Model resource) {
-    return WebContent.delete(api, COLLECTION, resource)
-        ? resource.label() + " was deleted"
-        : resource.label() + " did not exist";
+  public String delete(RestClient api, Model resource, Claim claim) {
+    return WebContent.delete(api, COLLECTION, resource, claim);
   }
 }

@@ -18,8 +18,8 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
   }
 
   @Override
-  public ApplyOutcome<NotebookStatus> apply(RestClient api, Notebook resource) {
-    JsonNode status = WebContent.apply(api, COLLECTION, resource);
+  public ApplyOutcome<NotebookStatus> apply(RestClient api, Notebook resource, Claim claim) {
+    JsonNode status = WebContent.apply(api, COLLECTION, resource, claim);
     int cells = resource.getSpec().cells().size();
     return ApplyOutcome.asSpecified(
             new NotebookStatus(
@@ -62,9 +62,7 @@ final class NotebookKind implements KindApplier<Notebook, NotebookStatus> {
   }
 
   @Override
-  public String delete(RestClient api, Notebook resource) {
-    return WebContent.delete(api, COLLECTION, resource)
-        ? resource.label() + " was deleted"
-        : resource.label() + " did not exist";
+  public String delete(RestClient api, Notebook resource, Claim claim) {
+    return WebContent.delete(api, COLLECTION, resource, claim);
   }
 }

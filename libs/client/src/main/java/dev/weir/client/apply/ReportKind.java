@@ -21,8 +21,8 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
   }
 
   @Override
-  public ApplyOutcome<ReportStatus> apply(RestClient api, Report resource) {
-    JsonNode status = WebContent.apply(api, COLLECTION, resource);
+  public ApplyOutcome<ReportStatus> apply(RestClient api, Report resource, Claim claim) {
+    JsonNode status = WebContent.apply(api, COLLECTION, resource, claim);
     return ApplyOutcome.asSpecified(
             new ReportStatus(
                 List.of(),
@@ -74,9 +74,7 @@ final class ReportKind implements KindApplier<Report, ReportStatus> {
   }
 
   @Override
-  public String delete(RestClient api, Report resource) {
-    return WebContent.delete(api, COLLECTION, resource)
-        ? resource.label() + " deleted"
-        : resource.label() + " did not exist";
+  public String delete(RestClient api, Report resource, Claim claim) {
+    return WebContent.delete(api, COLLECTION, resource, claim);
   }
 }

@@ -13,6 +13,7 @@ import dev.weir.crds.role.WarehouseRoleStatus;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +29,11 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
   }
 
   @Override
-  public ApplyOutcome<WarehouseRoleStatus> apply(RestClient api, WarehouseRole resource) {
+  public ApplyOutcome<WarehouseRoleStatus> apply(
+      RestClient api, WarehouseRole resource, Claim claim) {
     WarehouseRoleSpec spec = resource.getSpec();
     ObjectNode desiredRole = desired(spec);
-    String path = path(resource);
+    String path = path(name(resource));
     JsonNode stored = api.find(path).orElse(null);
     // The write also marks the role as managed. An earlier release has no such field.
     if (stored == null
@@ -39,6 +41,7 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
         || !stored.path("managed").asBoolean(true)) {
       JsonNode unused = api.put(path, desiredRole);
     }
+    claim.bind(name(resource));
     int members = spec.members().size();
     int grants = spec.grants().size();
     return ApplyOutcome.asSpecified(
@@ -59,8 +62,8 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
           .sorted()
           .map(Enum::name)
           .forEach(body.withArray("privileges")::add);
-      if (grant.rowFilter() != null) {
-        body.put("rowFilter", grant.rowFilter());
+      if (grant.rowFilter() != null && !grant.rowFilter().isBlank()) {
+        body.put("rowFilter", grant.rowFilter().strip());
       }
       if (!grant.columnMasks().isEmpty()) {
         new TreeMap<>(grant.columnMasks()).forEach(body.withObject("columnMasks")::put);
@@ -111,23 +114,41 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
       @Nullable Long generation,
       @Nullable String lastError) {
     return facts == null
-        ? new WarehouseRoleStatus(conditions, generation, name(resource), 0, 0, lastError)
+        ? new WarehouseRoleStatus(conditions, generation, null, 0, 0, lastError)
         : new WarehouseRoleStatus(
             conditions, generation, facts.role(), facts.members(), facts.grants(), lastError);
   }
 
   @Override
-  public String delete(RestClient api, WarehouseRole resource) {
-    return api.deleteIfExists(path(resource))
-        ? "role " + name(resource) + " was deleted; its members have lost its privileges"
-        : "role " + name(resource) + " did not exist";
+  public String delete(RestClient api, WarehouseRole resource, Claim claim) {
+    boolean applied =
+        claim.objectId() != null
+            || ApplyResult.isApplied(resource)
+            || api.find(path(name(resource)))
+                .map(role -> role.path("managed").asBoolean(true))
+                .orElse(true);
+    return applied
+        ? deleteNamed(api, name(resource))
+        : "role " + name(resource) + " was kept: the resource never applied it";
   }
 
-  private static String path(WarehouseRole resource) {
-    return "/api/v1/roles/" + RestClient.encode(name(resource));
+  @Override
+  public Optional<String> findAppliedName(WarehouseRole resource) {
+    return Optional.ofNullable(resource.getStatus()).map(WarehouseRoleStatus::role);
   }
 
-  private static String name(WarehouseRole resource) {
+  @Override
+  public String deleteNamed(RestClient api, String name) {
+    return api.deleteIfExists(path(name))
+        ? "role " + name + " was deleted; its members have lost its privileges"
+        : "role " + name + " did not exist";
+  }
+
+  private static String path(String name) {
+    return "/api/v1/roles/" + RestClient.encode(name);
+  }
+
+  static String name(WarehouseRole resource) {
     String name = resource.getSpec().roleName();
     return name == null ? resource.getMetadata().getName() : name;
   }

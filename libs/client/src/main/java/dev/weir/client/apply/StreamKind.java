@@ -25,13 +25,14 @@ final class StreamKind implements KindApplier<Stream, StreamStatus> {
   }
 
   @Override
-  public ApplyOutcome<StreamStatus> apply(RestClient api, Stream resource) {
+  public ApplyOutcome<StreamStatus> apply(RestClient api, Stream resource, Claim claim) {
     ObjectNode settings = StreamSettingsJson.of(resource.getSpec());
     Optional<StreamRow> row = StreamRow.find(api, name(resource));
     if (row.isEmpty() || row.get().isDropping() || !row.get().settings().equals(settings)) {
       RestSqlRunner.run(api, create(resource, settings));
       row = StreamRow.find(api, name(resource));
     }
+    claim.bind(name(resource));
     return row.orElseThrow(
             () -> new WeirException(ErrorCode.COMMIT_CONFLICT, "the stream was dropped meanwhile"))
         .outcome();
@@ -68,7 +69,7 @@ final class StreamKind implements KindApplier<Stream, StreamStatus> {
 
   /** Returns once the warehouse has stored the request; it then retries until it succeeds. */
   @Override
-  public String delete(RestClient api, Stream resource) {
+  public String delete(RestClient api, Stream resource, Claim claim) {
     String name = name(resource);
     List<String> warnings = List.of();
     if (StreamRow.find(api, name).filter(row -> !row.isDropping()).isPresent()) {

@@ -13,6 +13,7 @@ import dev.weir.crds.table.TableStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +40,18 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   @Override
-  public ApplyOutcome<TableStatus> apply(RestClient api, Table resource) {
+  public ApplyOutcome<TableStatus> apply(RestClient api, Table resource, Claim claim) {
     String path = path(resource);
-    JsonNode stored = api.find(path).orElse(null);
+    JsonNode stored =
+        api.find(path).or(() -> TableLifecycle.recover(api, resource, claim)).orElse(null);
     TablePlan plan = TablePlan.of(resource, stored);
     if (!plan.problems().isEmpty()) {
       return rejected(resource, stored, plan);
+    }
+    Optional<String> loss =
+        stored == null ? TableLifecycle.findLoss(resource, claim) : Optional.empty();
+    if (loss.isPresent()) {
+      return new ApplyOutcome<>(resource.getStatus(), false, Reason.TABLE_MISSING, loss.get());
     }
     for (String statement : plan.statements()) {
       if (resource.getSpec().dynamic() == null) {
@@ -55,6 +62,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
     }
     boolean changed = stored == null || !plan.statements().isEmpty();
     JsonNode now = changed ? api.get(path) : stored;
+    claim.bind(now.path("uuid").asText());
     if (changed) {
       // Settings that refer to column IDs can be set only after the columns exist.
       List<String> remaining = TablePlan.of(resource, now).statements();
@@ -95,7 +103,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
     return ApplyOutcome.asSpecified(facts, rows + "; warning: " + warnings.getFirst() + more);
   }
 
-  private static String path(Table resource) {
+  static String path(Table resource) {
     return "/api/v1/catalog/"
         + RestClient.encode(resource.getSpec().namespace())
         + "/"
@@ -175,15 +183,12 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   @Override
-  public String delete(RestClient api, Table resource) {
-    String name = TablePlan.fullName(resource);
-    if (resource.getSpec().deletionPolicy() == DeletionPolicy.RETAIN) {
-      api.find(path(resource))
-          .flatMap(stored -> TablePlan.release(resource, stored))
-          .ifPresent(statement -> RestSqlRunner.run(api, statement));
-      return "table " + name + " was kept with its data: its deletionPolicy is Retain";
-    }
-    RestSqlRunner.run(api, "DROP TABLE IF EXISTS " + TablePlan.quotedName(resource) + " PURGE");
-    return "table " + name + " was dropped: its deletionPolicy is Delete";
+  public String delete(RestClient api, Table resource, Claim claim) {
+    return TableLifecycle.delete(api, resource, claim);
+  }
+
+  @Override
+  public boolean retainsRecord(Table resource) {
+    return resource.getSpec().deletionPolicy() == DeletionPolicy.DELETE;
   }
 }

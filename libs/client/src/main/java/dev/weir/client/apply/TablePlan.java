@@ -56,9 +56,8 @@ record TablePlan(List<String> statements, List<String> problems) {
    * this first; this check covers standalone mode.
    */
   private static Optional<String> checkNotRenamed(Table table) {
-    TableStatus before = table.getStatus();
-    String old = before == null || before.uuid() == null ? null : before.table();
-    return old == null || old.equals(fullName(table))
+    String old = appliedName(table);
+    return old.equals(fullName(table))
         ? Optional.empty()
         : Optional.of(
             "table "
@@ -67,6 +66,13 @@ record TablePlan(List<String> statements, List<String> problems) {
                 + fullName(table)
                 + ", because its data would not be moved: restore namespace and tableName, or"
                 + " create another Table");
+  }
+
+  /** Like {@link #fullName}, but ignores a change of the name, which is rejected. */
+  static String appliedName(Table table) {
+    TableStatus before = table.getStatus();
+    String applied = before == null || before.uuid() == null ? null : before.table();
+    return applied == null ? fullName(table) : applied;
   }
 
   /** Returns {@code "namespace"."table"}. */

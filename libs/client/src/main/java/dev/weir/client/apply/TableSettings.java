@@ -170,6 +170,11 @@ record TableSettings(String option, @Nullable String property, String value, Str
     return expiresRows(stored) ? List.of(unmanaged, NO_ROW_RETENTION) : List.of(unmanaged);
   }
 
+  /** Returns whether a resource has applied the table. An older warehouse cannot rule it out. */
+  static boolean isManaged(JsonNode stored) {
+    return !stored.has("docManaged") || !managed(stored).isEmpty();
+  }
+
   private static String managed(JsonNode stored) {
     return stored.path("properties").path(MANAGED).asText("");
   }

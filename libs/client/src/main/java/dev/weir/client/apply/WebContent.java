@@ -24,18 +24,49 @@ final class WebContent {
   private WebContent() {}
 
   /**
-   * Stores the resource if it changed.
+   * Stores the resource if it changed. An object that was pruned or deleted returns from the trash.
    *
    * @param collection the REST collection, such as {@code /api/v1/dashboards}
    * @return the status that the web service reports for it
    */
-  static JsonNode apply(RestClient api, String collection, WeirResource<?, ?> resource) {
+  static JsonNode apply(
+      RestClient api, String collection, WeirResource<?, ?> resource, Claim claim) {
     String path = path(collection, resource);
-    JsonNode stored = api.find(path).map(found -> found.path("resource")).orElse(null);
-    if (stored != null && isSame(stored, resource)) {
-      return stored.path("status");
+    JsonNode stored = find(api, path);
+    boolean restores = stored == null && claim.locate("").retained();
+    if (restores) {
+      // A rejected spec must not put the old version back into service.
+      check(api, collection, resource);
+      claim.restoreFromTrash();
+      stored = find(api, path);
     }
-    return api.put(path, body(resource)).path("resource").path("status");
+    if (stored == null || !isSame(stored, resource)) {
+      ObjectNode body = body(resource);
+      if (stored != null && (restores || isManualEdit(stored, resource, claim))) {
+        // Confirms that this object is meant, even if it has become private.
+        body.withObjectProperty("metadata").put("uid", uid(stored));
+      }
+      stored = api.put(path, body).path("resource");
+    }
+    claim.bind(uid(stored));
+    return stored.path("status");
+  }
+
+  private static boolean isManualEdit(JsonNode stored, WeirResource<?, ?> resource, Claim claim) {
+    return uid(stored).equals(claim.objectId())
+        && (!isMarked(stored) || ApplyResult.isApplied(resource));
+  }
+
+  private static @Nullable JsonNode find(RestClient api, String path) {
+    return api.find(path).map(found -> found.path("resource")).orElse(null);
+  }
+
+  private static String uid(JsonNode stored) {
+    return stored.at("/metadata/uid").asText();
+  }
+
+  private static boolean isMarked(JsonNode stored) {
+    return stored.at("/metadata/annotations").has(ApiGroup.MANAGED_BY);
   }
 
   /** Returns the cost in a status; null if the web service runs an earlier release. */
@@ -64,7 +95,7 @@ final class WebContent {
    * Compares the specs as records, so that 15 equals 15.0 and an omitted field equals its default.
    */
   private static boolean isSame(JsonNode stored, WeirResource<?, ?> resource) {
-    if (!stored.at("/metadata/annotations").has(ApiGroup.MANAGED_BY)) {
+    if (!isMarked(stored)) {
       // An older Weir release or a user in the browser wrote the stored copy; replace it.
       return false;
     }
@@ -73,8 +104,21 @@ final class WebContent {
         .orElse(false);
   }
 
-  static boolean delete(RestClient api, String collection, WeirResource<?, ?> resource) {
-    return api.deleteIfExists(path(collection, resource));
+  /** Moves the object to the trash, unless it is a namesake that the resource never applied. */
+  static String delete(
+      RestClient api, String collection, WeirResource<?, ?> resource, Claim claim) {
+    String path = path(collection, resource);
+    JsonNode stored = find(api, path);
+    if (stored == null) {
+      return resource.label() + " did not exist";
+    }
+    if (!isMarked(stored) && !uid(stored).equals(claim.objectId())) {
+      return resource.label()
+          + " was deleted; the object that a user saved under its name was kept";
+    }
+    claim.bindDeleted(uid(stored));
+    boolean unused = api.deleteIfExists(path);
+    return resource.label() + " was deleted; applying it again restores it from the trash";
   }
 
   private static String path(String collection, WeirResource<?, ?> resource) {

@@ -160,6 +160,8 @@ class TableApplierTest extends AppliersFixture {
     // Given
     Table kept = (Table) add("flights/table.yaml").getFirst().resource();
     Table dropped = (Table) add("kubernetes/production/table.yaml").getFirst().resource();
+    server.set(FLIGHTS, catalog(5, ""));
+    server.set("/api/v1/catalog/web/page_views", catalog(5, ""));
 
     // When
     String retained = appliers.delete(kept);
@@ -171,6 +173,6 @@ class TableApplierTest extends AppliersFixture {
     assertThat(retained).contains("kept");
     assertThat(gone).contains("dropped");
     assertThat(server.takeCalls())
-        .contains("POST /api/v1/queries DROP TABLE IF EXISTS \"web\".\"page_views\" PURGE");
+        .contains("POST /api/v1/queries DROP TABLE IF EXISTS \"web\".\"page_views\"");
   }
 }

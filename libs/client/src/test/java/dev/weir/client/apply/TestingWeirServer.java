@@ -82,6 +82,11 @@ final class TestingWeirServer implements AutoCloseable {
     String path = exchange.getRequestURI().getRawPath();
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     String method = exchange.getRequestMethod();
+    if (path.startsWith(Claim.OWNERS)) {
+      // Like a warehouse of a release that records no owners.
+      respond(exchange, 404, null);
+      return;
+    }
     boolean check = method.equals("POST") && path.endsWith("/check");
     boolean sql = method.equals("POST") && !check;
     calls.add(method + " " + path + (sql ? " " + tree(body).path("sql").asText() : ""));

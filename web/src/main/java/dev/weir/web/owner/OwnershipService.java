@@ -1,0 +1,194 @@
+package dev.weir.web.owner;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.DroppedTable;
+import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
+import dev.weir.contracts.meta.v1.ListRelationsRequest;
+import dev.weir.contracts.meta.v1.ListRolesRequest;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.contracts.owner.ManagedKind;
+import dev.weir.contracts.owner.MissingObject;
+import dev.weir.contracts.owner.Ownership;
+import dev.weir.contracts.owner.OwnershipStore;
+import dev.weir.contracts.query.Caller;
+import dev.weir.database.ContentKey;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.ContentSummary;
+import dev.weir.web.catalog.MetaServiceInvoker;
+import dev.weir.web.content.ManagedTrash;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Gives reconcilers the ownership records and the state of their objects. It reads only meta and
+ * the metadata DB, so it starts no compute node. Callers must be authorized already. Thread-safe.
+ */
+public final class OwnershipService {
+  private final OwnershipStore owners;
+  private final MetaServiceInvoker meta;
+  private final ContentRepository content;
+  private final ManagedTrash trash;
+
+  public OwnershipService(
+      OwnershipStore owners,
+      MetaServiceInvoker meta,
+      ContentRepository content,
+      ManagedTrash trash) {
+    this.owners = owners;
+    this.meta = meta;
+    this.content = content;
+    this.trash = trash;
+  }
+
+  public Ownership load(Caller caller, ManagedKind kind, String object) {
+    return owners.find(caller.tenant(), kind, object).orElse(Ownership.none(kind, object));
+  }
+
+  /** Returns the warning for a manual change; empty if no resource manages the object. */
+  public Optional<String> findWarning(Caller caller, ManagedKind kind, String object) {
+    return owners.findActive(caller.tenant(), kind, object).map(Ownership::warning);
+  }
+
+  /**
+   * Stores a record, or deletes it if it has no owner.
+   *
+   * @throws WeirException COMMIT_CONFLICT if the record has changed since it was read
+   */
+  public void put(Caller caller, Ownership record) {
+    if (record.kind() == ManagedKind.TABLE && record.released()) {
+      deleteExpired(caller, record);
+    }
+    String tenant = caller.tenant();
+    if (!(record.owner().isEmpty() ? owners.delete(tenant, record) : owners.put(tenant, record))) {
+      throw new WeirException(
+          ErrorCode.COMMIT_CONFLICT,
+          "The owner of the %s '%s' was changed concurrently."
+              .formatted(record.kind().label(), record.object()),
+          "Read the owner again.");
+    }
+  }
+
+  /** Deletes the other records of pruned tables that can no longer be undropped. */
+  private void deleteExpired(Caller caller, Ownership current) {
+    List<Ownership> records = owners.list(caller.tenant(), ManagedKind.TABLE);
+    Set<String> existing = new HashSet<>();
+    listRelations(caller).forEach(table -> existing.add(table.getUuid()));
+    listDropped(caller).forEach(table -> existing.add(table.getUuid()));
+    for (Ownership record : records) {
+      if (record.released()
+          && record.objectId() != null
+          && !existing.contains(record.objectId())
+          && !record.object().equals(current.object())) {
+        boolean unused = owners.delete(caller.tenant(), record);
+      }
+    }
+  }
+
+  /**
+   * Returns a revision for each managed object, by folded name. It changes with the object and with
+   * its owner.
+   */
+  public Map<String, String> listRevisions(Caller caller, ManagedKind kind) {
+    Map<String, String> versions = listVersions(caller, kind);
+    Map<String, String> revisions = new HashMap<>();
+    for (Ownership record : owners.list(caller.tenant(), kind)) {
+      String object = Ownership.fold(record.object());
+      revisions.put(object, record.version() + ":" + versions.getOrDefault(object, ""));
+    }
+    return revisions;
+  }
+
+  private Map<String, String> listVersions(Caller caller, ManagedKind kind) {
+    Map<String, String> versions = new HashMap<>();
+    BiConsumer<String, String> add =
+        (name, version) -> versions.merge(Ownership.fold(name), version, String::concat);
+    switch (kind) {
+      case TABLE ->
+          listRelations(caller)
+              .forEach(table -> add.accept(text(table.getName()), table.getMetadataLocation()));
+      case ROLE -> {
+        ListRolesRequest request = ListRolesRequest.newBuilder().setTenant(caller.tenant()).build();
+        meta.call(stub -> stub.listRoles(request))
+            .getRolesList()
+            .forEach(role -> add.accept(role.getName(), Long.toString(role.getVersion())));
+      }
+      case MODEL, DASHBOARD, NOTEBOOK, REPORT -> {
+        for (ContentSummary stored : content.list(caller.tenant(), contentKind(kind))) {
+          add.accept(stored.key().slug(), stored.version() + "@" + stored.updatedEpochMillis());
+        }
+      }
+      case CONNECTION, STREAM -> {
+        // Only SQL statements change them, and those change the ownership record too.
+      }
+    }
+    return versions;
+  }
+
+  /**
+   * Searches for an object that no longer has its name.
+   *
+   * @param id the UUID of a table; ignored for other kinds
+   */
+  public MissingObject locate(Caller caller, ManagedKind kind, String object, String id) {
+    if (kind.isWebContent()) {
+      boolean retained = trash.find(key(caller, kind, object)).isPresent();
+      return new MissingObject(null, retained, retained);
+    }
+    String renamedTo =
+        listRelations(caller).stream()
+            .filter(table -> table.getUuid().equals(id))
+            .map(table -> text(table.getName()))
+            .findFirst()
+            .orElse(null);
+    List<DroppedTable> dropped = listDropped(caller);
+    return new MissingObject(
+        renamedTo,
+        dropped.stream().anyMatch(table -> table.getUuid().equals(id)),
+        dropped.stream()
+            .filter(table -> text(table.getName()).equalsIgnoreCase(object))
+            .limit(1)
+            .anyMatch(table -> table.getUuid().equals(id)));
+  }
+
+  /** Restores a managed object if it is in the trash. */
+  public void restore(Caller caller, ManagedKind kind, String object) {
+    if (kind.isWebContent()) {
+      trash.restore(caller, key(caller, kind, object));
+    }
+  }
+
+  private List<Relation> listRelations(Caller caller) {
+    ListRelationsRequest request =
+        ListRelationsRequest.newBuilder()
+            .setTenant(caller.tenant())
+            .setPrincipal(caller.principal())
+            .build();
+    return meta.call(stub -> stub.listRelations(request)).getRelationsList();
+  }
+
+  private List<DroppedTable> listDropped(Caller caller) {
+    ListDroppedTablesRequest request =
+        ListDroppedTablesRequest.newBuilder().setTenant(caller.tenant()).build();
+    return meta.call(stub -> stub.listDroppedTables(request)).getTablesList();
+  }
+
+  private static String text(TableName name) {
+    return String.join(".", name.getNamespaceList()) + "." + name.getName();
+  }
+
+  private static ContentKey key(Caller caller, ManagedKind kind, String slug) {
+    return new ContentKey(caller.tenant(), contentKind(kind), slug);
+  }
+
+  private static ContentKind contentKind(ManagedKind kind) {
+    return ContentKind.valueOf(kind.name());
+  }
+}
