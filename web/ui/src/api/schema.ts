@@ -1422,6 +1422,7 @@ export interface ReportResponse {
   owner: string;
   editable: boolean;
   runs: ReportRunResponse[];
+  contentError?: string | null;
 }
 
 export interface ReportRunResponse {
@@ -1904,6 +1905,7 @@ export interface TrashItem {
   deletedBy: string;
   deletedEpochMillis: number;
   expiresEpochMillis: number;
+  warning?: string | null;
 }
 
 export interface TrashRequest {

@@ -18,7 +18,9 @@ export function ReportFacts({ report }: { report: ReportResponse }) {
   const { spec, status } = report.resource;
   const { content, condition } = spec;
   const ref = sourceRefOf(namespaceOf(report), content);
-  const source = useSource(ref);
+  // Another object may have the name of missing content.
+  const found = report.contentError ? null : ref;
+  const source = useSource(found);
   const values = describeValues(source.data, content.filters ?? {});
   return (
     <>
@@ -26,7 +28,7 @@ export function ReportFacts({ report }: { report: ReportResponse }) {
         <dt>Content</dt>
         <dd>
           {content.chart && `${chartTitle(source.data, content.chart)}, from `}
-          {ref && <Link href={pathOf(ref)}>{source.data?.title ?? ref.slug}</Link>}
+          {found ? <Link href={pathOf(found)}>{source.data?.title ?? found.slug}</Link> : ref?.slug}
           {ref && <span className="mut"> ({ref.kind})</span>}
           {content.sql && <Sql text={content.sql.trim()} label="Query" />}
         </dd>
@@ -68,6 +70,7 @@ export function ReportFacts({ report }: { report: ReportResponse }) {
         {spec.failuresTo && <dt>Failures to</dt>}
         {spec.failuresTo && <dd>{spec.failuresTo}</dd>}
       </dl>
+      {report.contentError && <ErrorNote error={new Error(report.contentError)} />}
       {source.error && <ErrorNote error={source.error} />}
     </>
   );

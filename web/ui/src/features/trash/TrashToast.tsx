@@ -10,12 +10,12 @@ import './toast.css';
 const SHOWN_MILLIS = 10_000;
 const dismiss = () => showNotice(null);
 
-/** Reports that an object was moved to the trash or restored. An error stays until it is dismissed. */
+/** Reports that an object was moved to the trash or restored. Errors and warnings stay until dismissed. */
 export function TrashToast() {
   const notice = useNotice();
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (!notice || 'error' in notice) return undefined;
+    if (!notice || 'error' in notice || ('trashed' in notice && notice.trashed.warning)) return undefined;
     const timer = setInterval(() => box.current?.matches(':hover, :focus-within') || dismiss(), SHOWN_MILLIS);
     return () => clearInterval(timer);
   }, [notice]);
@@ -37,10 +37,12 @@ function Message({ notice }: { notice: Notice }) {
   const restore = useRestore();
   if ('error' in notice) return <ErrorNote error={notice.error} />;
   if ('trashed' in notice) {
-    const { id, title } = notice.trashed;
+    const { id, title, warning } = notice.trashed;
     return (
       <>
-        <span>“{title}” was moved to the trash.</span>
+        <span>
+          “{title}” was moved to the trash.{warning && ` ${warning}`}
+        </span>
         <button
           type="button"
           className="btn small"

@@ -41,12 +41,15 @@ export function queriesPath(
   const by = groupingOf(filters);
   const { user, cluster, origin = originOf(by), name } = filters;
   const [first, last] = group && by === 'day' ? [group.key, group.key] : [range.from, range.to];
+  // The history lists the queries of a deleted object under the name that it had.
+  const selected = (key: string) =>
+    originOf(by) ? { name: key.replace(/ \(deleted \w+\)$/, '') } : { [by]: key };
   return pathWith('/activity/queries', {
     user,
     cluster,
     origin,
     name,
-    ...(group && by !== 'day' && { [originOf(by) ? 'name' : by]: group.key }),
+    ...(group && by !== 'day' && selected(group.key)),
     from: new Date(first).toISOString(),
     to: new Date(Date.parse(last) + DAY_MILLIS).toISOString(),
   });

@@ -2,10 +2,14 @@ package dev.weir.content;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
+import dev.weir.database.ContentName;
+import dev.weir.database.ContentReferences;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
+import dev.weir.database.Referrer;
 import dev.weir.database.StoredContent;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,6 +28,7 @@ public final class ContentCache<T> {
   private static final long TENANTS_MAX = 1_000;
 
   private final ContentRepository repository;
+  private final ContentReferences references;
   private final ContentKind kind;
   private final Function<StoredContent, T> parser;
   private final InstantSource clock;
@@ -40,6 +45,7 @@ public final class ContentCache<T> {
       InstantSource clock,
       long recheckMillis) {
     this.repository = repository;
+    this.references = new ContentReferences(repository);
     this.kind = kind;
     this.parser = parser;
     this.clock = clock;
@@ -74,6 +80,25 @@ public final class ContentCache<T> {
         repository.find(key).map(stored -> new Entry<>(stored, parser.apply(stored)));
     loaded.ifPresent(entry -> objects.put(key, new Cached<>(entry, now)));
     return loaded;
+  }
+
+  /** Finds the object that a name in another object stands for. */
+  public Optional<Entry<T>> findReferenced(Referrer referrer, String name) {
+    return references.find(
+        referrer,
+        new ContentName(kind, name),
+        key -> find(key.tenant(), key.slug()),
+        entry -> entry.stored().summary());
+  }
+
+  /**
+   * Like {@link #findReferenced}.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND with the reason
+   */
+  public Entry<T> loadReferenced(Referrer referrer, String name) {
+    return findReferenced(referrer, name)
+        .orElseThrow(() -> references.unresolved(referrer, new ContentName(kind, name)));
   }
 
   /** Lists summaries of the tenant's objects, sorted by slug. */

@@ -13,10 +13,13 @@ import dev.weir.crds.validation.Problems;
 import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.database.AdditionalWrite;
 import dev.weir.database.Authorship;
+import dev.weir.database.ContentIdentity;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
+import dev.weir.database.ContentReferences;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
+import dev.weir.database.Referrer;
 import dev.weir.database.Sharing;
 import dev.weir.database.StoredContent;
 import dev.weir.database.activity.AuditLog;
@@ -38,6 +41,7 @@ public final class ContentWriter {
   private static final int ATTEMPTS_MAX = 20;
 
   private final ContentRepository repository;
+  private final ContentReferences references;
   private final AuditLog audit;
   private final UserDirectory users;
   private final InstantSource clock;
@@ -46,6 +50,7 @@ public final class ContentWriter {
       ContentRepository repository, AuditLog audit, UserDirectory users, InstantSource clock) {
     this.users = users;
     this.repository = repository;
+    this.references = new ContentReferences(repository);
     this.audit = audit;
     this.clock = clock;
   }
@@ -209,8 +214,10 @@ public final class ContentWriter {
     ObjectNode next =
         ResourceDocument.build(
             submitted, before, Slug.parse(key.slug()), validation.status(), version, now);
+    ContentIdentity identity = identify(caller, key, next, old.map(StoredContent::summary));
     if (before != null
         && ResourceDocument.isSame(before, next)
+        && old.get().summary().identity().equals(identity)
         && old.get().summary().relations().equals(validation.relations())) {
       return old;
     }
@@ -232,7 +239,8 @@ public final class ContentWriter {
                     next,
                     old.get().summary().authorship(),
                     new Authorship(change.authorIds(), now.toEpochMilli()))
-                : new Authorship(change.authorIds(), now.toEpochMilli()));
+                : new Authorship(change.authorIds(), now.toEpochMilli()),
+            identity);
     StoredContent content = new StoredContent(summary, next.toString());
     String savedBy = caller.principal();
     boolean done =
@@ -240,6 +248,15 @@ public final class ContentWriter {
             ? repository.replace(content, savedBy, change.beside())
             : repository.insert(content, savedBy);
     return done ? Optional.of(content) : Optional.empty();
+  }
+
+  private ContentIdentity identify(
+      Caller caller, ContentKey key, ObjectNode next, Optional<ContentSummary> old) {
+    Referrer draft = Referrer.ofDraft(caller, key, next, old);
+    return new ContentIdentity(
+        old.map(ContentSummary::id).orElse(next.at("/metadata/uid").asText()),
+        draft.declared(),
+        references.bind(draft, next));
   }
 
   private Sharing bind(ContentKey key, ContentValidation validation, Optional<StoredContent> old) {

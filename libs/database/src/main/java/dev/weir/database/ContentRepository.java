@@ -15,9 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores dashboards, notebooks and reports in the metadata database. Thread-safe. */
 public final class ContentRepository {
-  private static final String SUMMARY =
+  private static final String COLUMNS =
       "slug, title, folder, parts, version, owner, created_at, updated_at, readers, editors,"
-          + " authors, authored_at";
+          + " authors, authored_at, uid, declared, refs";
+
+  /** During an upgrade, an older web server inserts rows whose ID is only in the resource. */
+  private static final String SUMMARY =
+      COLUMNS + ", CASE WHEN uid IS NULL THEN resource END AS unbound";
+
   private static final String BY_KEY = " WHERE tenant = ? AND kind = ? AND slug = ?";
 
   private final MetadataDatabase database;
@@ -28,6 +33,38 @@ public final class ContentRepository {
 
   public Optional<StoredContent> find(ContentKey key) {
     return database.transact(connection -> find(connection, key));
+  }
+
+  /** Finds an object by its ID, under the key that it had or under a later one. */
+  public Optional<StoredContent> findById(ContentKey lastKey, String id) {
+    return find(findKey(lastKey.tenant(), id).orElse(lastKey))
+        .filter(stored -> stored.summary().id().equals(id));
+  }
+
+  /** Returns whether an object still has its key, so that rows under that key belong to it. */
+  public boolean holdsKey(ContentSummary object) {
+    return find(object.key())
+        .filter(stored -> stored.summary().id().equals(object.id()))
+        .isPresent();
+  }
+
+  Optional<ContentKey> findKey(String tenant, String id) {
+    return database.transact(
+        connection ->
+            JdbcStatements.find(
+                connection,
+                "SELECT kind, slug FROM content WHERE tenant = ? AND uid = ?",
+                row ->
+                    new ContentKey(
+                        tenant, ContentKind.find(row.getString(1)).orElseThrow(), row.getString(2)),
+                tenant,
+                id));
+  }
+
+  boolean isInTrash(String tenant, String id) {
+    String sql = "SELECT 1 FROM trash WHERE tenant = ? AND content_uid = ?";
+    return database.transact(
+        connection -> JdbcStatements.find(connection, sql, row -> true, tenant, id).isPresent());
   }
 
   /**
@@ -107,8 +144,8 @@ public final class ContentRepository {
             JdbcStatements.update(
                 connection,
                 "INSERT INTO content (tenant, kind, resource, "
-                    + SUMMARY
-                    + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                    + COLUMNS
+                    + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 key.tenant(),
                 key.kind().label(),
                 content.resource(),
@@ -123,7 +160,13 @@ public final class ContentRepository {
                 summary.sharing().readersColumn(),
                 summary.sharing().editorsColumn(),
                 lines(summary.authorship().userIds()),
-                summary.authorship().epochMillis());
+                summary.authorship().epochMillis(),
+                summary.id(),
+                summary.identity().declaredColumn(),
+                summary.identity().referencesColumn());
+            // Work that was running when an earlier object of this name was deleted may have left
+            // rows behind.
+            ContentTable.deleteDependents(connection, key);
             insertRelations(connection, content);
             ContentVersionRepository.add(connection, content, savedBy);
             return true;
@@ -157,9 +200,10 @@ public final class ContentRepository {
               JdbcStatements.update(
                   connection,
                   "UPDATE content SET title = ?, folder = ?, parts = ?, resource = ?, version = ?,"
-                      + " updated_at = ?, readers = ?, editors = ?, authors = ?, authored_at = ?"
+                      + " updated_at = ?, readers = ?, editors = ?, authors = ?, authored_at = ?,"
+                      + " uid = ?, declared = ?, refs = ?"
                       + BY_KEY
-                      + " AND version = ?",
+                      + " AND version = ? AND (uid = ? OR uid IS NULL)",
                   content.summary().title(),
                   content.summary().folder(),
                   content.summary().parts(),
@@ -170,10 +214,14 @@ public final class ContentRepository {
                   content.summary().sharing().editorsColumn(),
                   lines(content.summary().authorship().userIds()),
                   content.summary().authorship().epochMillis(),
+                  content.summary().id(),
+                  content.summary().identity().declaredColumn(),
+                  content.summary().identity().referencesColumn(),
                   key.tenant(),
                   key.kind().label(),
                   key.slug(),
-                  content.version() - 1);
+                  content.version() - 1,
+                  content.summary().id());
           if (updated == 0) {
             return false;
           }
@@ -196,7 +244,12 @@ public final class ContentRepository {
    * @return false if the object did not exist
    */
   public boolean delete(ContentKey key) {
-    return database.transact(connection -> ContentTable.deleteAll(connection, key));
+    return database.transact(
+        connection -> {
+          boolean existed = ContentTable.deleteAll(connection, key);
+          DeletedUsage.detach(connection, key);
+          return existed;
+        });
   }
 
   private static Optional<StoredContent> find(Connection connection, ContentKey key)
@@ -230,7 +283,18 @@ public final class ContentRepository {
         row.getLong("created_at"),
         row.getLong("updated_at"),
         Sharing.parse(row.getString("readers"), row.getString("editors")),
-        authorship(row));
+        authorship(row),
+        identity(row));
+  }
+
+  private static ContentIdentity identity(ResultSet row) throws SQLException {
+    String id = row.getString("uid");
+    return id == null
+        ? ContentIdentity.unbound(RowJson.parse(row.getString("unbound")))
+        : new ContentIdentity(
+            id,
+            row.getInt("declared") == 1,
+            ContentIdentity.parseReferences(row.getString("refs")));
   }
 
   /**

@@ -2,7 +2,10 @@ package dev.weir.database;
 
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param updatedEpochMillis time of the last change
  * @param sharing the users and roles that may view and edit it
  * @param authorship its last authors, who determine the permissions of its automatic runs
+ * @param identity its ID and its references
  */
 public record ContentSummary(
     ContentKey key,
@@ -31,9 +35,13 @@ public record ContentSummary(
     long createdEpochMillis,
     long updatedEpochMillis,
     Sharing sharing,
-    Authorship authorship) {
+    Authorship authorship,
+    ContentIdentity identity) {
 
-  /** Creates the summary of an object that all users may view. */
+  /**
+   * Creates the summary of an object that all users may view, with an ID derived from its kind,
+   * title and creation time.
+   */
   public ContentSummary(
       ContentKey key,
       String title,
@@ -55,7 +63,18 @@ public record ContentSummary(
         createdEpochMillis,
         updatedEpochMillis,
         Sharing.OPEN,
-        new Authorship(List.of(ownerId), updatedEpochMillis));
+        new Authorship(List.of(ownerId), updatedEpochMillis),
+        new ContentIdentity(
+            UUID.nameUUIDFromBytes(
+                    (key.kind() + title + createdEpochMillis).getBytes(StandardCharsets.UTF_8))
+                .toString(),
+            false,
+            Map.of()));
+  }
+
+  /** Returns the object's ID; see {@link ContentIdentity}. */
+  public String id() {
+    return identity.id();
   }
 
   /** Returns the owner's user name. */

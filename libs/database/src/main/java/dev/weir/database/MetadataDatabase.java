@@ -59,7 +59,14 @@ public final class MetadataDatabase implements AutoCloseable {
    *     UNAVAILABLE; no connection stays open after a failure
    */
   public static MetadataDatabase open(DatabaseConfig config) {
-    return open(config, MigrationVersion.LATEST);
+    MetadataDatabase database = open(config, MigrationVersion.LATEST);
+    try {
+      IdentityMigration.run(database);
+    } catch (RuntimeException e) {
+      database.close();
+      throw e;
+    }
+    return database;
   }
 
   /** Like {@link #open}, but stops at an earlier schema, to load a backup of that schema. */

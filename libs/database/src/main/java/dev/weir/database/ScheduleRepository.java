@@ -16,19 +16,19 @@ public final class ScheduleRepository {
 
   /**
    * Returns the versions of all objects of a kind across all tenants, so that a cache can detect
-   * changes.
+   * changes. A version includes the creation time, because a new object reuses version numbers.
    */
-  public Map<ContentKey, Long> listVersions(ContentKind kind) {
+  public Map<ContentKey, String> listVersions(ContentKind kind) {
     return database
         .transact(
             connection ->
                 JdbcStatements.list(
                     connection,
-                    "SELECT tenant, slug, version FROM content WHERE kind = ?",
+                    "SELECT tenant, slug, version, created_at FROM content WHERE kind = ?",
                     row ->
                         Map.entry(
                             new ContentKey(row.getString(1), kind, row.getString(2)),
-                            row.getLong(3)),
+                            row.getLong(4) + "-" + row.getLong(3)),
                     kind.label()))
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -63,12 +63,23 @@ public final class TrashRepository {
               entry.ownerId(),
               entry.deletedById(),
               entry.deletedEpochMillis());
+          JdbcStatements.update(
+              connection,
+              "UPDATE trash SET content_uid = (SELECT uid FROM content"
+                  + " WHERE tenant = ? AND kind = ? AND slug = ?)"
+                  + BY_ID,
+              key.tenant(),
+              key.kind().label(),
+              key.slug(),
+              key.tenant(),
+              entry.id());
           int rows = 0;
           for (ContentTable table : tables) {
             if (!table.name().equals(ContentTable.SCHEDULE_STATE)) {
               rows = copy(connection, entry, table, rows);
             }
           }
+          DeletedUsage.detach(connection, entry);
           return ContentTable.deleteAll(connection, key);
         });
   }
@@ -104,6 +115,8 @@ public final class TrashRepository {
               return Restoration.GONE;
             }
             insertRows(connection, entry, slug, rename);
+            DeletedUsage.restore(
+                connection, entry, new ContentKey(tenant, entry.key().kind(), slug));
             JdbcStatements.update(connection, "DELETE FROM trash" + BY_ID, tenant, entry.id());
             return Restoration.RESTORED;
           });

@@ -165,6 +165,10 @@ abstract class InnoDbMetadataContractTest extends MetadataContractTest {
     assertThat(server.queryValue(fresh, "SELECT COUNT(*) FROM notebook_run_history"))
         .isEqualTo("0");
 
+    // And a migration that adds columns can run again
+    server.run(fresh, "UPDATE flyway_schema_history SET success = 0 WHERE version > 20");
+    MetadataDatabase.open(limited).close();
+
     // And the schema of a later release is refused
     server.run(
         fresh,

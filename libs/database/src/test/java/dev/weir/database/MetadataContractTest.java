@@ -20,31 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The contract that every supported metadata database must satisfy. */
-abstract class MetadataContractTest {
+abstract class MetadataContractTest extends ContentIdentityContractTest {
   private static final Caller ADA = new Caller("default", "ada", "Ada", List.of(), true);
   private static final Caller BOB = new Caller("default", "bob", "Bob", List.of(), false);
   private static final ContentKey KEY =
       new ContentKey("default", ContentKind.DASHBOARD, "ops~on-time");
-
-  protected MetadataDatabase database;
-
-  /** Opens the database. Repeated calls within one test open the same database. */
-  protected abstract MetadataDatabase open();
-
-  @BeforeEach
-  void openDatabase() {
-    database = open();
-  }
-
-  @AfterEach
-  void closeDatabase() {
-    database.close();
-  }
 
   @Test
   void shouldRetainTheLatestOutcomesOfANotebookUntilItIsDeleted() {
@@ -652,21 +635,8 @@ abstract class MetadataContractTest {
         .containsExactly(tuple(4L, "eve"), tuple(2L, "bob"));
   }
 
-  private static StoredContent notebook(ContentKey key, long version) {
-    return notebook(key, version, 1 + version);
-  }
-
-  private static StoredContent notebook(ContentKey key, long version, long updated) {
-    return new StoredContent(
-        new ContentSummary(key, "Late", null, 1, List.of(), version, "ada", 1, updated), "{}");
-  }
-
   private static AuditRepository.Page first(String principal, int limit) {
     return new AuditRepository.Page(principal, null, limit);
-  }
-
-  private ContentRepository contents() {
-    return new ContentRepository(database);
   }
 
   private FavoriteAndVisitRepository marks() {

@@ -306,7 +306,7 @@ class ReportIT {
     TestingApi.send(admin.request("/api/v1/dashboards/delays").DELETE());
     JsonNode without = run(admin, "delays");
     assertThat(without.path("state").asText()).isEqualTo("FAILED");
-    assertThat(without.path("message").asText()).contains("There is no dashboard 'delays'");
+    assertThat(without.path("message").asText()).contains("'delays' of this report was deleted");
   }
 
   @Test

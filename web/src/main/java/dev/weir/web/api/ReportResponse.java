@@ -3,6 +3,7 @@ package dev.weir.web.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A report with its metadata and recent runs.
@@ -13,6 +14,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * @param owner the user whose privileges the queries run with
  * @param editable see {@link DashboardResponse#editable()}
  * @param runs recent runs, newest first
+ * @param contentError the reason why its dashboard or notebook is not found; null if it is
  */
 public record ReportResponse(
     String slug,
@@ -20,4 +22,5 @@ public record ReportResponse(
     long version,
     String owner,
     boolean editable,
-    List<ReportRunResponse> runs) {}
+    List<ReportRunResponse> runs,
+    @Nullable String contentError) {}

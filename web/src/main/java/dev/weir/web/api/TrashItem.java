@@ -1,6 +1,7 @@
 package dev.weir.web.api;
 
 import dev.weir.database.ContentKind;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An object in the trash.
@@ -8,6 +9,7 @@ import dev.weir.database.ContentKind;
  * @param id identifies the item within the trash
  * @param slug the object's identifier before it was deleted
  * @param expiresEpochMillis when it will be deleted permanently
+ * @param warning names the reports that depend on the object; only in the response to its deletion
  */
 public record TrashItem(
     String id,
@@ -17,4 +19,18 @@ public record TrashItem(
     String owner,
     String deletedBy,
     long deletedEpochMillis,
-    long expiresEpochMillis) {}
+    long expiresEpochMillis,
+    @Nullable String warning) {
+  public TrashItem withWarning(@Nullable String replacement) {
+    return new TrashItem(
+        id,
+        kind,
+        slug,
+        title,
+        owner,
+        deletedBy,
+        deletedEpochMillis,
+        expiresEpochMillis,
+        replacement);
+  }
+}

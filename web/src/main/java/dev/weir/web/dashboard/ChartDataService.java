@@ -75,7 +75,7 @@ public final class ChartDataService {
    */
   public EncodedRows preview(Caller caller, String slug, String json, String chart) {
     Dashboard resource = ResourceParser.parseOne(Dashboard.class, "request", json);
-    LoadedDashboard dashboard = LoadedDashboard.of(Slug.parse(slug), resource.getSpec());
+    LoadedDashboard dashboard = dashboards.loadDraft(caller, Slug.parse(slug), resource);
     ModelAccess.require(compiler.sources(), dashboards, caller, dashboard, dashboard.chart(chart));
     return ChartRunner.run(
         gateway,

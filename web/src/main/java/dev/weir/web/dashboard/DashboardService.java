@@ -136,8 +136,7 @@ public final class DashboardService {
         continue;
       }
       try {
-        CompiledQuery compiled =
-            compiler.compile(caller.tenant(), dashboard, chart.structuredQuery());
+        CompiledQuery compiled = compiler.compile(dashboard, chart.structuredQuery());
         charts.put(
             chart.name(),
             new CompiledChart(

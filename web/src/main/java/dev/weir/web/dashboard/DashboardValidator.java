@@ -59,15 +59,12 @@ final class DashboardValidator {
             spec.computeClusterRef(),
             new Origin(Origin.Kind.DASHBOARD, slug.label(), null));
     List<Problem> problems = new ArrayList<>(SpecChecks.check(spec));
-    List<Problem> encodings = encodings(caller, LoadedDashboard.of(slug, spec), queries);
+    LoadedDashboard draft = stored.loadDraft(caller, slug, dashboard);
+    List<Problem> encodings = encodings(caller, draft, queries);
     problems.addAll(queries.problems());
     problems.addAll(encodings);
     problems.addAll(
-        FilterChecks.check(
-            catalog,
-            caller,
-            spec,
-            chart -> listFields(caller, LoadedDashboard.of(slug, spec), chart)));
+        FilterChecks.check(catalog, caller, spec, chart -> listFields(caller, draft, chart)));
     ObjectNode status = JsonNodeFactory.instance.objectNode();
     status.put("charts", spec.charts().size());
     status.put("queries", statements(spec));
@@ -122,13 +119,13 @@ final class DashboardValidator {
 
   private String compile(Caller caller, LoadedDashboard dashboard, Chart chart) {
     ModelAccess.require(compiler.sources(), stored, caller, dashboard, chart);
-    return compiler.compile(caller.tenant(), dashboard, chart.structuredQuery()).sql();
+    return compiler.compile(dashboard, chart.structuredQuery()).sql();
   }
 
   private List<SourceField> listFields(Caller caller, LoadedDashboard dashboard, Chart chart) {
     ModelAccess.require(compiler.sources(), stored, caller, dashboard, chart);
     return new FieldLister(gateway, catalog)
-        .list(caller, compiler.sources().load(caller.tenant(), dashboard, chart.structuredQuery()))
+        .list(caller, compiler.sources().load(dashboard, chart.structuredQuery()))
         .fields();
   }
 

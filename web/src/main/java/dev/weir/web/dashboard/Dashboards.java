@@ -21,6 +21,7 @@ import java.time.InstantSource;
  * The dashboard services, which share one dashboard cache.
  *
  * @param service lists, reads, stores and deletes dashboards
+ * @param loader provides parsed dashboards
  * @param charts serves chart data
  * @param options serves filter options
  * @param drills serves drill-downs
@@ -29,6 +30,7 @@ import java.time.InstantSource;
  */
 public record Dashboards(
     DashboardService service,
+    DashboardLoader loader,
     ChartDataService charts,
     FilterOptionService options,
     DrillService drills,
@@ -56,6 +58,7 @@ public record Dashboards(
             ContentKind.DASHBOARD, Dashboard.class, validator::validate, cache, dependencies);
     return new Dashboards(
         new DashboardService(store, compiler),
+        loader,
         new ChartDataService(loader, compiler, gateway, dependencies.health()),
         new FilterOptionService(loader, compiler, gateway),
         new DrillService(loader, compiler, gateway, new FieldLister(gateway, catalog)),

@@ -64,10 +64,7 @@ public final class FilterOptionService {
             ? FilterOptionQuery.of(found, dashboard.spec().namespace(), text.strip(), limit)
             : new FilterOptionQuery(
                 compiler
-                    .compile(
-                        caller.tenant(),
-                        dashboard,
-                        FilterOptionQuery.ofModel(found, text.strip(), limit))
+                    .compile(dashboard, FilterOptionQuery.ofModel(found, text.strip(), limit))
                     .sql(),
                 List.of());
     JsonNode rows = run(caller, dashboard, found, query);

@@ -27,16 +27,11 @@ final class ModelAccess {
     if (name == null) {
       return;
     }
-    ContentSummary model =
-        sources
-            .findModel(caller.tenant(), edited.slug().namespace(), name)
-            .orElseThrow(() -> SourceResolver.noModel(name))
-            .stored()
-            .summary();
+    ContentSummary model = sources.loadModel(edited, name).stored().summary();
     if (!model.mayRead(caller)
         && dashboards.findReadable(caller, edited.slug().text()).stream()
-            .flatMap(stored -> sources.listModels(caller.tenant(), stored).stream())
-            .noneMatch(used -> used.key().equals(model.key()))) {
+            .flatMap(stored -> sources.listModels(stored).stream())
+            .noneMatch(used -> used.id().equals(model.id()))) {
       throw SourceResolver.noModel(name);
     }
   }

@@ -148,8 +148,7 @@ public final class ThumbnailService implements AutoCloseable {
   }
 
   private List<ContentSummary> versions(ContentCache.Entry<LoadedDashboard> dashboard) {
-    Stream<ContentSummary> models =
-        sources.listModels(dashboard.stored().key().tenant(), dashboard.parsed()).stream();
+    Stream<ContentSummary> models = sources.listModels(dashboard.parsed()).stream();
     return Stream.concat(Stream.of(dashboard.stored().summary()), models).toList();
   }
 

@@ -56,9 +56,7 @@ final class ContentStatements {
                 .map(
                     query ->
                         QueryCompiler.compile(
-                                query,
-                                sources.load(caller.tenant(), dashboard, query),
-                                LocalDate.EPOCH)
+                                query, sources.load(dashboard, query), LocalDate.EPOCH)
                             .sql());
         yield Stream.concat(
                 spec.queries().stream().map(query -> query.sql()),

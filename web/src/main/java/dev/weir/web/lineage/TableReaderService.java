@@ -122,6 +122,8 @@ public final class TableReaderService {
             List<TableReader> own =
                 readers.stream()
                     .filter(reader -> reader.origin() == origin && reader.object().equals(label))
+                    // Earlier reads are those of a deleted object with the same name.
+                    .filter(reader -> reader.lastEpochMillis() >= summary.createdEpochMillis())
                     .toList();
             if (summary.mayRead(caller)
                 && (!own.isEmpty() || summary.relations().contains(table))) {

@@ -10,7 +10,6 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.crds.dashboard.Dashboard;
-import dev.weir.crds.dashboard.DashboardSpec;
 import dev.weir.crds.report.ReportFormat;
 import dev.weir.crds.yaml.ResourceParser;
 import dev.weir.report.document.Document;
@@ -101,10 +100,7 @@ final class DashboardTools {
   }
 
   private LoadedDashboard load(ToolCall call) {
-    DashboardResponse stored = read(call);
-    return LoadedDashboard.of(
-        Slug.parse(stored.slug()),
-        JsonMappers.LENIENT.convertValue(stored.resource().path("spec"), DashboardSpec.class));
+    return dashboards.loader().load(call.caller(), read(call).slug()).parsed();
   }
 
   /**
@@ -116,7 +112,7 @@ final class DashboardTools {
     Dashboard draft = ResourceParser.parseOne(Dashboard.class, "resource", text);
     Slug slug = new Slug(draft.namespaceOrDefault(), draft.getMetadata().getName());
     dashboards.service().check(call.caller(), slug.text(), text);
-    return LoadedDashboard.of(slug, draft.getSpec());
+    return dashboards.loader().loadDraft(call.caller(), slug, draft);
   }
 
   private static Map<String, FilterValue> filters(ToolCall call) {

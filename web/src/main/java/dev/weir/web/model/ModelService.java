@@ -207,9 +207,7 @@ public final class ModelService {
         .filter(
             summary ->
                 dashboards.find(model.tenant(), summary.key().slug()).stream()
-                    .flatMap(
-                        dashboard ->
-                            sources.listModels(model.tenant(), dashboard.parsed()).stream())
+                    .flatMap(dashboard -> sources.listModels(dashboard.parsed()).stream())
                     .anyMatch(used -> used.key().equals(model)))
         .toList();
   }

@@ -13,6 +13,8 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.StatementDescription;
 import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.database.ContentSummary;
+import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobFilter;
 import dev.weir.queue.JobQueue;
@@ -56,7 +58,8 @@ final class BackgroundCells {
    * @throws WeirException for the same reasons as {@link PreparedCell#of}, QUEUE_FULL, or any
    *     statement error that is detectable without running it
    */
-  StartedCell start(Caller caller, Slug slug, NotebookSpec spec, String name) {
+  StartedCell start(Caller caller, ContentSummary notebook, NotebookSpec spec, String name) {
+    Slug slug = Slug.parse(notebook.key().slug());
     PreparedCell cell = PreparedCell.of(gateway, caller, slug, spec, name);
     StatementDescription unused = gateway.describe(cell.request());
     BackgroundQuery query =
@@ -64,6 +67,7 @@ final class BackgroundCells {
             .withCell(
                 new BackgroundQuery.Cell(
                     slug.text(),
+                    notebook.id(),
                     name,
                     cell.sql(),
                     cell.statement().reads(),
@@ -80,20 +84,21 @@ final class BackgroundCells {
   }
 
   /** Lists the caller's queued, running and failed background cells, newest first. */
-  List<CellProgress> list(Caller caller, Slug slug) {
+  List<CellProgress> list(Caller caller, ContentSummary notebook) {
     OutputGuard.Check check = guard.forViewer(caller);
     return LISTED_STATES.stream()
         .map(state -> new JobFilter(caller.tenant(), caller.id(), state, JOBS_MAX))
         .flatMap(filter -> jobs.list(filter).stream())
         .filter(job -> job.kind().equals(BackgroundQuery.JOB_KIND))
-        .flatMap(job -> progress(job, slug, check).stream())
+        .flatMap(job -> progress(job, notebook, check).stream())
         .sorted(Comparator.comparingLong(CellProgress::submittedEpochMillis).reversed())
         .toList();
   }
 
-  private static Optional<CellProgress> progress(Job job, Slug slug, OutputGuard.Check check) {
+  private static Optional<CellProgress> progress(
+      Job job, ContentSummary notebook, OutputGuard.Check check) {
     BackgroundQuery.Cell cell = read(job.arguments()).cell();
-    if (cell == null || !cell.notebook().equals(slug.text())) {
+    if (cell == null || !ContentJobs.isFor(notebook, cell.notebook(), cell.notebookId(), job)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -9,11 +9,14 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.crds.notebook.NotebookSpec;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.ContentSummary;
 import dev.weir.database.NotebookResult;
 import dev.weir.database.NotebookResultRepository;
 import dev.weir.database.RunDocument;
 import dev.weir.queue.NotebookEvents;
 import dev.weir.web.api.StartedCell;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,12 +25,17 @@ final class InteractiveCellRunner {
   private static final Logger LOG = LoggerFactory.getLogger(InteractiveCellRunner.class);
 
   private final QueryGateway gateway;
+  private final ContentRepository contents;
   private final NotebookResultRepository results;
   private final NotebookEvents events;
 
   InteractiveCellRunner(
-      QueryGateway gateway, NotebookResultRepository results, NotebookEvents events) {
+      QueryGateway gateway,
+      ContentRepository contents,
+      NotebookResultRepository results,
+      NotebookEvents events) {
     this.gateway = gateway;
+    this.contents = contents;
     this.results = results;
     this.events = events;
   }
@@ -35,14 +43,15 @@ final class InteractiveCellRunner {
   /**
    * Starts a cell's query.
    *
-   * @param persist whether to store the result with the notebook
+   * @param notebook the notebook that stores the result; null to store none
    * @throws WeirException for the same reasons as {@link PreparedCell#of} and {@link
    *     QueryGateway#submit}
    */
-  StartedCell start(Caller caller, Slug slug, NotebookSpec spec, String name, boolean persist) {
+  StartedCell start(
+      Caller caller, Slug slug, NotebookSpec spec, String name, @Nullable ContentSummary notebook) {
     PreparedCell cell = PreparedCell.of(gateway, caller, slug, spec, name);
     QueryHandle query = gateway.submit(cell.request());
-    if (persist) {
+    if (notebook != null) {
       RunDocument.ExecutedCell executed =
           new RunDocument.ExecutedCell(
               name, cell.sql(), cell.statement().reads(), cell.statement().values());
@@ -52,7 +61,7 @@ final class InteractiveCellRunner {
                 if (status.state() == QueryState.SUCCEEDED) {
                   Thread.ofVirtual()
                       .name("keep-" + query.id())
-                      .start(() -> storeResult(caller, slug, executed, query, status));
+                      .start(() -> storeResult(caller, notebook, executed, query, status));
                 }
               });
     }
@@ -61,17 +70,20 @@ final class InteractiveCellRunner {
 
   private void storeResult(
       Caller caller,
-      Slug slug,
+      ContentSummary notebook,
       RunDocument.ExecutedCell executed,
       QueryHandle query,
       QueryStatus status) {
     try {
       RunDocument document = new RunDocument();
       document.add(executed, status, query);
+      if (!contents.holdsKey(notebook)) {
+        return;
+      }
       results.put(
           new NotebookResult(
               caller.tenant(),
-              slug.text(),
+              notebook.key().slug(),
               executed.name(),
               caller.id(),
               System.currentTimeMillis(),
@@ -83,7 +95,7 @@ final class InteractiveCellRunner {
     }
     events.publish(
         caller.tenant(),
-        slug.text(),
+        notebook.key().slug(),
         new CellProgress(
             executed.name(),
             query.id(),

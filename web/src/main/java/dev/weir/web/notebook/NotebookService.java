@@ -219,7 +219,10 @@ public final class NotebookService {
   public List<CellProgress> listInBackground(Caller caller, String slug) {
     Slug name = Slug.parse(slug);
     store.checkReader(caller, name);
-    return backgroundCells.list(caller, name);
+    return store
+        .find(caller, name)
+        .map(stored -> backgroundCells.list(caller, stored.summary()))
+        .orElse(List.of());
   }
 
   /**
@@ -235,22 +238,23 @@ public final class NotebookService {
   public StartedCell run(Caller caller, String slug, String cell, String json, boolean background) {
     Slug name = Slug.parse(slug);
     Notebook notebook = store.parse(name, json);
-    boolean editable =
+    ContentSummary editable =
         store
             .find(caller, name)
             .filter(stored -> store.isEditable(caller, stored, store.document(stored)))
-            .isPresent();
+            .map(StoredContent::summary)
+            .orElse(null);
     if (!background) {
       return cells.start(caller, name, notebook.getSpec(), cell, editable);
     }
-    if (!editable) {
+    if (editable == null) {
       throw new WeirException(
           ErrorCode.PERMISSION_DENIED,
           "Running a cell in the background requires permission to edit the notebook, "
               + "because the result is stored with the notebook.",
           "Run the cell in the foreground, or save a copy of the notebook.");
     }
-    return backgroundCells.start(caller, name, notebook.getSpec(), cell);
+    return backgroundCells.start(caller, editable, notebook.getSpec(), cell);
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.notebook.Notebook;
 import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.NotebookCommentRepository;
 import dev.weir.database.NotebookResultRepository;
@@ -57,7 +58,8 @@ public final class Notebooks {
             store,
             new NotebookRuns(
                 new NotebookRunRepository(database), results, guard, InstantSource.system()),
-            new InteractiveCellRunner(gateway, results, new NotebookEvents(topics)),
+            new InteractiveCellRunner(
+                gateway, new ContentRepository(database), results, new NotebookEvents(topics)),
             new CellAnalyzer(gateway),
             new BackgroundCells(gateway, coordination.jobs(), guard),
             new CollaborationService(

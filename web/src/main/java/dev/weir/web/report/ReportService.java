@@ -3,7 +3,6 @@ package dev.weir.web.report;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ContentCache;
 import dev.weir.content.ContentWriter;
@@ -13,21 +12,26 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
-import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.schedule.CronSchedule;
 import dev.weir.crds.schedule.Schedule;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.ContentSummary;
+import dev.weir.database.MetadataDatabase;
+import dev.weir.database.Referrer;
 import dev.weir.database.ReportRun;
 import dev.weir.database.ReportRunRepository;
 import dev.weir.database.ReportSubscribers;
 import dev.weir.database.StoredContent;
+import dev.weir.queue.ContentJobs;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
 import dev.weir.report.document.Document;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ReportReader;
+import dev.weir.report.rows.ReportTarget;
 import dev.weir.web.api.JobResponse;
 import dev.weir.web.api.ReportResponse;
 import dev.weir.web.api.ReportRunResponse;
@@ -39,6 +43,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists, reads, stores, deletes, runs and previews reports. A report is visible only to its owner
@@ -52,6 +57,7 @@ public final class ReportService {
 
   private final ContentStore<Report, Report> store;
   private final ContentCache<Report> cache;
+  private final ContentRepository contents;
   private final ReportRunRepository runs;
   private final ReportSubscribers subscribers;
   private final JobQueue queue;
@@ -63,7 +69,7 @@ public final class ReportService {
   ReportService(
       ContentStore<Report, Report> store,
       ContentCache<Report> cache,
-      ReportRunRepository runs,
+      MetadataDatabase database,
       ReportSubscribers subscribers,
       JobQueue queue,
       OutputGuard guard,
@@ -71,7 +77,8 @@ public final class ReportService {
       DocumentWriter writer) {
     this.store = store;
     this.cache = cache;
-    this.runs = runs;
+    this.contents = new ContentRepository(database);
+    this.runs = new ReportRunRepository(database);
     this.subscribers = subscribers;
     this.queue = queue;
     this.guard = guard;
@@ -90,14 +97,19 @@ public final class ReportService {
 
   private ReportSummary summary(Caller caller, StoredContent stored, Report report) {
     ObjectNode document = store.document(stored);
-    ObjectRef dashboard = report.getSpec().content().dashboardRef();
-    ObjectRef notebook = report.getSpec().content().notebookRef();
+    Optional<ContentKey> content = target(stored, report).content().map(ContentSummary::key);
     return new ReportSummary(
         stored.key().slug(),
         stored.summary().title(),
         stored.summary().owner(),
-        dashboard == null ? null : ReportReader.slug(report, dashboard.name()),
-        notebook == null ? null : ReportReader.slug(report, notebook.name()),
+        content
+            .filter(key -> key.kind() == ContentKind.DASHBOARD)
+            .map(ContentKey::slug)
+            .orElse(null),
+        content
+            .filter(key -> key.kind() == ContentKind.NOTEBOOK)
+            .map(ContentKey::slug)
+            .orElse(null),
         report.getSpec().condition() != null,
         report.getSpec().suspend(),
         next(document).map(Instant::toEpochMilli).orElse(null),
@@ -167,9 +179,7 @@ public final class ReportService {
                 stored.summary().ownerId(),
                 ContentKind.REPORT.label(),
                 "Report " + Slug.parse(slug).label(),
-                JsonNodeFactory.instance
-                    .objectNode()
-                    .put("slug", slug)
+                ContentJobs.arguments(stored.key(), stored.summary().id())
                     .put("asked", true)
                     .toString())));
   }
@@ -180,9 +190,13 @@ public final class ReportService {
    * @throws WeirException RESOURCE_NOT_FOUND, or the first query failure if every chart fails
    */
   public Document file(Caller caller, String slug) {
-    Report report = find(caller, slug).parsed();
+    ContentCache.Entry<Report> found = find(caller, slug);
     try {
-      return writer.write(reader.read(report, caller, clock.instant()), report.getSpec().format());
+      return target(found.stored(), found.parsed())
+          .read(
+              report ->
+                  writer.write(
+                      reader.read(report, caller, clock.instant()), report.getSpec().format()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WeirException(ErrorCode.CANCELLED, "Report generation was interrupted.", null, e);
@@ -194,10 +208,33 @@ public final class ReportService {
    * read from another store.
    */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
-    addTo(caller, new ContentKey(caller.tenant(), ContentKind.REPORT, slug.text()), resource);
+    addTo(
+        caller,
+        new ContentKey(caller.tenant(), ContentKind.REPORT, slug.text()),
+        store.find(caller, slug).map(this::findContentError).orElse(null),
+        resource);
   }
 
-  private void addTo(Caller caller, ContentKey key, ObjectNode resource) {
+  private ReportTarget target(StoredContent stored, Report report) {
+    return new ReportTarget(contents, Referrer.of(stored.summary()), report);
+  }
+
+  private @Nullable String findContentError(StoredContent stored) {
+    return target(stored, report(stored))
+        .findProblem()
+        .map(problem -> problem.getMessage() + " " + problem.hint())
+        .orElse(null);
+  }
+
+  private void addTo(
+      Caller caller, ContentKey key, @Nullable String contentError, ObjectNode resource) {
+    addLastRun(caller, key, resource);
+    if (contentError != null) {
+      resource.withObject("/status").put("lastError", contentError);
+    }
+  }
+
+  private void addLastRun(Caller caller, ContentKey key, ObjectNode resource) {
     ObjectNode status = resource.withObject("/status");
     next(resource).ifPresent(next -> status.put("nextRunTime", text(next)));
     List<ReportRun> last = last(caller, key, 1);
@@ -228,14 +265,16 @@ public final class ReportService {
 
   private ReportResponse toResponse(Caller caller, StoredContent stored) {
     ObjectNode document = store.document(stored);
-    addTo(caller, stored.key(), document);
+    String contentError = findContentError(stored);
+    addTo(caller, stored.key(), contentError, document);
     return new ReportResponse(
         stored.key().slug(),
         document,
         stored.version(),
         stored.summary().owner(),
         store.isEditable(caller, stored, document),
-        last(caller, stored.key(), RUNS_SHOWN).stream().map(ReportRunResponse::of).toList());
+        last(caller, stored.key(), RUNS_SHOWN).stream().map(ReportRunResponse::of).toList(),
+        contentError);
   }
 
   /** Returns the latest runs, hiding messages and alert states that the caller may not see. */

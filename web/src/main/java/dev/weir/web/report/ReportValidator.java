@@ -17,12 +17,17 @@ import dev.weir.crds.report.ReportContent;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.report.WebhookRecipient;
 import dev.weir.crds.validation.Problem;
+import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
+import dev.weir.database.ContentRepository;
+import dev.weir.database.Referrer;
 import dev.weir.database.ReportSubscribers;
+import dev.weir.database.StoredContent;
 import dev.weir.report.rows.ConditionRows;
 import dev.weir.report.rows.ReportCharts;
 import dev.weir.report.rows.ReportReader;
+import dev.weir.report.rows.ReportTarget;
 import dev.weir.web.chart.QueryChecks;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -38,11 +43,17 @@ final class ReportValidator {
   private static final Pattern PREFIX = Pattern.compile("reports(/[\\w=-][\\w.=-]*)+/?");
 
   private final QueryGateway gateway;
+  private final ContentRepository contents;
   private final ReportReader reader;
   private final ReportSubscribers subscribers;
 
-  ReportValidator(QueryGateway gateway, ReportReader reader, ReportSubscribers subscribers) {
+  ReportValidator(
+      QueryGateway gateway,
+      ContentRepository contents,
+      ReportReader reader,
+      ReportSubscribers subscribers) {
     this.gateway = gateway;
+    this.contents = contents;
     this.reader = reader;
     this.subscribers = subscribers;
   }
@@ -64,7 +75,7 @@ final class ReportValidator {
     }
     List<Problem> problems = new ArrayList<>(queries.problems());
     if (spec.content().sql() == null) {
-      checkContent(caller, report, problems);
+      checkContent(caller, slug, report, problems);
     }
     checkUsers(caller, slug, spec, problems);
     for (int i = 0; i < spec.recipients().size(); i++) {
@@ -87,12 +98,21 @@ final class ReportValidator {
   }
 
   /** Checks the dashboard or notebook, and the filters, charts and column that the report names. */
-  private void checkContent(Caller caller, Report report, List<Problem> problems) {
+  private void checkContent(Caller caller, Slug slug, Report report, List<Problem> problems) {
     ReportContent content = report.getSpec().content();
     AlertCondition condition = report.getSpec().condition();
+    ContentKey key = new ContentKey(caller.tenant(), ContentKind.REPORT, slug.text());
+    Referrer draft =
+        Referrer.ofDraft(
+            caller,
+            key,
+            ResourceWriter.toTree(report),
+            contents.find(key).map(StoredContent::summary));
     String path = "spec.content.filters";
     try {
-      ReportCharts charts = reader.load(report, caller, ZonedDateTime.now(ZoneOffset.UTC));
+      ReportCharts charts =
+          new ReportTarget(contents, draft, report)
+              .read(resolved -> reader.load(resolved, caller, ZonedDateTime.now(ZoneOffset.UTC)));
       if (content.chart() != null) {
         path = "spec.content.chart";
         var unused = charts.query(content.chart());

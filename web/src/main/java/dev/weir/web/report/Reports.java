@@ -9,7 +9,6 @@ import dev.weir.crds.report.Report;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.ReportRunRepository;
 import dev.weir.database.ReportSubscribers;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.queue.JobQueue;
@@ -66,20 +65,13 @@ public record Reports(
             ReportService::report,
             clock,
             config.contentRecheckMillis());
-    ReportValidator validator = new ReportValidator(gateway, reader, subscribers);
+    ReportValidator validator = new ReportValidator(gateway, contents, reader, subscribers);
     ContentStore<Report, Report> store =
         new ContentStore<>(
             ContentKind.REPORT, Report.class, validator::validate, cache, dependencies);
     return new Reports(
         new ReportService(
-            store,
-            cache,
-            new ReportRunRepository(database),
-            subscribers,
-            ports.queue(),
-            guard,
-            reader,
-            writer),
+            store, cache, database, subscribers, ports.queue(), guard, reader, writer),
         new SubscriptionService(cache, contents, subscribers, ports.audit(), clock),
         new ReportFormService(
             gateway,

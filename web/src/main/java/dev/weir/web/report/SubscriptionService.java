@@ -6,7 +6,6 @@ import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.schedule.CronSchedule;
@@ -15,11 +14,12 @@ import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
+import dev.weir.database.Referrer;
 import dev.weir.database.ReportSubscribers;
 import dev.weir.database.StoredContent;
 import dev.weir.database.Subscriber;
 import dev.weir.database.activity.AuditLog;
-import dev.weir.report.rows.ReportReader;
+import dev.weir.report.rows.ReportTarget;
 import dev.weir.web.api.SubscriptionResponse;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -95,7 +95,8 @@ public final class SubscriptionService {
   /** Returns null if the report names an earlier user with the caller's name. */
   private @Nullable SubscriptionResponse toResponse(
       Caller caller, StoredContent stored, Report report) {
-    ContentSummary content = findContent(caller.tenant(), report);
+    ContentSummary content =
+        new ReportTarget(contents, Referrer.of(stored.summary()), report).content().orElse(null);
     Subscriber subscriber =
         subscribers.resolve(stored.key(), List.of(caller.principal()), content).getFirst();
     if (subscriber.user() == null || !subscriber.user().id().equals(caller.id())) {
@@ -124,18 +125,5 @@ public final class SubscriptionService {
 
   private static String link(ContentKey key) {
     return (key.kind() == ContentKind.DASHBOARD ? "/d/" : "/n/") + key.slug();
-  }
-
-  private @Nullable ContentSummary findContent(String tenant, Report report) {
-    ObjectRef dashboard = report.getSpec().content().dashboardRef();
-    ObjectRef shown = dashboard == null ? report.getSpec().content().notebookRef() : dashboard;
-    if (shown == null) {
-      return null;
-    }
-    ContentKind kind = dashboard == null ? ContentKind.NOTEBOOK : ContentKind.DASHBOARD;
-    return contents
-        .find(new ContentKey(tenant, kind, ReportReader.slug(report, shown.name())))
-        .map(StoredContent::summary)
-        .orElse(null);
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.web.trash;
 import dev.weir.content.ContentPermissions;
 import dev.weir.content.ContentWriter;
 import dev.weir.content.ObjectLabel;
+import dev.weir.content.ReferenceRenamer;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -115,12 +116,13 @@ public final class TrashService implements AutoCloseable {
               + " items.",
           "Delete items from the trash permanently, then try again.");
     }
+    String warning = DependentReports.describe(content, caller, entry.key());
     if (!trash.add(entry)) {
       throw ContentWriter.notFound(entry.key());
     }
     changes.publish(entry.key());
     audit.record(caller, "trash", label(entry, entry.key().slug()), AuditLog.OK);
-    return toItem(entry);
+    return toItem(entry).withWarning(warning);
   }
 
   /**
@@ -136,7 +138,9 @@ public final class TrashService implements AutoCloseable {
       Slug slug = RestoredName.candidate(Slug.parse(entry.key().slug()), attempt);
       switch (trash.restore(entry, slug.text(), resource -> RestoredName.rename(resource, slug))) {
         case RESTORED -> {
-          changes.publish(new ContentKey(caller.tenant(), kind, slug.text()));
+          ContentKey key = new ContentKey(caller.tenant(), kind, slug.text());
+          changes.publish(key);
+          new ReferenceRenamer(content, clock).update(caller, key).forEach(changes::publish);
           audit.record(caller, "restore", label(entry, slug.text()), AuditLog.OK);
           return new RestoredObject(kind, slug.text(), entry.title(), attempt > 0);
         }
@@ -236,7 +240,8 @@ public final class TrashService implements AutoCloseable {
         Ids.name(entry.ownerId()),
         Ids.name(entry.deletedById()),
         entry.deletedEpochMillis(),
-        entry.deletedEpochMillis() + RETENTION.toMillis());
+        entry.deletedEpochMillis() + RETENTION.toMillis(),
+        null);
   }
 
   private static WeirException notInTrash() {

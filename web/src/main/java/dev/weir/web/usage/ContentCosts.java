@@ -5,6 +5,7 @@ import dev.weir.content.Slug;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
+import dev.weir.database.ContentKind;
 import dev.weir.web.api.DashboardResponse;
 import dev.weir.web.api.ReportResponse;
 
@@ -22,7 +23,8 @@ public final class ContentCosts {
 
   /** Modifies and returns the response. */
   public DashboardResponse addTo(Caller caller, DashboardResponse response) {
-    if (isPermitted(caller, response.owner(), response.editable())) {
+    if (isPermitted(
+        caller, ContentKind.DASHBOARD, response.slug(), response.owner(), response.editable())) {
       addTo(caller, Origin.Kind.DASHBOARD, Slug.parse(response.slug()), response.resource());
     }
     return response;
@@ -30,7 +32,8 @@ public final class ContentCosts {
 
   /** Modifies and returns the response. */
   public ReportResponse addTo(Caller caller, ReportResponse response) {
-    if (isPermitted(caller, response.owner(), response.editable())) {
+    if (isPermitted(
+        caller, ContentKind.REPORT, response.slug(), response.owner(), response.editable())) {
       addTo(caller, Origin.Kind.REPORT, Slug.parse(response.slug()), response.resource());
     }
     return response;
@@ -43,8 +46,11 @@ public final class ContentCosts {
         .set("cost", JsonMappers.STRICT.valueToTree(usage.cost(caller.tenant(), kind, slug)));
   }
 
-  private static boolean isPermitted(Caller caller, String owner, boolean editable) {
+  private boolean isPermitted(
+      Caller caller, ContentKind kind, String slug, String owner, boolean editable) {
     return !caller.hasGuestName()
-        && (caller.admin() || editable || owner.equals(caller.principal()));
+        && (caller.admin()
+            || editable
+            || (owner.equals(caller.principal()) && usage.isOwner(caller, kind, slug)));
   }
 }

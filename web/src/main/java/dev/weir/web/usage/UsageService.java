@@ -6,6 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.crds.cost.Cost;
+import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
@@ -189,6 +190,14 @@ public final class UsageService {
         total.cpuSeconds(),
         total.cost(),
         price == null ? null : price.currency());
+  }
+
+  /** Compares the owner's ID, because a new user can have the name of a dropped owner. */
+  boolean isOwner(Caller caller, ContentKind kind, String slug) {
+    return content
+        .find(new ContentKey(caller.tenant(), kind, slug))
+        .filter(stored -> stored.summary().isOwnedBy(caller))
+        .isPresent();
   }
 
   /** Converts sums to measures. The cost is rounded to nine decimal places. */

@@ -1,5 +1,6 @@
 package dev.weir.worker.notebook;
 
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.BackgroundQuery;
 import dev.weir.contracts.query.CellProgress;
 import dev.weir.contracts.query.OutputAccess;
@@ -12,9 +13,12 @@ import dev.weir.database.ContentRepository;
 import dev.weir.database.NotebookResult;
 import dev.weir.database.NotebookResultRepository;
 import dev.weir.database.RunDocument;
+import dev.weir.database.StoredContent;
+import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
 import dev.weir.queue.NotebookEvents;
 import dev.weir.worker.run.JobRun;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps an attempt of a job that runs a notebook cell. Publishes its progress, and then its first
@@ -72,8 +76,8 @@ public final class CellJobRun implements JobRun, AutoCloseable {
 
   /** Stores the first rows with the notebook, unless the notebook has been deleted. */
   public void storeResult(QueryStatus status, QueryHandle query) {
-    ContentKey key = new ContentKey(job().tenant(), ContentKind.NOTEBOOK, cell.notebook());
-    if (contents.findVersion(key).isPresent()) {
+    ContentKey key = findNotebook();
+    if (key != null) {
       RunDocument document = new RunDocument();
       document.add(
           new RunDocument.ExecutedCell(cell.name(), cell.sql(), cell.reads(), cell.values()),
@@ -91,10 +95,28 @@ public final class CellJobRun implements JobRun, AutoCloseable {
     finalState = QueryState.SUCCEEDED;
   }
 
+  /** Returns the current key of the cell's notebook, or null if it has been deleted. */
+  private @Nullable ContentKey findNotebook() {
+    ContentKey key = new ContentKey(job().tenant(), ContentKind.NOTEBOOK, cell.notebook());
+    return ContentJobs.find(contents, key, cell.notebookId(), job())
+        .map(StoredContent::key)
+        .orElse(null);
+  }
+
   private void publish(QueryState state, double percent, String message) {
+    ContentKey key;
+    try {
+      key = findNotebook();
+    } catch (WeirException e) {
+      // An unavailable database must not fail the cell's query.
+      return;
+    }
+    if (key == null) {
+      return;
+    }
     events.publish(
-        job().tenant(),
-        cell.notebook(),
+        key.tenant(),
+        key.slug(),
         new CellProgress(
             cell.name(),
             job().id(),

@@ -26,6 +26,7 @@ import dev.weir.database.NotebookRun;
 import dev.weir.database.NotebookRunRepository;
 import dev.weir.database.RunDocument;
 import dev.weir.database.StoredContent;
+import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
 import dev.weir.worker.run.IdempotentStatements;
 import dev.weir.worker.run.JobAuthorResolver;
@@ -73,10 +74,9 @@ public final class NotebookRunner implements JobHandler {
   @Override
   public @Nullable String run(JobRun run) throws InterruptedException {
     Job job = run.job();
-    ContentKey key =
-        new ContentKey(
-            job.tenant(), ContentKind.NOTEBOOK, read(job.arguments()).path("slug").asText());
-    StoredContent stored = contents.find(key).orElseThrow(() -> deleted(job));
+    StoredContent stored =
+        ContentJobs.find(contents, ContentKind.NOTEBOOK, job).orElseThrow(() -> deleted(job));
+    ContentKey key = stored.key();
     JsonNode resource = read(stored.resource());
     NotebookSpec spec = spec(resource);
     Caller author = author(run, stored);
@@ -116,7 +116,7 @@ public final class NotebookRunner implements JobHandler {
     OutputAccess access =
         failed == null || failed.access() == null ? OutputAccess.personal(author) : failed.access();
     run.errorAccess(access);
-    if (contents.findVersion(key).isPresent()) {
+    if (contents.holdsKey(stored.summary())) {
       runs.put(
           new NotebookRun(
               key.tenant(),

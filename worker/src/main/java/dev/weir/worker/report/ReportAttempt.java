@@ -3,7 +3,9 @@ package dev.weir.worker.report;
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.crds.report.Report;
 import dev.weir.database.ContentKey;
+import dev.weir.database.ContentSummary;
 import dev.weir.report.rows.ReportReader;
+import dev.weir.report.rows.ReportTarget;
 import dev.weir.worker.run.JobRun;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class ReportAttempt {
   final JobRun run;
   final ContentKey key;
+  final ContentSummary stored;
   final Report report;
+  final ReportTarget target;
   final DeliveryCheckpoint delivered;
   final SkippedSubscribers skipped = new SkippedSubscribers();
   final long started;
@@ -28,9 +32,16 @@ final class ReportAttempt {
   @Nullable Audience audience;
 
   ReportAttempt(
-      JobRun run, ContentKey key, Report report, DeliveryCheckpoint delivered, long started) {
+      JobRun run,
+      ContentSummary stored,
+      Report report,
+      ReportTarget target,
+      DeliveryCheckpoint delivered,
+      long started) {
     this.run = run;
-    this.key = key;
+    this.key = stored.key();
+    this.stored = stored;
+    this.target = target;
     this.report = report;
     this.delivered = delivered;
     this.started = started;

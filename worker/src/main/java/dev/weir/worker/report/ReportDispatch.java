@@ -119,7 +119,9 @@ final class ReportDispatch {
   private ReportRows read(Caller reader) throws InterruptedException {
     ReportRows seen = rows.get(reader);
     if (seen == null) {
-      seen = dependencies.reader().read(attempt.report, reader, attempt.delivered.asOf());
+      seen =
+          attempt.target.read(
+              report -> dependencies.reader().read(report, reader, attempt.delivered.asOf()));
       rows.put(reader, seen);
     }
     return seen;

@@ -13,25 +13,26 @@ import dev.weir.contracts.query.OutputAccess;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.crds.reference.ObjectRef;
 import dev.weir.crds.report.AlertCondition;
 import dev.weir.crds.report.Report;
-import dev.weir.crds.report.ReportContent;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.Referrer;
 import dev.weir.database.ReportRun;
 import dev.weir.database.ReportRunRepository;
 import dev.weir.database.ReportSubscribers;
 import dev.weir.database.StoredContent;
 import dev.weir.database.Subscriber;
+import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ConditionRows;
 import dev.weir.report.rows.ReportReader;
+import dev.weir.report.rows.ReportTarget;
 import dev.weir.storage.ObjectStore;
 import dev.weir.worker.maintenance.ReportSnapshots;
 import dev.weir.worker.run.JobAuthorResolver;
@@ -107,20 +108,22 @@ public final class ReportRunner implements JobHandler {
   public @Nullable String run(JobRun run) throws InterruptedException {
     Job job = run.job();
     JsonNode arguments = read(job.arguments());
-    ContentKey key =
-        new ContentKey(job.tenant(), ContentKind.REPORT, arguments.path("slug").asText());
-    StoredContent stored = contents.find(key).orElseThrow(() -> deleted(job));
+    StoredContent stored =
+        ContentJobs.find(contents, ContentKind.REPORT, job).orElseThrow(() -> deleted(job));
+    ContentKey key = stored.key();
     Report report = report(stored.resource());
     ReportAttempt attempt =
         new ReportAttempt(
             run,
-            key,
+            stored.summary(),
             report,
+            new ReportTarget(contents, Referrer.of(stored.summary()), report),
             DeliveryCheckpoint.read(job.progress().checkpoint(), clock.instant()),
             clock.millis());
     run.checkpoint(attempt.delivered.checkpoint());
     try {
-      ContentSummary content = findContent(job.tenant(), report);
+      attempt.target.require();
+      ContentSummary content = attempt.target.content().orElse(null);
       Caller author = authors.load(run, stored.summary(), withModels(content));
       attempt.access = OutputAccess.personal(author);
       attempt.audience = new Audience(authors, author);
@@ -152,7 +155,10 @@ public final class ReportRunner implements JobHandler {
     ZonedDateTime asOf = attempt.delivered.asOf().atZone(ReportReader.zone(spec));
     QueryRequest query =
         condition.chart() != null
-            ? dependencies.reader().load(attempt.report, author, asOf).query(condition.chart())
+            ? attempt
+                .target
+                .read(report -> dependencies.reader().load(report, author, asOf))
+                .query(condition.chart())
             : new QueryRequest(
                 author,
                 Objects.requireNonNull(condition.sql()),
@@ -173,25 +179,6 @@ public final class ReportRunner implements JobHandler {
                 .withTimeZone(asOf.getZone()));
     attempt.alertAccess = result.status().access();
     return Alert.of(condition, ConditionRows.read(result));
-  }
-
-  /**
-   * Returns the dashboard or notebook that the report sends, or null if it has none or it was
-   * deleted.
-   */
-  private @Nullable ContentSummary findContent(String tenant, Report report) {
-    ReportContent content = report.getSpec().content();
-    ObjectRef shown =
-        content.dashboardRef() == null ? content.notebookRef() : content.dashboardRef();
-    if (shown == null) {
-      return null;
-    }
-    ContentKind kind =
-        content.dashboardRef() == null ? ContentKind.NOTEBOOK : ContentKind.DASHBOARD;
-    return contents
-        .find(new ContentKey(tenant, kind, ReportReader.slug(report, shown.name())))
-        .map(StoredContent::summary)
-        .orElse(null);
   }
 
   /** Lists a report's content together with the models whose expressions it runs. */
@@ -255,7 +242,7 @@ public final class ReportRunner implements JobHandler {
 
   private void recordRun(ReportAttempt attempt, ReportRun.State state, String message) {
     Alert alert = attempt.alert;
-    if (contents.findVersion(attempt.key).isPresent()) {
+    if (contents.holdsKey(attempt.stored)) {
       runs.put(
           new ReportRun(
               attempt.key.tenant(),

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The schedule and table triggers of a stored notebook or report.
  *
- * @param version the object version from which the plan was read
+ * @param id the object's ID
  * @param authorId the user who last changed the object
  * @param label human-readable name, such as {@code Notebook default/by-hour}
  * @param definition the schedule and triggers as a string, used to detect changes
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 record SchedulePlan(
     ContentKey key,
-    long version,
+    String id,
     String authorId,
     String label,
     String definition,
@@ -59,7 +59,7 @@ record SchedulePlan(
       if (resource.at("/spec/suspend").asBoolean()) {
         return new SchedulePlan(
             stored.key(),
-            stored.version(),
+            stored.summary().id(),
             stored.summary().authorship().userIds().getFirst(),
             label,
             "",
@@ -68,7 +68,7 @@ record SchedulePlan(
       }
       return new SchedulePlan(
           stored.key(),
-          stored.version(),
+          stored.summary().id(),
           stored.summary().authorship().userIds().getFirst(),
           label,
           schedule.isMissingNode() && after.isEmpty() ? "" : schedule + " after " + after,

@@ -17,6 +17,7 @@ final class SchedulePlanCache {
   private final ScheduleRepository schedules;
   private final ContentRepository contents;
   private final Map<ContentKey, SchedulePlan> cached = new HashMap<>();
+  private Map<ContentKey, String> cachedVersions = Map.of();
 
   SchedulePlanCache(MetadataDatabase database) {
     this.schedules = new ScheduleRepository(database);
@@ -25,19 +26,19 @@ final class SchedulePlanCache {
 
   /** Returns the current plans that have a schedule or a table trigger. */
   List<SchedulePlan> load() {
-    Map<ContentKey, Long> versions = new HashMap<>(schedules.listVersions(ContentKind.NOTEBOOK));
+    Map<ContentKey, String> versions = new HashMap<>(schedules.listVersions(ContentKind.NOTEBOOK));
     versions.putAll(schedules.listVersions(ContentKind.REPORT));
     cached.keySet().retainAll(versions.keySet());
     versions.forEach(
         (key, version) -> {
-          SchedulePlan plan = cached.get(key);
-          if (plan == null || plan.version() != version) {
+          if (!cached.containsKey(key) || !version.equals(cachedVersions.get(key))) {
             contents
                 .find(key)
                 .ifPresentOrElse(
                     stored -> cached.put(key, SchedulePlan.of(stored)), () -> cached.remove(key));
           }
         });
+    cachedVersions = versions;
     return cached.values().stream().filter(SchedulePlan::isScheduled).toList();
   }
 }

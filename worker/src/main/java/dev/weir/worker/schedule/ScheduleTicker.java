@@ -1,19 +1,21 @@
 package dev.weir.worker.schedule;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.ScheduleRepository;
 import dev.weir.database.ScheduleState;
+import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.NewJob;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +34,9 @@ final class ScheduleTicker {
   private final ScheduleRepository states;
   private final SnapshotWatch snapshots;
   private final JobQueue queue;
-  private final Map<ContentKey, ScheduleState> cachedStates = new HashMap<>();
+
+  /** The states of the scheduled objects, by ID. */
+  private final Map<String, ScheduleState> cachedStates = new HashMap<>();
 
   ScheduleTicker(MetadataDatabase database, SnapshotWatch snapshots, JobQueue queue) {
     this.plans = new SchedulePlanCache(database);
@@ -52,7 +56,11 @@ final class ScheduleTicker {
    * @param checkTables whether to check table triggers too
    */
   void tick(Instant now, boolean checkTables) {
-    for (SchedulePlan plan : plans.load()) {
+    List<SchedulePlan> current = plans.load();
+    cachedStates
+        .keySet()
+        .retainAll(current.stream().map(SchedulePlan::id).collect(Collectors.toSet()));
+    for (SchedulePlan plan : current) {
       try {
         tick(plan, now, checkTables);
       } catch (WeirException e) {
@@ -67,7 +75,8 @@ final class ScheduleTicker {
   private void tick(SchedulePlan plan, Instant now, boolean checkTables) {
     ScheduleState state =
         cachedStates.computeIfAbsent(
-            plan.key(), key -> states.find(key).orElse(new ScheduleState("", null, null, null)));
+            plan.id(),
+            id -> states.find(plan.key()).orElse(new ScheduleState("", null, null, null)));
     Long next = plan.nextAfter(now);
     if (!state.definition().equals(plan.definition())) {
       // The schedule or its triggers changed. Forget the recorded table snapshots, so that table
@@ -89,7 +98,9 @@ final class ScheduleTicker {
       if (!fingerprint.isEmpty() && !fingerprint.equals(state.snapshots())) {
         String job =
             submit(
-                plan, "after " + Integer.toHexString(Objects.hash(fingerprint, state.lastJob())));
+                plan,
+                "after "
+                    + Integer.toHexString(Objects.hash(plan.id(), fingerprint, state.lastJob())));
         saveState(plan, new ScheduleState(plan.definition(), due, fingerprint, job));
       }
     }
@@ -118,7 +129,7 @@ final class ScheduleTicker {
                 plan.authorId(),
                 key.kind().label(),
                 plan.label(),
-                JsonNodeFactory.instance.objectNode().put("slug", key.slug()).toString())
+                ContentJobs.arguments(key, plan.id()).toString())
             .withPriority(NewJob.PRIORITY_SCHEDULED)
             .withKey(key.kind().label() + " " + key.slug() + " " + reason);
     return queue.submit(job).id();
@@ -126,6 +137,6 @@ final class ScheduleTicker {
 
   private void saveState(SchedulePlan plan, ScheduleState state) {
     states.put(plan.key(), state);
-    cachedStates.put(plan.key(), state);
+    cachedStates.put(plan.id(), state);
   }
 }

@@ -14,6 +14,7 @@ import dev.weir.database.ContentSummary;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.StoredContent;
 import dev.weir.queue.Claim;
+import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobEnd;
@@ -119,7 +120,7 @@ class ScheduleTickerIT {
     Job job = jobs().getFirst();
     assertThat(job.subject()).isEqualTo("Notebook default/a");
     assertThat(job.principal()).isEqualTo("ada");
-    assertThat(job.arguments()).isEqualTo("{\"slug\":\"a\"}");
+    assertThat(job.arguments()).startsWith("{\"slug\":\"a\",\"id\":");
   }
 
   @Test
@@ -146,6 +147,29 @@ class ScheduleTickerIT {
 
     // Then
     assertThat(jobs()).hasSize(2);
+  }
+
+  @Test
+  void shouldPassNeitherScheduleNorJobToANotebookThatTakesTheName() throws InterruptedException {
+    // Given
+    store(1, cron("* * * * *"));
+    ScheduleTicker ticker = ticker();
+    ticker.tick(NINE, true);
+    ticker.tick(minute(1), true);
+    work();
+    ContentRepository contents = new ContentRepository(database);
+    assertThat(ContentJobs.find(contents, KEY.kind(), jobs().getFirst())).isPresent();
+
+    // When a notebook without a schedule replaces it between two ticks
+    contents.delete(KEY);
+    contents.insert(
+        new StoredContent(new ContentSummary(KEY, "B", null, 1, List.of(), 1, "eve", 2, 2), "{}"),
+        "eve");
+    ticker.tick(minute(2), true);
+
+    // Then
+    assertThat(jobs()).hasSize(1);
+    assertThat(ContentJobs.find(contents, KEY.kind(), jobs().getFirst())).isEmpty();
   }
 
   @Test

@@ -484,6 +484,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(145)
+  void shouldSendOnlyTheNotebookThatAReportWasCreatedFor() throws Exception {
+    ReusedNames.check(this);
+  }
+
+  @Test
   @Order(146)
   void shouldServeAChartOnAModel() throws Exception {
     ModelCharts.applyAndQuery(this);

@@ -54,8 +54,8 @@ public final class ChartCompiler {
    *
    * @throws WeirException RESOURCE_NOT_FOUND, BAD_REQUEST, STATEMENT_NOT_SUPPORTED
    */
-  public CompiledQuery compile(String tenant, LoadedDashboard dashboard, StructuredQuery query) {
+  public CompiledQuery compile(LoadedDashboard dashboard, StructuredQuery query) {
     return QueryCompiler.compile(
-        query, sources.load(tenant, dashboard, query), LocalDate.now(ZoneOffset.UTC));
+        query, sources.load(dashboard, query), LocalDate.now(ZoneOffset.UTC));
   }
 }

@@ -54,7 +54,7 @@ public final class DashboardChartSource implements ChartSource {
   @Override
   public List<String> listModels(String tenant, String slug) {
     return loader.find(tenant, slug).stream()
-        .flatMap(dashboard -> compiler.sources().listModels(tenant, dashboard).stream())
+        .flatMap(dashboard -> compiler.sources().listModels(dashboard).stream())
         .map(model -> model.key().slug())
         .toList();
   }

@@ -5,8 +5,12 @@ import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.dashboard.Dashboard;
+import dev.weir.crds.yaml.ResourceWriter;
 import dev.weir.database.ContentKey;
 import dev.weir.database.ContentKind;
+import dev.weir.database.ContentSummary;
+import dev.weir.database.Referrer;
 import java.util.Optional;
 
 /** Provides access-checked, cached dashboards for chart and filter requests. Thread-safe. */
@@ -29,6 +33,15 @@ public final class DashboardLoader {
             .orElseThrow(() -> ContentWriter.notFound(key(caller, Slug.parse(slug).text())));
     ContentWriter.checkReader(caller, found.stored().summary());
     return found;
+  }
+
+  /** Indexes an unsaved version of a dashboard. It retains the models of the stored version. */
+  public LoadedDashboard loadDraft(Caller caller, Slug slug, Dashboard draft) {
+    Optional<ContentSummary> stored =
+        cache.find(caller.tenant(), slug.text()).map(found -> found.stored().summary());
+    return LoadedDashboard.of(
+        Referrer.ofDraft(caller, key(caller, slug.text()), ResourceWriter.toTree(draft), stored),
+        draft.getSpec());
   }
 
   /** Finds a dashboard without checking access. */

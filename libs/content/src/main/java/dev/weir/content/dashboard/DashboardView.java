@@ -85,7 +85,7 @@ public final class DashboardView {
 
   /** Returns the source that the marks of a chart refer to. */
   public QuerySource source(String name) {
-    return sources.load(caller.tenant(), dashboard, markedQuery(dashboard.chart(name)));
+    return sources.load(dashboard, markedQuery(dashboard.chart(name)));
   }
 
   /**
@@ -216,7 +216,7 @@ public final class DashboardView {
   private PreparedChart prepare(Chart chart, Output output) {
     StructuredQuery query = chart.structuredQuery();
     if (query != null) {
-      return prepare(chart, query, sources.load(caller.tenant(), dashboard, query), output);
+      return prepare(chart, query, sources.load(dashboard, query), output);
     }
     String statement = dashboard.statements().get(chart.name());
     if (statement == null) {
@@ -261,10 +261,7 @@ public final class DashboardView {
   }
 
   private QuerySource model(String name) {
-    return sources
-        .findModel(caller.tenant(), dashboard.slug().namespace(), name)
-        .orElseThrow(() -> SourceResolver.noModel(name))
-        .parsed();
+    return sources.loadModel(dashboard, name).parsed();
   }
 
   private QueryRequest request(Chart chart, String sql, List<TableFilter> filters) {

@@ -13,6 +13,7 @@ import dev.weir.crds.dashboard.DashboardSpec;
 import dev.weir.crds.dashboard.Filter;
 import dev.weir.crds.dashboard.NamedQuery;
 import dev.weir.crds.validation.Suggestion;
+import dev.weir.database.Referrer;
 import dev.weir.database.StoredContent;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -22,12 +23,14 @@ import java.util.stream.Collectors;
 /**
  * A validated dashboard, indexed for serving chart requests. Immutable; created once per version.
  *
+ * @param referrer resolves the names of its models
  * @param charts charts by name
  * @param filters filters by name
  * @param statements SQL by chart name; text charts and structured charts have no entry
  */
 public record LoadedDashboard(
     Slug slug,
+    Referrer referrer,
     DashboardSpec spec,
     Map<String, Chart> charts,
     Map<String, Filter> filters,
@@ -39,11 +42,11 @@ public record LoadedDashboard(
 
   /** Parses a stored resource. */
   public static LoadedDashboard parse(StoredContent stored) {
-    return of(Slug.parse(stored.key().slug()), read(stored.resource()));
+    return of(Referrer.of(stored.summary()), read(stored.resource()));
   }
 
   /** Indexes a spec that has already passed schema validation. */
-  public static LoadedDashboard of(Slug slug, DashboardSpec spec) {
+  static LoadedDashboard of(Referrer referrer, DashboardSpec spec) {
     Map<String, String> queries =
         spec.queries().stream().collect(Collectors.toMap(NamedQuery::name, NamedQuery::sql));
     Map<String, String> statements = new LinkedHashMap<>();
@@ -54,7 +57,8 @@ public record LoadedDashboard(
       }
     }
     return new LoadedDashboard(
-        slug,
+        Slug.parse(referrer.key().slug()),
+        referrer,
         spec,
         byName(spec.charts(), Chart::name),
         byName(spec.filters(), Filter::name),

@@ -1,24 +1,22 @@
 package dev.weir.content.dashboard;
 
 import dev.weir.content.ContentCache;
-import dev.weir.content.Slug;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
 import dev.weir.contracts.query.Caller;
-import dev.weir.crds.ApiGroup;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.crds.reference.ObjectRef;
 import dev.weir.database.ContentKind;
+import dev.weir.database.ContentReferences;
 import dev.weir.database.ContentRepository;
 import dev.weir.database.ContentSummary;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,16 +54,14 @@ public final class SourceResolver {
    *
    * @throws WeirException RESOURCE_NOT_FOUND; STATEMENT_NOT_SUPPORTED on a Trino cluster
    */
-  public QuerySource load(String tenant, LoadedDashboard dashboard, StructuredQuery query) {
+  public QuerySource load(LoadedDashboard dashboard, StructuredQuery query) {
     ObjectRef cluster = dashboard.spec().computeClusterRef();
     requireDuckDb(cluster == null ? null : cluster.name());
     if (query.table() != null) {
       return QuerySource.ofTable(TableName.of(query.table(), dashboard.spec().namespace()));
     }
     String name = Objects.requireNonNull(query.model());
-    return findModel(tenant, dashboard.slug().namespace(), name)
-        .orElseThrow(() -> noModel(name))
-        .parsed();
+    return loadModel(dashboard, name).parsed();
   }
 
   /**
@@ -83,39 +79,38 @@ public final class SourceResolver {
       return QuerySource.ofTable(TableName.of(query.table(), namespace));
     }
     String name = Objects.requireNonNull(query.model());
-    return findModel(caller.tenant(), ApiGroup.DEFAULT_NAMESPACE, name)
+    return models
+        .find(caller.tenant(), name)
         .filter(model -> model.stored().summary().mayRead(caller))
         .orElseThrow(() -> noModel(name))
         .parsed();
   }
 
   /** Lists the existing models that a dashboard's charts use. */
-  public List<ContentSummary> listModels(String tenant, LoadedDashboard dashboard) {
+  public List<ContentSummary> listModels(LoadedDashboard dashboard) {
     return dashboard.spec().charts().stream()
         .map(Chart::structuredQuery)
         .filter(Objects::nonNull)
         .map(StructuredQuery::model)
         .filter(Objects::nonNull)
         .distinct()
-        .flatMap(name -> findModel(tenant, dashboard.slug().namespace(), name).stream())
+        .flatMap(name -> models.findReferenced(dashboard.referrer(), name).stream())
         .map(model -> model.stored().summary())
         .toList();
   }
 
-  /** Finds a model in a resource namespace, or else by its slug. */
-  public Optional<ContentCache.Entry<QuerySource>> findModel(
-      String tenant, String namespace, String name) {
-    return models
-        .find(tenant, new Slug(namespace, name).text())
-        .or(() -> models.find(tenant, name));
+  /**
+   * Loads the model that a name on a dashboard stands for.
+   *
+   * @throws WeirException RESOURCE_NOT_FOUND
+   */
+  public ContentCache.Entry<QuerySource> loadModel(LoadedDashboard dashboard, String name) {
+    return models.loadReferenced(dashboard.referrer(), name);
   }
 
   /** Creates the error for a model that does not exist or is hidden from the caller. */
   public static WeirException noModel(String name) {
-    return new WeirException(
-        ErrorCode.RESOURCE_NOT_FOUND,
-        "There is no model '" + name + "', or it is not shared with you.",
-        "Create or restore the model, ask its owner to share it, or choose another source.");
+    return ContentReferences.missing(ContentKind.MODEL, name);
   }
 
   /**

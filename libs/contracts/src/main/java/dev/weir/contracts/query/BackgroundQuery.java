@@ -58,6 +58,7 @@ public record BackgroundQuery(
    * The notebook cell that a query runs for.
    *
    * @param notebook slug of the notebook
+   * @param notebookId ID of the notebook; null in the jobs of earlier releases
    * @param name name of the cell
    * @param sql the cell's SQL as stored in the notebook
    * @param reads SQL of the cells that this cell references, by cell name
@@ -65,6 +66,7 @@ public record BackgroundQuery(
    */
   public record Cell(
       String notebook,
+      @Nullable String notebookId,
       String name,
       String sql,
       Map<String, String> reads,

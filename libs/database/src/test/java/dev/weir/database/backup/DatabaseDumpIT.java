@@ -9,6 +9,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.testing.TestingMySqlServer;
 import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.TestingUnboundContent;
 import dev.weir.database.backup.DatabaseRestore.Placement;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -165,6 +166,18 @@ class DatabaseDumpIT {
             WeirException.class,
             e -> assertThat(e.code()).isEqualTo(ErrorCode.DATA_FOLDER_UNUSABLE))
         .hasMessageContaining("newer version");
+  }
+
+  @Test
+  void shouldBindTheReferencesInAnOlderBackup() throws Exception {
+    MetadataDatabase old = MetadataDatabase.openAt(DatabaseConfig.onDisk(temp.resolve("old")), 20);
+    opened.add(old);
+    TestingUnboundContent.insert(old);
+    MetadataDatabase target = postgres();
+
+    prepare(target, dump(old), IN_PLACE).load();
+
+    TestingUnboundContent.check(target);
   }
 
   @Test

@@ -1,0 +1,64 @@
+package dev.weir.database;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.UUID;
+
+/**
+ * Detaches the recorded usage of a deleted object from its name, which is all that gateways know.
+ * The usage still counts, as {@code namespace/name (deleted SUFFIX)}.
+ */
+final class DeletedUsage {
+  private static final String BY_NAME = " WHERE tenant = ? AND origin = ? AND origin_name = ?";
+  private static final int SUFFIX_LENGTH = 8;
+
+  /** Leaves room for the suffix in the column. */
+  private static final int LABEL_MAX = 490;
+
+  private DeletedUsage() {}
+
+  /** Detaches the usage of an object permanently. */
+  static void detach(Connection connection, ContentKey key) throws SQLException {
+    rename(connection, key, label(key), deletedLabel(key, UUID.randomUUID().toString()));
+  }
+
+  /** Detaches the usage of an object until it is restored. */
+  static void detach(Connection connection, TrashEntry entry) throws SQLException {
+    rename(connection, entry.key(), label(entry.key()), deletedLabel(entry.key(), entry.id()));
+  }
+
+  /** Returns its usage to an object that was restored as {@code key}. */
+  static void restore(Connection connection, TrashEntry entry, ContentKey key) throws SQLException {
+    String deleted = deletedLabel(entry.key(), entry.id());
+    String sql = "SELECT 1 FROM content_usage" + BY_NAME + " LIMIT 1";
+    if (JdbcStatements.find(connection, sql, row -> true, key.tenant(), key.kind().name(), deleted)
+        .isPresent()) {
+      // Rows that were recorded while the name was free would collide with the restored ones.
+      detach(connection, key);
+      rename(connection, key, deleted, label(key));
+    }
+  }
+
+  private static void rename(Connection connection, ContentKey key, String from, String to)
+      throws SQLException {
+    JdbcStatements.update(
+        connection,
+        "UPDATE content_usage SET origin_name = ?" + BY_NAME,
+        to,
+        key.tenant(),
+        key.kind().name(),
+        from);
+  }
+
+  private static String label(ContentKey key) {
+    return key.slug().contains("~") ? key.slug().replace('~', '/') : "default/" + key.slug();
+  }
+
+  private static String deletedLabel(ContentKey key, String id) {
+    return prefix(label(key), LABEL_MAX) + " (deleted " + prefix(id, SUFFIX_LENGTH) + ")";
+  }
+
+  private static String prefix(String text, int length) {
+    return text.substring(0, Math.min(text.length(), length));
+  }
+}

@@ -1,0 +1,82 @@
+package dev.weir.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The part of {@link MetadataContractTest} that covers IDs and reused names. */
+abstract class ContentIdentityContractTest {
+  protected MetadataDatabase database;
+
+  /** Opens the database. Repeated calls within one test open the same database. */
+  protected abstract MetadataDatabase open();
+
+  @BeforeEach
+  void openDatabase() {
+    database = open();
+  }
+
+  @AfterEach
+  void closeDatabase() {
+    database.close();
+  }
+
+  @Test
+  void shouldBindTheReferencesThatAnEarlierReleaseStored() {
+    TestingUnboundContent.insert(database);
+    String id = contents().list("t", ContentKind.MODEL).getFirst().id();
+
+    database.close();
+    database = open();
+
+    assertThat(contents().findKey("t", id)).map(ContentKey::slug).contains("trips");
+    TestingUnboundContent.check(database);
+  }
+
+  @Test
+  void shouldPassNeitherUsageNorLateResultsToAnObjectThatTakesAName() {
+    // Given
+    ContentKey key = new ContentKey("default", ContentKind.NOTEBOOK, "late");
+    TrashRepository trash = new TrashRepository(database);
+    NotebookResultRepository results = new NotebookResultRepository(database);
+    TrashEntry entry = new TrashEntry("1", key, "Late", "ada", "ada", 5);
+    contents().insert(notebook(key, 1), "ada");
+    database.transact(
+        connection ->
+            JdbcStatements.update(
+                connection,
+                "INSERT INTO content_usage VALUES"
+                    + " ('default', 1, 'ada', 'NOTEBOOK', '', 'default/late', 1, 0, 0, 0, 0, 0, 0)"));
+    MetadataDatabase.Work<List<String>> names =
+        connection ->
+            JdbcStatements.list(
+                connection, "SELECT origin_name FROM content_usage", row -> row.getString(1));
+
+    // When
+    trash.add(entry);
+    results.put(new NotebookResult("default", "late", "cell", "ada", 6, "[]"));
+    contents().insert(notebook(key, 1), "eve");
+
+    // Then
+    assertThat(results.list("default", "late")).isEmpty();
+    assertThat(database.transact(names)).containsExactly("default/late (deleted 1)");
+    trash.restore(entry, "other", json -> json);
+    assertThat(database.transact(names)).containsExactly("default/other");
+  }
+
+  static StoredContent notebook(ContentKey key, long version) {
+    return notebook(key, version, 1 + version);
+  }
+
+  static StoredContent notebook(ContentKey key, long version, long updated) {
+    return new StoredContent(
+        new ContentSummary(key, "Late", null, 1, List.of(), version, "ada", 1, updated), "{}");
+  }
+
+  ContentRepository contents() {
+    return new ContentRepository(database);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.weir.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.UUID;
+
+/** Content as schema 20 stored it, without IDs, and the references that it must migrate to. */
+public final class TestingUnboundContent {
+  private static final String DECLARED =
+      ", \"annotations\": {\"weir.dev/managed-by\": \"resource\"}";
+
+  private TestingUnboundContent() {}
+
+  /** Stores reports and a dashboard at time 20, and their content before and after it. */
+  public static void insert(MetadataDatabase database) {
+    store(database, row("notebook", "ops~kept", 10, "", "{}"));
+    trash(database, row("notebook", "ops~taken", 10, "", "{}"));
+    store(database, row("notebook", "ops~taken", 40, "", "{}"));
+    store(database, row("notebook", "ops~gone", 40, "", "{}"));
+    store(database, row("notebook", "ops~reapplied", 40, DECLARED, "{}"));
+    for (String name : List.of("kept", "taken", "gone", "reapplied")) {
+      store(database, report(name, name));
+    }
+    trash(database, report("trashed", "kept"));
+    store(database, row("model", "trips", 10, "", "{}"));
+    store(
+        database,
+        row(
+            "dashboard",
+            "ops~board",
+            20,
+            "",
+            "{\"charts\": [{\"structuredQuery\": {\"model\": \"trips\"}}]}"));
+  }
+
+  /** Checks the references after the migration. */
+  public static void check(MetadataDatabase database) {
+    assertThat(resolve(database, ContentKind.DASHBOARD, "board")).isEqualTo("trips");
+    assertThat(resolve(database, ContentKind.REPORT, "kept")).isEqualTo("ops~kept");
+    assertThat(resolve(database, ContentKind.REPORT, "reapplied")).isEqualTo("ops~reapplied");
+    assertThat(resolve(database, ContentKind.REPORT, "gone")).endsWith("was deleted.");
+    assertThat(resolve(database, ContentKind.REPORT, "taken")).endsWith("is in the trash.");
+
+    TrashRepository trash = new TrashRepository(database);
+    trash
+        .list("t", 0)
+        .forEach(entry -> trash.restore(entry, entry.key().slug() + "-2", json -> json));
+
+    assertThat(resolve(database, ContentKind.REPORT, "taken")).isEqualTo("ops~taken-2");
+    assertThat(resolve(database, ContentKind.REPORT, "trashed-2")).isEqualTo("ops~kept");
+  }
+
+  private static String resolve(MetadataDatabase database, ContentKind kind, String name) {
+    ContentRepository contents = new ContentRepository(database);
+    ContentReferences references = new ContentReferences(contents);
+    Referrer referrer =
+        Referrer.of(
+            contents.find(new ContentKey("t", kind, "ops~" + name)).orElseThrow().summary());
+    ContentName bound = referrer.references().keySet().iterator().next();
+    return references
+        .find(referrer, bound)
+        .map(target -> target.key().slug())
+        .orElseGet(() -> references.unresolved(referrer, bound).getMessage());
+  }
+
+  private static ObjectNode report(String name, String notebook) {
+    return row(
+        "report",
+        "ops~" + name,
+        20,
+        "",
+        "{\"content\": {\"notebookRef\": {\"name\": \"" + notebook + "\"}}}");
+  }
+
+  private static ObjectNode row(String kind, String slug, long time, String metadata, String spec) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("tenant", "t")
+        .put("kind", kind)
+        .put("slug", slug)
+        .put("title", slug)
+        .put("parts", 1)
+        .put(
+            "resource",
+            "{\"metadata\": {\"uid\": \"%s\"%s}, \"spec\": %s}"
+                .formatted(UUID.randomUUID(), metadata, spec))
+        .put("version", 1)
+        .put("owner", "ada")
+        .put("created_at", time)
+        .put("updated_at", time);
+  }
+
+  private static void store(MetadataDatabase database, ObjectNode row) {
+    database.transact(
+        connection -> {
+          RowJson.insert(connection, "content", row);
+          return true;
+        });
+  }
+
+  private static void trash(MetadataDatabase database, ObjectNode row) {
+    String slug = row.path("slug").asText();
+    database.transact(
+        connection -> {
+          JdbcStatements.update(
+              connection,
+              "INSERT INTO trash (tenant, id, kind, original_slug, title, owner, deleted_by,"
+                  + " deleted_at) VALUES ('t', ?, ?, ?, '', 'ada', 'ada', 30)",
+              slug,
+              row.path("kind").asText(),
+              slug);
+          return JdbcStatements.update(
+              connection,
+              "INSERT INTO trash_row VALUES ('t', ?, 0, 'content', ?)",
+              slug,
+              row.toString());
+        });
+  }
+}

@@ -1,0 +1,197 @@
+package dev.weir.web.trash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.query.Caller;
+import dev.weir.database.ContentKind;
+import dev.weir.web.WebNode;
+import dev.weir.web.api.TrashItem;
+import dev.weir.web.api.TrashRequest;
+import dev.weir.web.testing.TestingWebWarehouse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that references stay with an object when another takes its name. Only ada is an
+ * administrator.
+ */
+class ReferencesIT {
+  private static final OptionalLong ANY = OptionalLong.empty();
+  private static final TestingWebWarehouse WAREHOUSE = new TestingWebWarehouse();
+  private static WebNode node;
+
+  private final Caller ada = WAREHOUSE.ada();
+  private final Caller bob = WAREHOUSE.bob();
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    node = WebNode.start(WebConfig.standard("http://127.0.0.1:7400"), WAREHOUSE.ports(folder));
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+    WAREHOUSE.close();
+  }
+
+  @Test
+  void shouldFailAReportUntilItsOwnNotebookIsRestored() {
+    // Given
+    putNotebook(bob, "notes", false);
+    putReport(bob, "own", "notes", false);
+    putReport(ada, "foreign", "notes", false);
+
+    // When
+    TrashItem notebook = trash(bob, ContentKind.NOTEBOOK, "notes");
+    putNotebook(bob, "notes", false);
+
+    // Then saving the report again does not adopt the new notebook either
+    assertThat(notebook.warning()).endsWith(": 'own', 1 report of another user.");
+    assertThat(notebookOf("own")).isNull();
+    assertThat(node.reports().service().read(bob, "own").contentError()).contains("in the trash");
+    assertThatThrownBy(() -> node.reports().service().file(ada, "foreign"))
+        .hasMessage("The notebook 'notes' of this report is in the trash.");
+    assertThatThrownBy(() -> putReport(bob, "own", "notes", false))
+        .hasMessageContaining("in the trash");
+
+    // When the notebook is restored while one of the reports is in the trash
+    TrashItem report = trash(ada, ContentKind.REPORT, "foreign");
+    node.trash().restore(bob, notebook.id());
+    node.trash().restore(ada, report.id());
+
+    // Then
+    for (String slug : List.of("own", "foreign")) {
+      assertThat(notebookOf(slug)).isEqualTo("notes-restored");
+      assertThat(
+              node.reports()
+                  .service()
+                  .read(ada, slug)
+                  .resource()
+                  .at("/spec/content/notebookRef/name")
+                  .asText())
+          .isEqualTo("notes-restored");
+    }
+    assertThat(trash(bob, ContentKind.NOTEBOOK, "notes").warning()).isNull();
+  }
+
+  @Test
+  void shouldFollowANameOnlyToDeclaredContentOrContentOfTheSameOwner() {
+    // A user's own annotation does not make a notebook declared.
+    putNotebook(bob, "plan", true);
+    assertThatThrownBy(() -> putReport(ada, "weekly", "plan", true))
+        .hasMessageContaining("belongs to another user and is not declared");
+    putNotebook(ada, "plan", true);
+    putReport(ada, "weekly", "plan", true);
+
+    node.notebooks().delete(ada, "plan");
+    putNotebook(bob, "plan", false);
+    assertThat(notebookOf("weekly")).isNull();
+
+    node.notebooks().delete(bob, "plan");
+    putNotebook(ada, "plan", false);
+    assertThat(notebookOf("weekly")).isEqualTo("plan");
+  }
+
+  @Test
+  void shouldRetainTheSpecOfADeclaredReportWhoseNotebookIsRestoredUnderAnotherName() {
+    putNotebook(ada, "costs", false);
+    putReport(ada, "monthly", "costs", true);
+    TrashItem item = trash(ada, ContentKind.NOTEBOOK, "costs");
+    putNotebook(bob, "costs", false);
+
+    node.trash().restore(ada, item.id());
+    putReport(ada, "monthly", "costs", true);
+
+    assertThat(notebookOf("monthly")).isEqualTo("costs-restored");
+    assertThat(node.reports().service().read(ada, "monthly").version()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldRunAChartOnlyOnItsOwnModel() {
+    // Given
+    String model =
+        resource(
+            "Model", "trips", false, "table: flights, measures: [{name: total, aggregate: Count}]");
+    String board =
+        resource(
+            "Dashboard",
+            "board",
+            false,
+            """
+        charts: [{name: c, type: Table, structuredQuery: {model: trips, measures: [{measure: total}]}}],
+          filters: [{name: f, type: Values, targets: [{model: trips, column: origin}]}]""");
+    node.models().put(ada, "trips", model, ANY);
+    node.dashboards().service().put(ada, "board", board, ANY);
+    Runnable chart = () -> node.dashboards().charts().read(ada, "board", "c", null);
+
+    // When
+    TrashItem dashboard = trash(ada, ContentKind.DASHBOARD, "board");
+    TrashItem original = trash(ada, ContentKind.MODEL, "trips");
+    node.trash().restore(ada, dashboard.id());
+    node.models().put(ada, "trips", model, ANY);
+
+    // Then
+    assertThatThrownBy(chart::run).hasMessageContaining("is in the trash");
+    assertThatThrownBy(() -> node.dashboards().charts().preview(ada, "board", board, "c"))
+        .hasMessageContaining("is in the trash");
+    assertThat(node.models().read(ada, "trips", false).usedBy()).isEmpty();
+
+    // When
+    node.trash().restore(ada, original.id());
+
+    // Then
+    chart.run();
+    assertThat(node.dashboards().service().read(ada, "board").resource().findValuesAsText("model"))
+        .containsExactly("trips-restored", "trips-restored");
+    node.models().delete(ada, "trips-restored", true);
+    assertThatThrownBy(chart::run).hasMessageContaining("was deleted");
+  }
+
+  private @Nullable String notebookOf(String report) {
+    return node.reports().service().list(ada).stream()
+        .filter(summary -> summary.slug().equals(report))
+        .findFirst()
+        .orElseThrow()
+        .notebook();
+  }
+
+  private static void putNotebook(Caller caller, String name, boolean declared) {
+    node.notebooks()
+        .put(
+            caller,
+            name,
+            resource("Notebook", name, declared, "cells: [{name: c, type: Query, sql: SELECT 1}]"),
+            ANY);
+  }
+
+  private static void putReport(Caller caller, String name, String notebook, boolean declared) {
+    String spec =
+        "after: [default.flights], recipients: [{mail: {to: [partner@example.test]}}],"
+            + " content: {notebookRef: {name: "
+            + notebook
+            + "}}";
+    node.reports().service().put(caller, name, resource("Report", name, declared, spec), ANY);
+  }
+
+  private static String resource(String kind, String name, boolean declared, String spec) {
+    return """
+        apiVersion: weir.dev/v1alpha1
+        kind: %s
+        metadata: {name: %s, annotations: {%s}}
+        spec: {title: %s, warehouseRef: {name: local}, %s}
+        """
+        .formatted(kind, name, declared ? "weir.dev/managed-by: resource" : "", name, spec);
+  }
+
+  private static TrashItem trash(Caller caller, ContentKind kind, String slug) {
+    return node.trash().add(caller, new TrashRequest(kind, slug));
+  }
+}
