@@ -55,10 +55,11 @@ final class DeletedUsage {
   }
 
   private static String deletedLabel(ContentKey key, String id) {
-    return prefix(label(key), LABEL_MAX) + " (deleted " + prefix(id, SUFFIX_LENGTH) + ")";
-  }
-
-  private static String prefix(String text, int length) {
-    return text.substring(0, Math.min(text.length(), length));
+    String label = label(key);
+    // The end of an ID is random; its start may be a fixed prefix.
+    return "%s (deleted %s)"
+        .formatted(
+            label.substring(0, Math.min(label.length(), LABEL_MAX)),
+            id.substring(Math.max(0, id.length() - SUFFIX_LENGTH)));
   }
 }

@@ -42,7 +42,7 @@ abstract class ContentIdentityContractTest {
     ContentKey key = new ContentKey("default", ContentKind.NOTEBOOK, "late");
     TrashRepository trash = new TrashRepository(database);
     NotebookResultRepository results = new NotebookResultRepository(database);
-    TrashEntry entry = new TrashEntry("1", key, "Late", "ada", "ada", 5);
+    TrashEntry entry = new TrashEntry("managed-0a1b2c3d", key, "Late", "ada", "ada", 5);
     contents().insert(notebook(key, 1), "ada");
     database.transact(
         connection ->
@@ -62,7 +62,7 @@ abstract class ContentIdentityContractTest {
 
     // Then
     assertThat(results.list("default", "late")).isEmpty();
-    assertThat(database.transact(names)).containsExactly("default/late (deleted 1)");
+    assertThat(database.transact(names)).containsExactly("default/late (deleted 0a1b2c3d)");
     trash.restore(entry, "other", json -> json);
     assertThat(database.transact(names)).containsExactly("default/other");
   }

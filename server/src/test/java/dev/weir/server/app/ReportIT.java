@@ -303,10 +303,11 @@ class ReportIT {
     assertThat(carl.get("/api/v1/dashboards/delays/thumbnail").statusCode()).isEqualTo(204);
 
     // And the report fails once the dashboard is deleted
-    TestingApi.send(admin.request("/api/v1/dashboards/delays").DELETE());
+    assertThat(admin.delete("/api/v1/resources/dashboard/delays").statusCode()).isEqualTo(200);
     JsonNode without = run(admin, "delays");
     assertThat(without.path("state").asText()).isEqualTo("FAILED");
-    assertThat(without.path("message").asText()).contains("'delays' of this report was deleted");
+    assertThat(without.path("message").asText())
+        .contains("'delays' of this report is in the trash");
   }
 
   @Test
