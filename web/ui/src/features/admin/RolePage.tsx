@@ -91,6 +91,11 @@ function RoleEditor({ stored, catalog }: { stored: Role; catalog: Catalog }) {
             resource in its file, in Git or in Kubernetes.
           </p>
         )}
+        {stored.closedTables?.map(({ table, reason }) => (
+          <p key={table} className="admin-note" role="alert">
+            <b>{table}</b> is closed to this role: {reason}. Change the row filter or masks to reopen it.
+          </p>
+        ))}
         {(save.error ?? viewAs.error) && <ErrorNote error={save.error ?? viewAs.error} />}
         <fieldset className="role-editor" disabled={stored.managed}>
           <RoleForm editor={editor} catalog={catalog} isNew={isNew} />

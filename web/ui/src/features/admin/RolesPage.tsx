@@ -46,6 +46,7 @@ export function RolesPage() {
 
 function RoleRow({ role, onViewAs }: { role: Role; onViewAs: () => void }) {
   const filters = role.grants.filter((grant) => grant.rowFilter).length;
+  const closed = role.closedTables?.length ?? 0;
   const masks = role.grants.flatMap((grant) => Object.keys(grant.columnMasks ?? {})).length;
   return (
     <tr>
@@ -55,6 +56,7 @@ function RoleRow({ role, onViewAs }: { role: Role; onViewAs: () => void }) {
             <b>{role.name}</b>
           </Link>
           {role.managed && <span className="tag">managed by a resource</span>}
+          {closed > 0 && <span className="tag warn">{counted(closed, 'closed table')}</span>}
         </span>
       </td>
       <td className="wrap">{abridged(role.members)}</td>

@@ -44,12 +44,14 @@ function EmbedForm({ dashboard, roles }: EmbedFormProps) {
   const [role, setRole] = useState('');
   const [sites, setSites] = useState('');
   const [lifetimeSeconds, setLifetime] = useState(86_400);
+  const [allowHistory, setAllowHistory] = useState(false);
   const add = useMutation({
     mutationFn: () =>
       addGuest(dashboard.slug, {
         role: role || (roles[0] ?? ''),
         sites: sites.split(/[\s,]+/).filter(Boolean),
         lifetimeSeconds,
+        ...(allowHistory && { allowHistory }),
       }),
   });
   const revoke = useMutation({
@@ -110,6 +112,12 @@ function EmbedForm({ dashboard, roles }: EmbedFormProps) {
             </select>
           </label>
         </div>
+        <label>
+          <span className="row">
+            <input type="checkbox" checked={allowHistory} onChange={() => setAllowHistory(!allowHistory)} />
+            Allow time travel, which shows deleted rows
+          </span>
+        </label>
         <div className="row">
           <button type="submit" className="btn" disabled={add.isPending}>
             Embed

@@ -20,6 +20,7 @@ import dev.weir.meta.raft.RaftStatus;
 import dev.weir.meta.rest.IcebergRestRouter;
 import dev.weir.meta.service.ComputeNodeStore;
 import dev.weir.meta.service.MetaServiceEndpoint;
+import dev.weir.meta.service.PolicyChecks;
 import dev.weir.meta.service.PrincipalStore;
 import dev.weir.meta.service.RelationLookup;
 import dev.weir.meta.service.RoleStore;
@@ -90,10 +91,11 @@ public final class MetaNode implements AutoCloseable {
         new MetaServiceEndpoint(
             new SignInService(
                 raft, directory, config.bootstrap(), new SecretFolder(secrets), clock),
-            new RelationLookup(raft, directory, scopes),
+            new RelationLookup(raft, directory, scopes, this::context),
             new PrincipalStore(raft, directory),
             new TokenStore(raft, clock),
-            new RoleStore(raft),
+            new RoleStore(raft, this::context),
+            new PolicyChecks(directory, scopes, this::context),
             new ComputeNodeStore(raft, clock),
             new SettingsStore(raft),
             new DroppedTableStore(this::context),

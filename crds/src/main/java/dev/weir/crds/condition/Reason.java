@@ -25,6 +25,11 @@ public enum Reason {
   QUERY_INVALID("QueryInvalid"),
   /** The only problem is that queries reference tables that do not exist yet. */
   TABLE_NOT_FOUND("TableNotFound"),
+  /**
+   * A row filter or mask of a role does not fit the columns of a table, so its members cannot read
+   * it.
+   */
+  TABLE_CLOSED("TableClosed"),
   /** The principal that applies the resource lacks a required privilege. */
   PERMISSION_DENIED("PermissionDenied"),
   /** A Weir component did not respond. The operation is retried. */

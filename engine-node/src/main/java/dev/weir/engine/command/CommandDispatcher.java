@@ -48,6 +48,7 @@ public final class CommandDispatcher implements CommandRunner {
   private final DataStatementExecutor data;
   private final ResubmittedWrites resubmitted;
   private final CatalogStatements catalog;
+  private final PolicyEffects policies;
   private final ShowStatements show;
   private final AccessStatements accessStatements;
   private final ConnectionStatements connectionStatements;
@@ -90,6 +91,7 @@ public final class CommandDispatcher implements CommandRunner {
             queries,
             new DropStatements(catalogs, access, meta),
             dropped);
+    this.policies = new PolicyEffects(meta, access);
     this.show =
         new ShowStatements(
             access,
@@ -201,7 +203,8 @@ public final class CommandDispatcher implements CommandRunner {
       throws InterruptedException {
     return switch (command) {
       case DataCommand change -> toCommandResult(data.run(change, context, progress));
-      case TableCommand change -> catalog.run(change, context, progress);
+      case TableCommand change ->
+          policies.run(change, context, progress, () -> catalog.run(change, context, progress));
       case ShowCommand showCommand -> show.run(showCommand, context, progress);
       case AccessCommand change -> accessStatements.run(change, context);
       case ConnectionCommand change -> connectionStatements.run(change, context, progress);

@@ -84,6 +84,9 @@ final class Explainer {
                   task.explainThreads() > 0 ? task.explainThreads() : threads);
           case RUN -> throw new IllegalArgumentException("the statement is not an EXPLAIN");
         };
+    if (session.plan().resolution().hasRowFilter()) {
+      lines = ExplainOutput.withoutPlan(session.plan());
+    }
     List<List<@Nullable Object>> rows = new ArrayList<>();
     lines.forEach(line -> rows.add(List.of(line)));
     return new CommandResult(COLUMNS, rows, -1);

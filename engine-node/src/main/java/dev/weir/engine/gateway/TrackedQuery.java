@@ -150,6 +150,11 @@ final class TrackedQuery implements QueryHandle {
    */
   void resolved(Resolution resolution) {
     access = resolution.access(context.caller());
+    reads(resolution);
+  }
+
+  /** Records the tables that the statement's statistics describe. */
+  void reads(Resolution resolution) {
     rowCountsHidden = resolution.hasRowFilter();
     meter.tables(resolution.pinned());
   }

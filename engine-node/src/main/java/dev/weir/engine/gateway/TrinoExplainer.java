@@ -51,12 +51,13 @@ final class TrinoExplainer {
   }
 
   private static String line(QueryStage stage, boolean restricted) {
-    return "Stage %d: nodes=%d, splits=%d, %scpu=%d ms"
+    return "Stage %d: nodes=%d, %scpu=%d ms"
         .formatted(
             stage.id(),
             stage.nodes(),
-            stage.splits(),
-            restricted ? "" : "input rows=" + stage.rowsRead() + ", ",
+            restricted
+                ? ""
+                : "splits=" + stage.splits() + ", input rows=" + stage.rowsRead() + ", ",
             stage.cpuMicros() / MICROS_PER_MILLI);
   }
 }

@@ -59,7 +59,7 @@ final class TrinoRowSource implements RowSource {
   public StagedRows stage(Supplier<Path> newFile) throws IOException {
     // Like every write, this selects its snapshots when it has left the queue.
     Resolution resolution = sessions.resolve(query.context(), statement);
-    query.meter().tables(resolution.pinned());
+    query.reads(resolution);
     StatementTask task =
         new StatementTask(query.context(), statement, resolution, 0, query.limits().definition());
     try (ParquetSink files = new ParquetSink(allocator, newFile)) {

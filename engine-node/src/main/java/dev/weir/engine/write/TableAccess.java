@@ -167,6 +167,26 @@ public final class TableAccess {
   }
 
   /**
+   * Throws PERMISSION_DENIED if the caller may not rename the relation, or would gain access by it.
+   */
+  public void requireRename(Relation relation, TableIdentifier newName, QueryContext context) {
+    Caller caller = context.caller();
+    if (caller.admin() || Scopes.isTemporary(relation.getName().getNamespaceList())) {
+      return;
+    }
+    requirePrivilege(relation, Privilege.ALTER, caller);
+    requireCreate(newName.namespace(), context);
+    var unused =
+        meta.call(
+            stub ->
+                stub.authorizeRename(
+                    Scopes.resolve(caller)
+                        .addNames(relation.getName())
+                        .addNames(toProto(newName))
+                        .build()));
+  }
+
+  /**
    * Returns the namespace with this name, falling back to a case-insensitive match.
    *
    * @throws WeirException NAMESPACE_NOT_FOUND if it does not exist or is not visible to the caller

@@ -2,6 +2,8 @@ package dev.weir.engine.testing;
 
 import dev.weir.contracts.meta.v1.DropRelationsRequest;
 import dev.weir.contracts.meta.v1.DropRelationsResponse;
+import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
+import dev.weir.contracts.meta.v1.ListClosedTablesResponse;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.ListTransactionSnapshotsRequest;
@@ -44,6 +46,8 @@ public final class TestingMetaService extends MetaServiceGrpc.MetaServiceImplBas
   private static final Policy EVERYTHING =
       Policy.newBuilder().addPrivileges(Privilege.SELECT).setHash("everything").build();
 
+  private static final Policy ADMIN = EVERYTHING.toBuilder().addPrivileges(Privilege.ALTER).build();
+
   private final InMemoryCatalog catalog = new InMemoryCatalog();
   private final Map<String, Policy> policies = new ConcurrentHashMap<>();
   private final AtomicLong resolveCalls = new AtomicLong();
@@ -76,6 +80,14 @@ public final class TestingMetaService extends MetaServiceGrpc.MetaServiceImplBas
   /** Returns the number of resolve calls. */
   public long resolveCalls() {
     return resolveCalls.get();
+  }
+
+  /** This service has no roles. */
+  @Override
+  public void listClosedTables(
+      ListClosedTablesRequest request, StreamObserver<ListClosedTablesResponse> out) {
+    out.onNext(ListClosedTablesResponse.getDefaultInstance());
+    out.onCompleted();
   }
 
   /** This service has no transactions. */
@@ -147,7 +159,8 @@ public final class TestingMetaService extends MetaServiceGrpc.MetaServiceImplBas
     TableIdentifier id =
         TableIdentifier.of(
             Namespace.of(name.getNamespaceList().toArray(String[]::new)), name.getName());
-    Policy policy = policies.getOrDefault(principal + '|' + id, EVERYTHING);
+    Policy policy =
+        policies.getOrDefault(principal + '|' + id, principal.equals("admin") ? ADMIN : EVERYTHING);
     Relation.Builder relation = Relation.newBuilder().setName(name).setPolicy(policy);
     if (policy.getPrivilegesCount() == 0) {
       return relation.clearPolicy().build();

@@ -92,9 +92,9 @@ class PolicyWritesIT {
     assertDenied(
         MASKED, "ALTER TABLE t SET (row_retention_column = 'seen', row_retention_days = 1)");
 
-    db.run("ALTER TABLE t RENAME COLUMN salary TO pay");
+    grant(MASKED, policy().addRowFilters("false").setClosed("the masked column does not exist"));
 
-    assertDenied(MASKED, "INSERT INTO copy SELECT id, region, pay FROM t");
+    assertDenied(MASKED, "INSERT INTO copy SELECT id, region, salary FROM t");
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.List;
  * @param sites the origins that may embed the dashboard, such as {@code https://intranet.example}
  * @param createdBy ID of the user who created the token
  * @param expiresEpochMillis expiry time
+ * @param allowHistory whether the guest may read earlier snapshots, which include deleted rows
  */
 public record GuestToken(
     String hash,
@@ -20,4 +21,5 @@ public record GuestToken(
     String role,
     List<String> sites,
     String createdBy,
-    long expiresEpochMillis) {}
+    long expiresEpochMillis,
+    boolean allowHistory) {}

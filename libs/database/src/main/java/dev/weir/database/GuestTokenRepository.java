@@ -33,15 +33,16 @@ public final class GuestTokenRepository {
               && JdbcStatements.update(
                       connection,
                       "INSERT INTO guest_token"
-                          + " (token_hash, tenant, slug, role_name, sites, made_by, expires_at)"
-                          + " VALUES (?, ?, ?, ?, ?, ?, ?)",
+                          + " (token_hash, tenant, slug, role_name, sites, made_by, expires_at, allow_history)"
+                          + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
                       token.hash(),
                       token.tenant(),
                       token.slug(),
                       token.role(),
                       String.join("\n", token.sites()),
                       token.createdBy(),
-                      token.expiresEpochMillis())
+                      token.expiresEpochMillis(),
+                      token.allowHistory() ? 1 : 0)
                   > 0;
         });
   }
@@ -68,7 +69,7 @@ public final class GuestTokenRepository {
         connection ->
             JdbcStatements.list(
                 connection,
-                "SELECT token_hash, tenant, slug, role_name, sites, made_by, expires_at"
+                "SELECT token_hash, tenant, slug, role_name, sites, made_by, expires_at, allow_history"
                     + " FROM guest_token WHERE "
                     + condition,
                 row ->
@@ -79,7 +80,8 @@ public final class GuestTokenRepository {
                         row.getString(4),
                         List.of(row.getString(5).split("\n")),
                         row.getString(6),
-                        row.getLong(7)),
+                        row.getLong(7),
+                        row.getInt(8) == 1),
                 values));
   }
 

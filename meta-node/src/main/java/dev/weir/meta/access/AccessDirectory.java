@@ -4,7 +4,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Principal;
-import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
 import dev.weir.meta.raft.MetaLog;
@@ -12,7 +11,6 @@ import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateStore;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.Versioned;
-import dev.weir.meta.state.v1.GrantRecord;
 import dev.weir.meta.state.v1.PrincipalRecord;
 import dev.weir.meta.state.v1.RoleRecord;
 import dev.weir.meta.state.v1.TokenPointer;
@@ -20,13 +18,11 @@ import dev.weir.meta.state.v1.TokenRecord;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -217,7 +213,7 @@ public final class AccessDirectory {
                   .addRoles(name)
                   .putRoleRevisions(roleId, role.getRevision())
                   .build(),
-              role.getGrantsList().stream().map(grant -> grant(name, grant)).toList());
+              role.getGrantsList().stream().map(grant -> ResolvedGrant.of(name, grant)).toList());
       putBounded(subjects, key, new Loaded(subject, GroupMembership.NONE));
       return subject;
     } catch (InvalidProtocolBufferException e) {
@@ -255,7 +251,7 @@ public final class AccessDirectory {
       if (role.getMembersList().contains(principal) || (byGroup && !groups.expired())) {
         roles.add(name);
         revisions.put(Ids.of(name, role.getGeneration()), role.getRevision());
-        role.getGrantsList().forEach(grant -> grants.add(grant(name, grant)));
+        role.getGrantsList().forEach(grant -> grants.add(ResolvedGrant.of(name, grant)));
       } else {
         groupsExpired |= byGroup;
       }
@@ -274,24 +270,6 @@ public final class AccessDirectory {
     return groups.equals(GroupMembership.NONE)
         || (groups.policyVersion() == signInPolicy(view).version()
             && (groups.expired() || clock.millis() < groups.expiresMillis()));
-  }
-
-  private static ResolvedGrant grant(String role, GrantRecord grant) {
-    Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
-    for (int number : grant.getPrivilegesList()) {
-      Privilege privilege = Privilege.forNumber(number);
-      // Ignore privileges that a later release introduced.
-      if (privilege != null) {
-        privileges.add(privilege);
-      }
-    }
-    return new ResolvedGrant(
-        role,
-        ObjectName.parse(grant.getObject()),
-        privileges,
-        grant.getRowFilter(),
-        grant.getColumnMasksMap(),
-        grant.getBound());
   }
 
   private static <K, V> void putBounded(Map<K, V> cache, K key, V value) {

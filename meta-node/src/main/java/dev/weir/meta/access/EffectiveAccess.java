@@ -41,4 +41,10 @@ public record EffectiveAccess(List<Subject> subjects) {
   public boolean canSeeNamespace(List<String> namespace) {
     return subjects.stream().allMatch(subject -> subject.canSeeNamespace(namespace));
   }
+
+  /** Returns whether any subject has a row filter or mask on any object. */
+  public boolean hasRestrictions() {
+    return subjects.stream()
+        .anyMatch(subject -> subject.grants().stream().anyMatch(ResolvedGrant::isRestricted));
+  }
 }

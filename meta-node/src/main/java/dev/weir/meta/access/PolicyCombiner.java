@@ -41,6 +41,11 @@ public final class PolicyCombiner {
   public static Policy of(Collection<ResolvedGrant> grants) {
     TreeSet<Privilege> privileges = new TreeSet<>();
     grants.forEach(grant -> privileges.addAll(grant.privileges()));
+    return of(privileges, grants);
+  }
+
+  /** Combines the row filters and masks of {@code grants} with the given sorted privileges. */
+  static Policy of(Collection<Privilege> privileges, Collection<ResolvedGrant> grants) {
     List<ResolvedGrant> selectGrants =
         grants.stream()
             .filter(grant -> grant.privileges().contains(Privilege.SELECT))
@@ -79,7 +84,19 @@ public final class PolicyCombiner {
         .forEach(
             (column, mask) ->
                 masks.merge(column, mask, (one, other) -> one.equals(other) ? one : "NULL"));
-    return withHash(both.putAllColumnMasks(masks));
+    Policy common = withHash(both.putAllColumnMasks(masks));
+    String closed = first.getClosed().isEmpty() ? second.getClosed() : first.getClosed();
+    return closed.isEmpty() ? common : close(common, closed);
+  }
+
+  /** Closes a relation. The row filter also hides it from code that does not check the reason. */
+  public static Policy close(Policy policy, String reason) {
+    return withHash(policy.toBuilder().clearRowFilters().addRowFilters("false").setClosed(reason));
+  }
+
+  /** Returns whether the policy has a row filter or a mask. */
+  public static boolean isRestricted(Policy policy) {
+    return policy.getRowFiltersCount() > 0 || policy.getColumnMasksCount() > 0;
   }
 
   /**
@@ -174,6 +191,7 @@ public final class PolicyCombiner {
               append(canonical, column);
               append(canonical, mask);
             });
+    canonical.append(policy.getClosed());
     byte[] digest = Tokens.sha256(canonical.toString().getBytes(StandardCharsets.UTF_8));
     return policy.setHash(HexFormat.of().formatHex(digest, 0, HASH_BYTES)).build();
   }

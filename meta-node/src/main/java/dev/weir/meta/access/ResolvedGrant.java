@@ -1,6 +1,11 @@
 package dev.weir.meta.access;
 
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.meta.state.v1.ColumnBaseline;
+import dev.weir.meta.state.v1.ColumnNames;
+import dev.weir.meta.state.v1.GrantRecord;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,6 +18,8 @@ import java.util.Set;
  * @param rowFilter SQL predicate over the relation's columns; empty for all rows
  * @param columnMasks the SQL expressions that replace column values, by column name
  * @param bound whether the grant follows its object through a rename and is deleted with it
+ * @param baselines see {@link GrantRecord}
+ * @param expectedColumns see {@link GrantRecord}
  */
 public record ResolvedGrant(
     String role,
@@ -20,10 +27,52 @@ public record ResolvedGrant(
     Set<Privilege> privileges,
     String rowFilter,
     Map<String, String> columnMasks,
-    boolean bound) {
+    boolean bound,
+    Map<String, ColumnBaseline> baselines,
+    Map<String, ColumnNames> expectedColumns) {
 
   public ResolvedGrant {
     privileges = Set.copyOf(privileges);
     columnMasks = Map.copyOf(columnMasks);
+  }
+
+  /** Converts a stored grant. */
+  public static ResolvedGrant of(String role, GrantRecord grant) {
+    Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
+    for (int number : grant.getPrivilegesList()) {
+      Privilege privilege = Privilege.forNumber(number);
+      // Ignore privileges that a later release introduced.
+      if (privilege != null) {
+        privileges.add(privilege);
+      }
+    }
+    return new ResolvedGrant(
+        role,
+        ObjectName.parse(grant.getObject()),
+        privileges,
+        grant.getRowFilter(),
+        grant.getColumnMasksMap(),
+        grant.getBound(),
+        grant.getBaselinesMap(),
+        grant.getExpectedColumnsMap());
+  }
+
+  /** Returns whether the grant has a row filter or a mask. */
+  public boolean isRestricted() {
+    return !rowFilter.isEmpty() || !columnMasks.isEmpty();
+  }
+
+  /** Returns whether the grant has a row filter or mask for the first name but not the second. */
+  public boolean restrictsOnly(List<String> name, List<String> other) {
+    return isRestricted() && object.covers(name) && !object.covers(other);
+  }
+
+  boolean isBoundTo(List<String> name) {
+    return bound && object.levels().equals(name);
+  }
+
+  ResolvedGrant with(ObjectName newObject, Map<String, String> masks) {
+    return new ResolvedGrant(
+        role, newObject, privileges, rowFilter, masks, bound, baselines, expectedColumns);
   }
 }

@@ -3,6 +3,7 @@ package dev.weir.meta.access;
 import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.meta.state.v1.RoleRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +30,21 @@ public record Subject(Principal principal, List<ResolvedGrant> grants) {
     grants = List.copyOf(grants);
   }
 
+  /** Returns a subject that has the name and the grants of a role. */
+  public static Subject ofRole(String name, RoleRecord role) {
+    return new Subject(
+        Principal.newBuilder().setName(name).build(),
+        role.getGrantsList().stream().map(grant -> ResolvedGrant.of(name, grant)).toList());
+  }
+
   public String tenant() {
     return principal.getTenant();
   }
 
-  /** Returns the principal's policy on the relation or namespace with this qualified name. */
+  /**
+   * Returns the policy that is declared for a name. Reading a relation needs {@link
+   * RelationPolicy}.
+   */
   public Policy policy(List<String> object) {
     if (principal.getAdmin()) {
       return PolicyCombiner.ADMIN;
@@ -57,21 +68,14 @@ public record Subject(Principal principal, List<ResolvedGrant> grants) {
    *
    * @param moves the new qualified names by old name; an empty name for a dropped relation
    */
-  Subject after(Map<List<String>, List<String>> moves) {
+  public Subject after(Map<List<String>, List<String>> moves) {
     List<ResolvedGrant> moved = new ArrayList<>();
     for (ResolvedGrant grant : grants) {
       List<String> target = grant.bound() ? moves.get(grant.object().levels()) : null;
       if (target == null) {
         moved.add(grant);
       } else if (!target.isEmpty()) {
-        moved.add(
-            new ResolvedGrant(
-                grant.role(),
-                new ObjectName(target),
-                grant.privileges(),
-                grant.rowFilter(),
-                grant.columnMasks(),
-                true));
+        moved.add(grant.with(new ObjectName(target), grant.columnMasks()));
       }
     }
     return new Subject(principal, moved);

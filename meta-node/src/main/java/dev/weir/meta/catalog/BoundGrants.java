@@ -21,7 +21,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.CommitFailedException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps grants that were created by GRANT attached to their table, view or namespace. Renaming the
@@ -34,7 +33,8 @@ final class BoundGrants {
   /** Extends the drop of a relation or namespace to delete its grants. */
   static ConditionalWrite drop(
       ConditionalWrite write, CatalogContext context, List<String> object) {
-    return update(write, context, object, null);
+    moveAll(write, context, Set.of(object), Map.of(), Map.of());
+    return write;
   }
 
   /**
@@ -61,6 +61,8 @@ final class BoundGrants {
       Map<List<String>, List<String>> renamed,
       Map<String, List<UnaryOperator<RoleRecord>>> roleChanges) {
     Map<List<String>, List<DropRecord.RoleGrant>> deleted = new HashMap<>();
+    List<List<String>> vacated =
+        Stream.concat(objects.stream(), renamed.keySet().stream()).toList();
     for (StateView.Entry entry : roles(context)) {
       RoleRecord before = CatalogRecords.roleOf(entry);
       RoleRecord.Builder after = before.toBuilder().clearGrants();
@@ -82,6 +84,9 @@ final class BoundGrants {
         }
       }
       RoleRecord changed = after.build();
+      for (List<String> name : vacated) {
+        changed = new CatalogPolicies(context).expectColumns(changed, name);
+      }
       for (UnaryOperator<RoleRecord> change :
           roleChanges.getOrDefault(StateKeys.nameOf(entry.key()), List.of())) {
         changed = change.apply(changed);
@@ -125,31 +130,12 @@ final class BoundGrants {
   /** Extends the rename of a relation to move its grants. */
   static ConditionalWrite rename(
       ConditionalWrite write, CatalogContext context, TableIdentifier from, TableIdentifier to) {
-    return update(write, context, levels(from), new ObjectName(levels(to)));
+    moveAll(write, context, Set.of(), Map.of(levels(from), levels(to)), Map.of());
+    return write;
   }
 
   static List<String> levels(TableIdentifier name) {
     return Stream.concat(Arrays.stream(name.namespace().levels()), Stream.of(name.name())).toList();
-  }
-
-  private static ConditionalWrite update(
-      ConditionalWrite write,
-      CatalogContext context,
-      List<String> object,
-      @Nullable ObjectName target) {
-    for (StateView.Entry entry : roles(context)) {
-      RoleRecord before = CatalogRecords.roleOf(entry);
-      RoleRecord.Builder after = before.toBuilder().clearGrants();
-      for (GrantRecord grant : before.getGrantsList()) {
-        if (!grant.getBound() || !ObjectName.parse(grant.getObject()).levels().equals(object)) {
-          after.addGrants(grant);
-        } else if (target != null) {
-          after.addGrants(grant.toBuilder().setObject(target.text()));
-        }
-      }
-      put(write, entry, before, after.build());
-    }
-    return write;
   }
 
   private static void put(

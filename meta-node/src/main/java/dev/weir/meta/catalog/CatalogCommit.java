@@ -149,7 +149,10 @@ public final class CatalogCommit {
         write.requireAbsent(
             key(change.to()), () -> conflict("created a table or view named", change.to()));
       }
-      write.put(key(change.to()), change.record());
+      write.put(
+          key(change.to()),
+          new CatalogPolicies(context)
+              .withFormerNames(change.record(), change.from(), change.to()));
     }
   }
 

@@ -2,10 +2,14 @@ package dev.weir.meta.catalog;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.meta.access.ColumnHistory;
+import dev.weir.meta.state.v1.RelationRecord;
+import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.storage.iceberg.RecentVersions;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.io.FileIO;
+import org.apache.iceberg.view.ViewMetadataParser;
 
 /**
  * Caches parsed table metadata by file location. Metadata files are immutable, so entries are never
@@ -24,6 +28,12 @@ public final class MetadataCache {
           .build();
 
   private final RecentVersions<String> versions = new RecentVersions<>(tables::invalidate);
+
+  private final Cache<String, ColumnHistory> histories =
+      Caffeine.newBuilder()
+          .maximumWeight(WEIGHT_MAX)
+          .weigher((String location, ColumnHistory columns) -> 1 + columns.holders().size())
+          .build();
 
   public MetadataCache(FileIO io) {
     this.io = io;
@@ -52,6 +62,28 @@ public final class MetadataCache {
       put(location, table);
     }
     return table;
+  }
+
+  /**
+   * Returns the columns of a table or view, reading its metadata file on a cache miss.
+   *
+   * @throws WeirException if the file cannot be read
+   */
+  ColumnHistory loadColumns(RelationRecord relation) {
+    String location = relation.getMetadataLocation();
+    ColumnHistory columns = histories.getIfPresent(location);
+    if (columns == null) {
+      try {
+        columns =
+            relation.getView()
+                ? ColumnHistories.of(ViewMetadataParser.read(io.newInputFile(location)))
+                : ColumnHistories.of(load(location));
+      } catch (RuntimeException failure) {
+        throw StorageFailures.ofUnreadable("the metadata file of a table or view", failure);
+      }
+      histories.put(location, columns);
+    }
+    return columns;
   }
 
   /** Caches metadata that was just written. */

@@ -3,6 +3,7 @@ package dev.weir.meta.catalog;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.RelationRecord;
+import java.util.List;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -60,6 +61,7 @@ final class RelationPointer {
           base.changedAt(),
           () -> new CommitFailedException("Cannot commit: %s was changed concurrently", name));
     }
-    write.put(key, next);
+    List<String> formerNames = base == null ? List.of() : base.value().getFormerNamesList();
+    write.put(key, next.toBuilder().addAllFormerNames(formerNames).build());
   }
 }

@@ -116,7 +116,7 @@ public final class TableCommitter {
     }
     TableMetadata.Builder next = base == null ? emptyFor(change) : TableMetadata.buildFrom(base);
     try {
-      change.updates().forEach(update -> update.applyTo(next));
+      change.updates().forEach(update -> ColumnHistories.retainHistory(base, update).applyTo(next));
     } catch (RetryableValidationException e) {
       // The new snapshot's sequence number or first row ID is lower than the table's. The client
       // should refresh the table and retry.

@@ -184,7 +184,11 @@ public final class WeirCatalog extends BaseMetastoreViewCatalog implements Suppo
                 source,
                 found.changedAt(),
                 () -> new CommitFailedException("Cannot rename: %s was changed concurrently", from))
-            .put(target, found.value())
+            .put(
+                target,
+                new CatalogPolicies(context)
+                    .withFormerNames(
+                        found.value(), BoundGrants.levels(from), BoundGrants.levels(to)))
             .delete(source));
   }
 

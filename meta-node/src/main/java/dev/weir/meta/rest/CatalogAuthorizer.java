@@ -1,8 +1,11 @@
 package dev.weir.meta.rest;
 
-import dev.weir.contracts.meta.v1.Policy;
 import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.meta.access.PolicyCombiner;
+import dev.weir.meta.access.RenameRule;
+import dev.weir.meta.access.ResolvedGrant;
 import dev.weir.meta.access.Subject;
+import dev.weir.meta.catalog.CatalogPolicies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +26,7 @@ import org.apache.iceberg.exceptions.NoSuchViewException;
  *
  * @param subject the caller and its grants
  */
-record CatalogAuthorizer(Subject subject) {
+record CatalogAuthorizer(Subject subject, CatalogPolicies policies) {
 
   static List<String> nameOf(TableIdentifier name) {
     List<String> levels = new ArrayList<>(List.of(name.namespace().levels()));
@@ -60,8 +63,13 @@ record CatalogAuthorizer(Subject subject) {
   /** Requires unrestricted read access, for operations that reveal file locations. */
   void requireUnrestricted(TableIdentifier table) {
     requireVisible(table);
-    Policy policy = subject.policy(nameOf(table));
-    if (policy.getRowFiltersCount() > 0 || policy.getColumnMasksCount() > 0) {
+    List<String> name = nameOf(table);
+    if (subject.grants().stream().anyMatch(ResolvedGrant::isRestricted)
+        && PolicyCombiner.isRestricted(
+            policies
+                .find(name)
+                .map(record -> policies.on(name, record).of(subject))
+                .orElseGet(() -> subject.policy(name)))) {
       throw new ForbiddenException(
           "Table %s has row filters or column masks for %s: read it through SQL",
           table, subject.principal().getName());
@@ -74,6 +82,21 @@ record CatalogAuthorizer(Subject subject) {
 
   void require(Privilege privilege, TableIdentifier name) {
     require(privilege, nameOf(name));
+  }
+
+  /** Authorizes the rename of a visible table or view. */
+  void requireRename(TableIdentifier from, TableIdentifier to) {
+    require(Privilege.ALTER, from);
+    require(Privilege.CREATE, to.namespace());
+    policies
+        .find(nameOf(from))
+        .ifPresent(
+            record ->
+                RenameRule.require(
+                    subject,
+                    policies.on(nameOf(from), record),
+                    nameOf(to),
+                    policies.loadRoleSubjects()));
   }
 
   void requireAdmin(String action) {

@@ -6,6 +6,7 @@ import dev.weir.contracts.tracing.Tracing;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.Subject;
 import dev.weir.meta.catalog.CatalogContext;
+import dev.weir.meta.catalog.CatalogPolicies;
 import dev.weir.meta.raft.ConditionalWrite.RequestId;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.StateKeys;
@@ -124,7 +125,12 @@ public final class IcebergRestRouter {
     }
     Tracing.nameRequest(request.method(), "/iceberg" + route.endpoint().path());
     CatalogContext context = tenants.apply(subject.tenant());
-    RestCall call = new RestCall(request, segments, context, new CatalogAuthorizer(subject));
+    RestCall call =
+        new RestCall(
+            request,
+            segments,
+            context,
+            new CatalogAuthorizer(subject, new CatalogPolicies(context)));
     String key = request.header("Idempotency-Key");
     Function<RestCall, CatalogResponse> replay = route.replay();
     CatalogResponse response =

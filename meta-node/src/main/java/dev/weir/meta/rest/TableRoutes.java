@@ -2,6 +2,7 @@ package dev.weir.meta.rest;
 
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.meta.catalog.CatalogListing.Page;
+import dev.weir.meta.catalog.TableLocations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -67,7 +68,9 @@ final class TableRoutes {
    */
   private static void requireOwnLocation(
       RestCall call, TableIdentifier table, @Nullable String location) {
-    if (location != null && !location.startsWith(call.context().folderOf(table) + "-")) {
+    if (location != null
+        && !call.authorizer().subject().principal().getAdmin()
+        && !TableLocations.isOwn(call.context(), table, location)) {
       call.authorizer().requireAdmin("choose the location of a table");
     }
   }
@@ -115,8 +118,7 @@ final class TableRoutes {
     RenameTableRequest request = call.body(RenameTableRequest.class);
     request.validate();
     call.authorizer().requireVisible(request.source());
-    call.authorizer().require(Privilege.ALTER, request.source());
-    call.authorizer().require(Privilege.CREATE, request.destination().namespace());
+    call.authorizer().requireRename(request.source(), request.destination());
     CatalogHandlers.renameTable(call.catalog(), request);
     return CatalogResponse.NO_CONTENT;
   }

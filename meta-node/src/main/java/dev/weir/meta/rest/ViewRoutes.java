@@ -1,6 +1,7 @@
 package dev.weir.meta.rest;
 
 import dev.weir.contracts.meta.v1.Privilege;
+import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.rest.CatalogHandlers;
 import org.apache.iceberg.rest.requests.CreateViewRequest;
@@ -42,6 +43,9 @@ final class ViewRoutes {
     UpdateTableRequest request = call.body(UpdateTableRequest.class);
     call.authorizer().requireViewVisible(call.relation());
     call.authorizer().require(Privilege.ALTER, call.relation());
+    if (request.updates().stream().anyMatch(MetadataUpdate.SetLocation.class::isInstance)) {
+      call.authorizer().requireAdmin("choose the location of a view");
+    }
     return CatalogResponse.ok(
         CatalogHandlers.updateView(
             call.catalog(), call.relation(), ViewAuthorRecorder.onUpdate(call, request)));
@@ -58,8 +62,7 @@ final class ViewRoutes {
     RenameTableRequest request = call.body(RenameTableRequest.class);
     request.validate();
     call.authorizer().requireViewVisible(request.source());
-    call.authorizer().require(Privilege.ALTER, request.source());
-    call.authorizer().require(Privilege.CREATE, request.destination().namespace());
+    call.authorizer().requireRename(request.source(), request.destination());
     ViewAuthorRecorder.beforeRename(call, request);
     CatalogHandlers.renameView(call.catalog(), request);
     return CatalogResponse.NO_CONTENT;

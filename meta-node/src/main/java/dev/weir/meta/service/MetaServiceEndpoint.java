@@ -6,6 +6,7 @@ import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.v1.AddTransactionNoteRequest;
 import dev.weir.contracts.meta.v1.AddTransactionNoteResponse;
 import dev.weir.contracts.meta.v1.AuthenticateRequest;
+import dev.weir.contracts.meta.v1.AuthorizeRenameResponse;
 import dev.weir.contracts.meta.v1.BeginSignInRequest;
 import dev.weir.contracts.meta.v1.BeginSignInResponse;
 import dev.weir.contracts.meta.v1.BeginTransactionResponse;
@@ -29,6 +30,8 @@ import dev.weir.contracts.meta.v1.DropRelationsResponse;
 import dev.weir.contracts.meta.v1.DroppedTableRequest;
 import dev.weir.contracts.meta.v1.GetStatusRequest;
 import dev.weir.contracts.meta.v1.GetWarehouseSettingsRequest;
+import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
+import dev.weir.contracts.meta.v1.ListClosedTablesResponse;
 import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
 import dev.weir.contracts.meta.v1.ListDroppedTablesResponse;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
@@ -86,6 +89,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
   private final PrincipalStore principals;
   private final TokenStore tokens;
   private final RoleStore roles;
+  private final PolicyChecks policies;
 
   private final ComputeNodeStore nodes;
   private final SettingsStore settings;
@@ -100,6 +104,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
       PrincipalStore principals,
       TokenStore tokens,
       RoleStore roles,
+      PolicyChecks policies,
       ComputeNodeStore nodes,
       SettingsStore settings,
       DroppedTableStore dropped,
@@ -111,6 +116,7 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
     this.principals = principals;
     this.tokens = tokens;
     this.roles = roles;
+    this.policies = policies;
 
     this.nodes = nodes;
     this.settings = settings;
@@ -363,6 +369,17 @@ public final class MetaServiceEndpoint extends MetaServiceGrpc.MetaServiceImplBa
                 .addAllRoles(roles.list(request.getTenant()))
                 .putAllNextIds(roles.listNextIds(request.getTenant()))
                 .build());
+  }
+
+  @Override
+  public void listClosedTables(
+      ListClosedTablesRequest request, StreamObserver<ListClosedTablesResponse> out) {
+    respond(out, () -> policies.listClosed(request));
+  }
+
+  @Override
+  public void authorizeRename(ResolveRequest request, StreamObserver<AuthorizeRenameResponse> out) {
+    respond(out, () -> policies.authorizeRename(request));
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.EffectiveAccess;
 import dev.weir.meta.access.PolicyCombiner;
 import dev.weir.meta.access.Subject;
+import dev.weir.meta.catalog.CatalogContext;
 import dev.weir.meta.catalog.CatalogRecords;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.StateKeys;
@@ -26,6 +27,7 @@ import dev.weir.meta.state.v1.RelationRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Resolves table and view names to their snapshots and a principal's policies, all in one
@@ -43,8 +45,14 @@ public final class RelationLookup {
   private final MetaLog log;
   private final AccessDirectory directory;
   private final ScopeStore scopes;
+  private final Function<String, CatalogContext> tenants;
 
-  public RelationLookup(MetaLog log, AccessDirectory directory, ScopeStore scopes) {
+  public RelationLookup(
+      MetaLog log,
+      AccessDirectory directory,
+      ScopeStore scopes,
+      Function<String, CatalogContext> tenants) {
+    this.tenants = tenants;
     this.scopes = scopes;
     this.log = log;
     this.directory = directory;
@@ -52,6 +60,11 @@ public final class RelationLookup {
 
   /** Resolves each name to its current metadata and the principal's policy. */
   public ResolveResponse resolve(ResolveRequest request) {
+    PendingPolicies pending = new PendingPolicies(tenants.apply(request.getTenant()));
+    return pending.complete(resolve(request, pending));
+  }
+
+  private ResolveResponse resolve(ResolveRequest request, PendingPolicies pending) {
     if (request.getNamesCount() > NAMES_MAX) {
       throw new WeirException(
           ErrorCode.BAD_REQUEST,
@@ -64,7 +77,7 @@ public final class RelationLookup {
       return scopes.call(
           request.getScope(),
           state ->
-              lookup(state, request.getScope(), request.getLimitedByList())
+              lookup(state, request.getScope(), request.getLimitedByList(), pending)
                   .resolve(request)
                   .setVersion(version(state.view(), request.getTenant()))
                   .build());
@@ -76,25 +89,34 @@ public final class RelationLookup {
               directory.access(view, tenant, request.getPrincipal(), request.getLimitedByList());
           ResolveResponse.Builder response = ResolveResponse.newBuilder();
           for (TableName name : request.getNamesList()) {
-            response.addRelations(resolve(view, tenant, subject, name));
+            response.addRelations(resolve(view, tenant, subject, name, pending));
           }
           return response.setVersion(version(view, tenant)).build();
         });
   }
 
-  private ScopedLookup lookup(ScopeState state, Scope scope, List<String> limitedBy) {
+  private ScopedLookup lookup(
+      ScopeState state, Scope scope, List<String> limitedBy, PendingPolicies pending) {
     return new ScopedLookup(
-        state, directory.access(state.view(), scope.getTenant(), scope.getPrincipal(), limitedBy));
+        state,
+        directory.access(state.view(), scope.getTenant(), scope.getPrincipal(), limitedBy),
+        pending);
   }
 
   private static Relation resolve(
-      StateView view, String tenant, EffectiveAccess subject, TableName name) {
+      StateView view,
+      String tenant,
+      EffectiveAccess subject,
+      TableName name,
+      PendingPolicies pending) {
     Policy policy = subject.policy(objectOf(name.getNamespaceList(), name.getName()));
     Versioned<RelationRecord> found =
         CatalogRecords.relation(view, tenant, name.getNamespaceList(), name.getName());
-    return found == null || !Subject.makesVisible(policy)
-        ? Relation.newBuilder().setName(name).setPolicy(createOnly(policy)).build()
-        : relation(name, found.value(), policy);
+    if (found == null || !Subject.makesVisible(policy)) {
+      return Relation.newBuilder().setName(name).setPolicy(createOnly(policy)).build();
+    }
+    pending.add(name, found.value(), subject);
+    return relation(name, found.value(), policy);
   }
 
   /**
@@ -123,10 +145,16 @@ public final class RelationLookup {
 
   /** Lists the relations that the principal may read and the namespaces that are visible to it. */
   public ListRelationsResponse list(ListRelationsRequest request) {
+    PendingPolicies pending = new PendingPolicies(tenants.apply(request.getTenant()));
+    return pending.complete(list(request, pending));
+  }
+
+  private ListRelationsResponse list(ListRelationsRequest request, PendingPolicies pending) {
     if (request.hasScope()) {
       return scopes.call(
           request.getScope(),
-          state -> lookup(state, request.getScope(), request.getLimitedByList()).list(request));
+          state ->
+              lookup(state, request.getScope(), request.getLimitedByList(), pending).list(request));
     }
     return log.read(
         view ->
@@ -134,12 +162,16 @@ public final class RelationLookup {
                 view,
                 directory.access(
                     view, request.getTenant(), request.getPrincipal(), request.getLimitedByList()),
-                request));
+                request,
+                pending));
   }
 
   /** Lists the committed relations. */
   static ListRelationsResponse list(
-      StateView view, EffectiveAccess subject, ListRelationsRequest request) {
+      StateView view,
+      EffectiveAccess subject,
+      ListRelationsRequest request,
+      PendingPolicies pending) {
     String tenant = request.getTenant();
     List<String> namespace = request.getNamespaceList();
     ListRelationsResponse.Builder response = ListRelationsResponse.newBuilder();
@@ -148,7 +180,7 @@ public final class RelationLookup {
             ? StateKeys.relations(tenant)
             : StateKeys.relationsIn(tenant, namespace);
     for (StateView.Entry entry : view.scan(prefix, FROM_FIRST, RELATIONS_MAX)) {
-      addVisible(response, subject, entry);
+      addVisible(response, subject, entry, pending);
     }
     for (StateView.Entry entry :
         view.scan(StateKeys.namespacesBelow(tenant, List.of()), FROM_FIRST, RELATIONS_MAX)) {
@@ -165,7 +197,10 @@ public final class RelationLookup {
   }
 
   private static void addVisible(
-      ListRelationsResponse.Builder response, EffectiveAccess subject, StateView.Entry entry) {
+      ListRelationsResponse.Builder response,
+      EffectiveAccess subject,
+      StateView.Entry entry,
+      PendingPolicies pending) {
     TableName name =
         TableName.newBuilder()
             .addAllNamespace(StateKeys.relationNamespaceOf(entry.key()))
@@ -173,8 +208,9 @@ public final class RelationLookup {
             .build();
     List<String> object = objectOf(name.getNamespaceList(), name.getName());
     if (subject.hasPrivilege(Privilege.SELECT, object)) {
-      response.addRelations(
-          relation(name, CatalogRecords.relationOf(entry), subject.policy(object)));
+      RelationRecord record = CatalogRecords.relationOf(entry);
+      pending.add(name, record, subject);
+      response.addRelations(relation(name, record, subject.policy(object)));
     }
   }
 

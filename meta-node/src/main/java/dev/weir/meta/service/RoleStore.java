@@ -10,6 +10,8 @@ import dev.weir.contracts.query.Ids;
 import dev.weir.meta.access.AccessDirectory;
 import dev.weir.meta.access.ObjectName;
 import dev.weir.meta.access.RoleRevisions;
+import dev.weir.meta.catalog.CatalogContext;
+import dev.weir.meta.catalog.CatalogPolicies;
 import dev.weir.meta.raft.ConditionalWrite;
 import dev.weir.meta.raft.MetaLog;
 import dev.weir.meta.state.NameValidator;
@@ -21,6 +23,7 @@ import dev.weir.meta.state.v1.RoleRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
@@ -33,7 +36,10 @@ public final class RoleStore {
 
   private final MetaLog log;
 
-  public RoleStore(MetaLog log) {
+  private final Function<String, CatalogContext> tenants;
+
+  public RoleStore(MetaLog log, Function<String, CatalogContext> tenants) {
+    this.tenants = tenants;
     this.log = log;
   }
 
@@ -45,7 +51,7 @@ public final class RoleStore {
    *     version
    */
   public Role put(Role role) {
-    RoleRecord desired = record(role);
+    RoleRecord desired = withBaselines(role);
     return write(
         role.getTenant(),
         role.getName(),
@@ -83,6 +89,30 @@ public final class RoleStore {
         });
   }
 
+  /** Returns the role's record, in which each new or changed policy accepts the present columns. */
+  private RoleRecord withBaselines(Role role) {
+    RoleRecord.Builder desired = record(role).toBuilder();
+    CatalogPolicies policies = new CatalogPolicies(tenants.apply(role.getTenant()));
+    RoleRecord before =
+        policies.loadRoles().getOrDefault(role.getName(), RoleRecord.getDefaultInstance());
+    policies.addBaselines(
+        desired.getGrantsBuilderList().stream()
+            .filter(grant -> !grant.getRowFilter().isEmpty() || grant.getColumnMasksCount() > 0)
+            .filter(grant -> findSamePolicy(before, grant).isEmpty())
+            .toList());
+    return desired.build();
+  }
+
+  private static Optional<GrantRecord> findSamePolicy(RoleRecord role, GrantRecord.Builder grant) {
+    return role.getGrantsList().stream()
+        .filter(
+            old ->
+                old.getObject().equals(grant.getObject())
+                    && old.getRowFilter().equals(grant.getRowFilter())
+                    && old.getColumnMasksMap().equals(grant.getColumnMasksMap()))
+        .findFirst();
+  }
+
   private static RoleRecord record(Role role) {
     RoleRecord.Builder record = RoleRecord.newBuilder().setManaged(role.getManaged());
     role.getMembersList().stream()
@@ -96,7 +126,8 @@ public final class RoleStore {
 
   /**
    * Preserves the marker that makes a grant follow its object through renames and drops. Otherwise
-   * a client that reads a role and writes it back would remove the marker.
+   * a client that reads a role and writes it back would remove the marker. An unchanged policy also
+   * retains its recorded columns, so that a closed table stays closed.
    */
   private static RoleRecord keepBindings(RoleRecord before, RoleRecord desired) {
     Set<String> bound =
@@ -105,9 +136,16 @@ public final class RoleStore {
             .map(GrantRecord::getObject)
             .collect(Collectors.toSet());
     RoleRecord.Builder after = desired.toBuilder();
-    after
-        .getGrantsBuilderList()
-        .forEach(grant -> grant.setBound(bound.contains(grant.getObject())));
+    for (GrantRecord.Builder grant : after.getGrantsBuilderList()) {
+      grant.setBound(bound.contains(grant.getObject()));
+      findSamePolicy(before, grant)
+          .ifPresent(
+              old ->
+                  grant
+                      .clearBaselines()
+                      .putAllBaselines(old.getBaselinesMap())
+                      .putAllExpectedColumns(old.getExpectedColumnsMap()));
+    }
     return after.build();
   }
 

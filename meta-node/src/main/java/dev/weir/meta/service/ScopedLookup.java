@@ -11,8 +11,10 @@ import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.meta.access.EffectiveAccess;
+import dev.weir.meta.access.ObjectName;
 import dev.weir.meta.access.PolicyCombiner;
 import dev.weir.meta.access.Subject;
+import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.meta.state.v1.SessionRecord;
 import dev.weir.meta.state.v1.SqlTransactionRecord;
 import java.util.ArrayList;
@@ -33,16 +35,16 @@ final class ScopedLookup {
 
   private final ScopeState state;
   private final CatalogOverlay overlay;
-  private final EffectiveAccess committed;
+  private final PendingPolicies pending;
   private final EffectiveAccess access;
 
   /**
    * @param committed the principal's permissions outside the transaction
    */
-  ScopedLookup(ScopeState state, EffectiveAccess committed) {
+  ScopedLookup(ScopeState state, EffectiveAccess committed, PendingPolicies pending) {
     this.state = state;
     this.overlay = state.overlay();
-    this.committed = committed;
+    this.pending = pending;
     this.access = committed.after(overlay.moves());
   }
 
@@ -80,13 +82,8 @@ final class ScopedLookup {
     Policy policy = policy(name);
     boolean temporary = ScopedNames.isTemporary(name);
     boolean moved = CatalogOverlay.isMoved(relation);
-    if (moved && relation.hasBase() && !temporary) {
-      // Grants by name do not follow a rename. The old name's restrictions stay until COMMIT, or
-      // else a rename that is rolled back would lift them unnoticed.
-      Policy before = committed.policy(relation.getBaseNameList());
-      if (before.getRowFiltersCount() > 0 || before.getColumnMasksCount() > 0) {
-        policy = PolicyCombiner.intersect(policy, before);
-      }
+    if (!temporary) {
+      pending.add(ScopedNames.message(name), withFormerNames(relation), access);
     }
     return RelationLookup.relation(ScopedNames.message(name), relation.getStaged(), policy)
         .toBuilder()
@@ -94,10 +91,22 @@ final class ScopedLookup {
         .build();
   }
 
+  /** Returns the staged version of a relation, with the names that it had before. */
+  static RelationRecord withFormerNames(SqlTransactionRecord.Relation relation) {
+    RelationRecord.Builder staged =
+        relation.getStaged().toBuilder()
+            .clearFormerNames()
+            .addAllFormerNames(relation.getBase().getFormerNamesList());
+    if (relation.hasBase() && CatalogOverlay.isMoved(relation)) {
+      staged.addFormerNames(new ObjectName(relation.getBaseNameList()).text());
+    }
+    return staged.build();
+  }
+
   /** Lists relations without pinning them. */
   ListRelationsResponse list(ListRelationsRequest request) {
     ListRelationsResponse.Builder response =
-        RelationLookup.list(state.view(), access, request).toBuilder().setScoped(true);
+        RelationLookup.list(state.view(), access, request, pending).toBuilder().setScoped(true);
     Set<List<String>> replaced = new HashSet<>();
     overlay.used().forEach(relation -> replaced.add(List.copyOf(relation.getBaseNameList())));
     List<Relation> relations = new ArrayList<>(response.getRelationsList());

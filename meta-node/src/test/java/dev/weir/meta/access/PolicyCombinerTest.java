@@ -139,6 +139,7 @@ class PolicyCombinerTest {
 
   private static ResolvedGrant grant(
       String role, Set<Privilege> privileges, String filter, Map<String, String> masks) {
-    return new ResolvedGrant(role, ObjectName.parse("*"), privileges, filter, masks, false);
+    return new ResolvedGrant(
+        role, ObjectName.parse("*"), privileges, filter, masks, false, Map.of(), Map.of());
   }
 }

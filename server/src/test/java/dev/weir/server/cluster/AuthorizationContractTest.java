@@ -255,7 +255,31 @@ abstract class AuthorizationContractTest {
 
     // Then
     assertFails("SELECT wage FROM \"Pay\"", ErrorCode.PERMISSION_DENIED);
+    assertFails("SELECT salary FROM " + old, ErrorCode.PERMISSION_DENIED);
+    grant(select("Pay").putColumnMasks("wage", "wage - 5"));
     assertThat(rows("SELECT max(salary) FROM " + old)).isEqualTo("[[0]]");
+  }
+
+  @Test
+  void shouldMatchTheColumnsOfHistoryByFieldId() {
+    warehouse.administer(
+        "CREATE TABLE trips AS FROM (VALUES ('a', 'b', 'x', 7), ('b', 'a', 'y', 8)) v(src, dst, tel, pin)");
+    String old = "SELECT * FROM trips " + atVersion(warehouse.currentSnapshot("trips"));
+    warehouse.administer(
+        "ALTER TABLE trips DROP COLUMN pin",
+        "ALTER TABLE trips RENAME COLUMN tel TO tel_old",
+        "ALTER TABLE trips ADD COLUMN tel VARCHAR",
+        "ALTER TABLE trips RENAME COLUMN src TO origin",
+        "ALTER TABLE trips RENAME COLUMN dst TO src",
+        "INSERT INTO trips VALUES ('c', 'c', 'z', 'z')");
+
+    grant(select("trips").setRowFilter("src = 'a'").putColumnMasks("tel", "'*'"));
+    assertThat(rows("SELECT * FROM trips")).isEqualTo("[['b','a','*','*']]");
+    assertThat(rows(old)).isEqualTo("[['b','a','*']]");
+    grant(select("trips").addPrivileges(Privilege.ALTER));
+    assertThat(rows(old + " WHERE src = 'a'")).isEqualTo("[['a','b','x',7]]");
+    grant(select("trips"));
+    assertThat(rows(old + " WHERE src = 'a'")).isEqualTo("[['a','b','x']]");
   }
 
   @Test

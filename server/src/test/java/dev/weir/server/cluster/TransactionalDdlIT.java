@@ -224,7 +224,9 @@ class TransactionalDdlIT {
     session.fails("ALTER TABLE IF EXISTS guarded RENAME COLUMN n TO m", PERMISSION_DENIED);
     session.fails("ALTER TABLE guarded DROP COLUMN n", PERMISSION_DENIED);
     session.fails("ALTER TABLE guarded ADD m INT, DROP n", PERMISSION_DENIED);
-    session.run("ALTER TABLE guarded RENAME TO sandbox.mine");
+    session.fails("ALTER TABLE guarded RENAME TO sandbox.mine", PERMISSION_DENIED);
+    session.run("ROLLBACK");
+    begin("ALTER TABLE guarded RENAME TO sandbox.mine", "COMMIT");
 
     assertThat(session.rows("FROM sandbox.mine")).isEqualTo("[[1,0]]");
   }

@@ -12,6 +12,7 @@ import java.util.List;
  * @param createdBy name of the user who created the token
  * @param active false if the token's creator is no longer allowed to embed the dashboard with this
  *     role
+ * @param allowHistory whether the guest may read earlier snapshots, which include deleted rows
  */
 public record GuestEntry(
     String id,
@@ -20,4 +21,5 @@ public record GuestEntry(
     List<String> sites,
     String createdBy,
     long expiresEpochMillis,
-    boolean active) {}
+    boolean active,
+    boolean allowHistory) {}

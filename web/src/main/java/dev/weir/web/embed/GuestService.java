@@ -113,7 +113,14 @@ public final class GuestService {
     boolean inserted =
         tokens.insert(
             new GuestToken(
-                hash(token), caller.tenant(), slug, roleId, request.sites(), caller.id(), expires),
+                hash(token),
+                caller.tenant(),
+                slug,
+                roleId,
+                request.sites(),
+                caller.id(),
+                expires,
+                Boolean.TRUE.equals(request.allowHistory())),
             now,
             TOKENS_MAX);
     if (!inserted) {
@@ -162,7 +169,8 @@ public final class GuestService {
                     token.expiresEpochMillis(),
                     active.computeIfAbsent(
                         List.of(token.slug(), token.role(), token.createdBy()),
-                        key -> findGuest(token).isPresent())))
+                        key -> findGuest(token).isPresent()),
+                    token.allowHistory()))
         .toList();
   }
 
@@ -226,6 +234,7 @@ public final class GuestService {
           null);
     }
     return findGuest(guest)
+        .map(caller -> guest.allowHistory() ? caller : caller.withoutHistory())
         .orElseThrow(
             () ->
                 new WeirException(

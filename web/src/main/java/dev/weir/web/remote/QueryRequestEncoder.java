@@ -58,7 +58,8 @@ final class QueryRequestEncoder {
             .setId(caller.id())
             .putAllRoleRevisions(caller.roleRevisions())
             .addAllLimitedBy(caller.limitedBy())
-            .setUnattended(caller.unattended());
+            .setUnattended(caller.unattended())
+            .setHistoryDenied(caller.historyDenied());
     if (caller.session() != null) {
       name.setSession(caller.session());
     }

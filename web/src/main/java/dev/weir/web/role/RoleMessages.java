@@ -2,9 +2,11 @@ package dev.weir.web.role;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClosedTable;
 import dev.weir.contracts.meta.v1.Grant;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.web.api.ClosedTableEntry;
 import dev.weir.web.api.GrantEntry;
 import dev.weir.web.api.RoleRequest;
 import dev.weir.web.api.RoleResponse;
@@ -54,13 +56,17 @@ final class RoleMessages {
     return role.build();
   }
 
-  static RoleResponse toResponse(Role role) {
+  static RoleResponse toResponse(Role role, List<ClosedTable> closed) {
     return new RoleResponse(
         role.getName(),
         List.copyOf(role.getMembersList()),
         role.getGrantsList().stream().map(RoleMessages::toResponse).toList(),
         role.getVersion(),
-        role.getManaged());
+        role.getManaged(),
+        closed.stream()
+            .filter(table -> table.getRole().equals(role.getName()))
+            .map(table -> new ClosedTableEntry(table.getTable(), table.getReason()))
+            .toList());
   }
 
   private static Grant grant(String path, @Nullable GrantEntry requested, List<String> problems) {

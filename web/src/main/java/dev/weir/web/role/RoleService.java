@@ -2,7 +2,9 @@ package dev.weir.web.role;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClosedTable;
 import dev.weir.contracts.meta.v1.DeleteRoleRequest;
+import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.query.Caller;
@@ -34,7 +36,8 @@ public final class RoleService {
   /** Lists all roles, sorted by name. */
   public List<RoleResponse> list(Caller caller) {
     Administrators.require(caller, "manage roles");
-    return roles(caller).stream().map(RoleMessages::toResponse).toList();
+    List<ClosedTable> closed = listClosed(caller, "");
+    return roles(caller).stream().map(role -> RoleMessages.toResponse(role, closed)).toList();
   }
 
   /**
@@ -44,7 +47,9 @@ public final class RoleService {
    */
   public RoleResponse read(Caller caller, String name) {
     Administrators.require(caller, "manage roles");
-    return find(caller, name).map(RoleMessages::toResponse).orElseThrow(() -> notFound(name));
+    return find(caller, name)
+        .map(role -> RoleMessages.toResponse(role, listClosed(caller, name)))
+        .orElseThrow(() -> notFound(name));
   }
 
   /**
@@ -92,7 +97,19 @@ public final class RoleService {
   private RoleResponse store(Caller caller, Role.Builder role) {
     Role stored = meta.call(stub -> stub.putRole(role.build()));
     audit.record(caller, "apply", "WarehouseRole " + role.getName(), AuditLog.OK);
-    return RoleMessages.toResponse(stored);
+    return RoleMessages.toResponse(stored, listClosed(caller, stored.getName()));
+  }
+
+  /** Lists the tables that are closed to a role or, if the name is empty, to any role. */
+  private List<ClosedTable> listClosed(Caller caller, String role) {
+    return meta.call(
+            stub ->
+                stub.listClosedTables(
+                    ListClosedTablesRequest.newBuilder()
+                        .setTenant(caller.tenant())
+                        .setRole(role)
+                        .build()))
+        .getTablesList();
   }
 
   /**

@@ -60,7 +60,7 @@ public class DashboardDownloadEndpoint {
       @PathParam("chart") String chart,
       @Nullable ChartDataRequest body) {
     return DocumentResponse.of(
-        files.chart(Callers.of(request), slug, chart, ReportFormat.EXCEL, body));
+        files.chart(HistoryCallers.of(request, body), slug, chart, ReportFormat.EXCEL, body));
   }
 
   /** Downloads all rows of a chart with the request's filters, as CSV. */
@@ -75,7 +75,7 @@ public class DashboardDownloadEndpoint {
       @PathParam("chart") String chart,
       @Nullable ChartDataRequest body) {
     return DocumentResponse.of(
-        files.chart(Callers.of(request), slug, chart, ReportFormat.CSV, body));
+        files.chart(HistoryCallers.of(request, body), slug, chart, ReportFormat.CSV, body));
   }
 
   /** Downloads all rows of a drill-down as an Excel file. */
@@ -121,6 +121,6 @@ public class DashboardDownloadEndpoint {
       @Context ContainerRequestContext request,
       @PathParam("slug") String slug,
       @Nullable DashboardPdfRequest body) {
-    return DocumentResponse.of(files.pdf(Callers.of(request), slug, body));
+    return DocumentResponse.of(files.pdf(HistoryCallers.of(request, body), slug, body));
   }
 }

@@ -270,7 +270,7 @@ public class DashboardEndpoint {
       @PathParam("slug") String slug,
       @PathParam("chart") String chart,
       @Nullable ChartDataRequest body) {
-    return RowsResponses.of(charts.read(Callers.of(request), slug, chart, body));
+    return RowsResponses.of(charts.read(HistoryCallers.of(request, body), slug, chart, body));
   }
 
   /** Returns the rows of a chart in an unsaved dashboard. */

@@ -444,6 +444,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(119)
+  void shouldKeepPoliciesThroughRenamesRebuildsAndHistory() throws Exception {
+    ClosedPolicies.check(target, admin);
+  }
+
+  @Test
   @Order(133)
   void shouldChangeRestoreAndUndropATable() throws Exception {
     SchemaChanges.check(admin);

@@ -3,12 +3,10 @@ package dev.weir.engine.analyzer.resolve;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
-import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.sql.SqlText;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.iceberg.Schema;
@@ -83,44 +81,6 @@ public final class DistinctColumns {
             "Ask an administrator to mask the column " + column.name() + " too.");
       }
     }
-  }
-
-  /**
-   * Denies access if a masked column is read under another name than the mask's, after a rename or
-   * in an older snapshot. Masks refer to columns by name, so its values would be visible.
-   */
-  static void requireMasksApply(ResolvedTable table) {
-    Set<String> masked = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-    masked.addAll(table.policy().getColumnMasksMap().keySet());
-    for (String name : masked) {
-      if (findColumn(table.schema(), name).isPresent()) {
-        continue;
-      }
-      for (Schema other : table.metadata().schemas()) {
-        NestedField renamed =
-            findColumn(other, name)
-                .map(field -> table.schema().findField(field.fieldId()))
-                .orElse(null);
-        if (renamed != null && !masked.contains(renamed.name())) {
-          throw new WeirException(
-              ErrorCode.PERMISSION_DENIED,
-              "the masked column "
-                  + name
-                  + " of "
-                  + table.name()
-                  + " is named "
-                  + renamed.name()
-                  + " in this version of the table",
-              "Ask an administrator to mask the column under that name.");
-        }
-      }
-    }
-  }
-
-  private static Optional<NestedField> findColumn(Schema schema, String name) {
-    return schema.columns().stream()
-        .filter(column -> column.name().equalsIgnoreCase(name))
-        .findAny();
   }
 
   private static WeirException unsupported(String message, String hint, RuntimeException cause) {

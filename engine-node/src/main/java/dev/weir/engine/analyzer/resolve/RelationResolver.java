@@ -222,6 +222,9 @@ public final class RelationResolver {
         return;
       }
       authorize(relation, written, reference, scope);
+      if (reference.atUnit() != null) {
+        caller.requireHistory();
+      }
       if (relation.getScoped()) {
         scoped = true;
       } else {
@@ -250,6 +253,7 @@ public final class RelationResolver {
       }
       boolean limited = !key.authors().isEmpty();
       Relation relation = limited ? authors.apply(own, scope.view()) : own;
+      SnapshotPolicy.requireOpen(key.name(), relation.getPolicy());
       if (relation.getKind() == RelationKind.TABLE || isExternal(relation)) {
         ResolvedRelation table = rows(key, relation, reference);
         ResolvedRelation unlimited = limited ? rows(key, own, reference) : table;
@@ -333,8 +337,7 @@ public final class RelationResolver {
     TableMetadata table = metadata.table(relation.getMetadataLocation());
     ResolvedTable chosen = SnapshotResolver.choose(name, relation.getPolicy(), table, pin);
     DistinctColumns.require(name.toString(), chosen.schema());
-    DistinctColumns.requireMasksApply(chosen);
-    return chosen;
+    return SnapshotPolicy.apply(chosen);
   }
 
   private boolean isExternal(Relation relation) {

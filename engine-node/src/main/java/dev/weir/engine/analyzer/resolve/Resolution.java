@@ -47,8 +47,15 @@ public record Resolution(
    * messages.
    */
   public OutputAccess access(Caller caller) {
-    return new OutputAccess(
-        sources, schemaRows() == null && !scoped ? null : OutputAccess.personal(caller).producer());
+    boolean personal =
+        schemaRows() != null
+            || scoped
+            || relations.values().stream()
+                .anyMatch(
+                    relation ->
+                        relation instanceof ResolvedTable table
+                            && SnapshotPolicy.readsDropped(table));
+    return new OutputAccess(sources, personal ? OutputAccess.personal(caller).producer() : null);
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.StatementParser;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation;
+import dev.weir.engine.analyzer.resolve.SnapshotPolicy;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -41,6 +42,7 @@ public final class PolicyExpressions {
    * Returns the predicate that visible rows satisfy, or an empty string if all rows are visible.
    */
   String predicate(RelationName relation, Policy policy) {
+    SnapshotPolicy.requireOpen(relation, policy);
     return policy.getRowFiltersList().stream()
         .map(filter -> check(relation, filter))
         .collect(Collectors.joining(" OR "));

@@ -12,6 +12,7 @@ import dev.weir.engine.planner.StatementPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Formats EXPLAIN output. The operators come from DuckDB's query plan; the file and byte counts
@@ -38,8 +39,7 @@ public final class ExplainOutput {
       boolean usesNumbers) {
     List<TableRead> tables = bytesRead.tables(plan);
     List<String> lines =
-        new PlanFormatter(tables, null, columns, usesNumbers, plan.resolution().hasRowFilter())
-            .write(shape(planJson));
+        new PlanFormatter(tables, null, columns, usesNumbers).write(shape(planJson));
     addTables(lines, tables, plan);
     return lines;
   }
@@ -53,12 +53,10 @@ public final class ExplainOutput {
       boolean usesNumbers) {
     List<TableRead> tables = bytesRead.tables(plan);
     List<String> lines =
-        new PlanFormatter(tables, bytesRead, columns, usesNumbers, plan.resolution().hasRowFilter())
+        new PlanFormatter(tables, bytesRead, columns, usesNumbers)
             .write(PlanSimplifier.of(PlanNode.of(profile.plan())));
     addTables(lines, tables, plan);
-    if (plan.resolution().hasRowFilter()) {
-      return lines;
-    }
+
     JsonNode query = profile.root().path("query");
     lines.add(
         String.format(
@@ -69,6 +67,25 @@ public final class ExplainOutput {
             query.path("total_row_groups_to_scan").asLong(),
             bytesRead.of(profile, plan),
             profile.cpuMicros() / MICROS_PER_MILLI));
+    return lines;
+  }
+
+  /**
+   * Returns the lines of every kind of EXPLAIN under a row filter. Files, filters and operators are
+   * pruned by statistics that include the hidden rows, so a plan would reveal their bounds.
+   */
+  public static List<String> withoutPlan(StatementPlan plan) {
+    List<String> lines = new ArrayList<>(List.of("Tables:"));
+    plan.resolution()
+        .pinned()
+        .forEach(
+            table ->
+                lines.add(
+                    "  "
+                        + table.name()
+                        + ": snapshot="
+                        + Objects.requireNonNullElse(table.snapshotId(), "none")));
+    lines.add("The plan and row counts are hidden, because a row filter applies.");
     return lines;
   }
 
@@ -88,9 +105,7 @@ public final class ExplainOutput {
   }
 
   private static void addTables(List<String> lines, List<TableRead> tables, StatementPlan plan) {
-    List<String> read =
-        new ArrayList<>(
-            tables.stream().map(table -> table.line(plan.resolution().hasRowFilter())).toList());
+    List<String> read = new ArrayList<>(tables.stream().map(TableRead::line).toList());
     plan.hot()
         .forEach(
             (key, scan) -> {
@@ -104,9 +119,6 @@ public final class ExplainOutput {
     if (!read.isEmpty()) {
       lines.add("Tables:");
       read.forEach(line -> lines.add("  " + line));
-    }
-    if (plan.resolution().hasRowFilter()) {
-      lines.add("Row counts are hidden, because a row filter applies.");
     }
   }
 }

@@ -20,7 +20,7 @@ final class PlanFormatter {
   private final @Nullable BytesReadEstimator bytesRead;
   private final List<ResultColumn> columns;
   private final boolean numbers;
-  private final boolean rowCountsHidden;
+
   private boolean top = true;
 
   /**
@@ -31,15 +31,12 @@ final class PlanFormatter {
    * @param columns the statement's result columns
    * @param numbers whether to print {@code range} as Weir's {@code numbers}, with the column {@code
    *     number}
-   * @param rowCountsHidden whether a row filter applies
    */
   PlanFormatter(
       Collection<TableRead> tables,
       @Nullable BytesReadEstimator bytesRead,
       List<ResultColumn> columns,
-      boolean numbers,
-      boolean rowCountsHidden) {
-    this.rowCountsHidden = rowCountsHidden;
+      boolean numbers) {
     this.scans = new ScanMatcher(tables);
     this.bytesRead = bytesRead;
     this.columns = columns;
@@ -163,7 +160,7 @@ final class PlanFormatter {
             .map(column -> column.getKey() + ":" + column.getValue())
             .collect(Collectors.joining(", "))
         + "], statistics: [read_rows: "
-        + (rowCountsHidden ? "hidden" : Long.toString(rows))
+        + rows
         + ", read_bytes: "
         + bytes
         + "]";
@@ -193,7 +190,7 @@ final class PlanFormatter {
   }
 
   private String runtimeStats(PlanNode node) {
-    return rowCountsHidden || node.rows() < 0
+    return node.rows() < 0
         ? ""
         : String.format(
             Locale.ROOT, " (rows=%d, %.2f ms)", node.rows(), node.seconds() * MILLIS_PER_SECOND);

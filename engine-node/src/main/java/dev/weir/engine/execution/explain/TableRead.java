@@ -138,7 +138,7 @@ record TableRead(
   }
 
   /** Returns this table's line in the "Tables:" section of EXPLAIN. */
-  String line(boolean rowCountsHidden) {
+  String line() {
     return table.name()
         + ": snapshot="
         + (table.snapshot() == null ? "none" : table.snapshot().snapshotId())
@@ -146,7 +146,10 @@ record TableRead(
         + planned.files().size()
         + "/"
         + planned.filesTotal()
-        + (rowCountsHidden ? "" : ", rows=" + rows() + "/" + planned.rowsTotal())
+        + ", rows="
+        + rows()
+        + "/"
+        + planned.rowsTotal()
         + ", bytes="
         + planned.files().stream().mapToLong(DataFile::fileSizeInBytes).sum()
         + "/"

@@ -74,7 +74,8 @@ final class QueryRequestDecoder {
             name.hasSession() ? name.getSession() : null,
             name.hasTransaction() ? name.getTransaction() : null,
             name.hasViewer() ? name.getViewer() : null,
-            name.getUnattended());
+            name.getUnattended(),
+            name.getHistoryDenied());
   }
 
   private static Origin origin(Source source) {

@@ -5,16 +5,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.resolve.SnapshotPolicy;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.UncheckedIOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.SchemaParser;
 import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.types.Types;
+import org.apache.iceberg.util.JsonUtil;
 
 /**
  * Builds the response to Trino's request to load a table: the metadata file that the query
@@ -28,11 +32,15 @@ final class PinnedMetadata {
 
   static ObjectNode load(CatalogGrant.Table table, IcebergMetadataCache cache) {
     String location = table.location();
-    ObjectNode metadata = toJson(location == null ? emptyTable() : cache.table(location));
+    TableMetadata stored = location == null ? emptyTable() : cache.table(location);
+    ObjectNode metadata = toJson(stored);
     metadata.remove(List.of("current-snapshot-id", "snapshot-log", "metadata-log"));
     LocationGuard guard =
         new LocationGuard(table.name().table(), metadata.path("location").asText());
     metadata.withArrayProperty("snapshots").removeIf(snapshot -> !isResolved(table, snapshot));
+    if (table.hidesDropped()) {
+      hideDroppedColumns(stored, metadata);
+    }
     for (String list : List.of("statistics", "partition-statistics")) {
       metadata
           .withArrayProperty(list)
@@ -51,6 +59,20 @@ final class PinnedMetadata {
         .objectNode()
         .put("metadata-location", location == null ? NO_LOCATION : location)
         .set("metadata", metadata);
+  }
+
+  /** Gives each snapshot a schema of its own, with which Trino then reads it. */
+  private static void hideDroppedColumns(TableMetadata stored, ObjectNode metadata) {
+    int schemaId = Collections.max(stored.schemasById().keySet());
+    for (JsonNode snapshot : metadata.path("snapshots")) {
+      Schema visible =
+          SnapshotPolicy.withoutDropped(
+              stored, stored.snapshot(snapshot.path("snapshot-id").asLong()));
+      schemaId++;
+      ObjectNode schema = JsonUtil.parse(SchemaParser.toJson(visible), ObjectNode.class::cast);
+      metadata.withArrayProperty("schemas").add(schema.put("schema-id", schemaId));
+      ((ObjectNode) snapshot).put("schema-id", schemaId);
+    }
   }
 
   private static boolean isResolved(CatalogGrant.Table table, JsonNode entry) {

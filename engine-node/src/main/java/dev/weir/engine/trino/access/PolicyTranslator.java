@@ -57,13 +57,19 @@ final class PolicyTranslator {
     String rowFilter = policies.getFirst().rowFilter();
     Map<String, String> masks = new HashMap<>();
     policies.forEach(policy -> masks.putAll(policy.masks()));
-    for (TrinoPolicy policy : policies) {
-      if (!policy.rowFilter().equals(rowFilter)
+    for (int i = 0; i < policies.size(); i++) {
+      TrinoPolicy policy = policies.get(i);
+      boolean masksOtherColumn =
+          versions.get(i).columns().stream()
+              .map(TrinoName::fold)
+              .anyMatch(name -> masks.containsKey(name) && !policy.masks().containsKey(name));
+      if (masksOtherColumn
+          || !policy.rowFilter().equals(rowFilter)
           || !masks.entrySet().containsAll(policy.masks().entrySet())) {
         throw closed(
             versions.getFirst().name(),
             "its policy",
-            "a column whose type differs between the snapshots that the query reads",
+            "a column whose name or type differs between the snapshots that the query reads",
             null);
       }
     }

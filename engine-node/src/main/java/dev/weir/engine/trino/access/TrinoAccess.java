@@ -8,6 +8,7 @@ import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
 import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.analyzer.resolve.SnapshotPolicy;
 import dev.weir.engine.session.QueryContext;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -160,7 +161,13 @@ public final class TrinoAccess {
       }
     }
     String location = Objects.requireNonNull(versions.getFirst().metadata().metadataFileLocation());
-    return new CatalogGrant.Table(name, location, current, snapshots);
+    boolean hidesDropped =
+        versions.stream()
+            .anyMatch(
+                version ->
+                    !version.pin().equals(Pin.NOW)
+                        && !SnapshotPolicy.showsDropped(version.policy()));
+    return new CatalogGrant.Table(name, location, current, snapshots, hidesDropped);
   }
 
   private TrinoIdentity shortLivedIdentity(QueryGrant query, CatalogGrant catalog) {

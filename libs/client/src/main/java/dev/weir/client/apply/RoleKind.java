@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.RestClient;
 import dev.weir.crds.condition.Condition;
+import dev.weir.crds.condition.Reason;
 import dev.weir.crds.role.Privilege;
 import dev.weir.crds.role.RoleGrant;
 import dev.weir.crds.role.WarehouseRole;
@@ -39,14 +40,32 @@ final class RoleKind implements KindApplier<WarehouseRole, WarehouseRoleStatus> 
     if (stored == null
         || !normalize(stored).equals(desiredRole)
         || !stored.path("managed").asBoolean(true)) {
-      JsonNode unused = api.put(path, desiredRole);
+      stored = api.put(path, desiredRole);
     }
     claim.bind(name(resource));
     int members = spec.members().size();
     int grants = spec.grants().size();
+    WarehouseRoleStatus status =
+        new WarehouseRoleStatus(List.of(), null, name(resource), members, grants, null);
+    List<String> closed =
+        stored
+            .path("closedTables")
+            .valueStream()
+            .map(
+                table ->
+                    table.path("table").asText()
+                        + " is closed to the role: "
+                        + table.path("reason").asText())
+            .toList();
+    if (!closed.isEmpty()) {
+      return new ApplyOutcome<>(
+          status,
+          false,
+          Reason.TABLE_CLOSED,
+          String.join("; ", closed) + ". Change rowFilter or columnMasks in spec.grants.");
+    }
     return ApplyOutcome.asSpecified(
-        new WarehouseRoleStatus(List.of(), null, name(resource), members, grants, null),
-        ApplyOutcome.count(members, "member") + ", " + ApplyOutcome.count(grants, "grant"));
+        status, ApplyOutcome.count(members, "member") + ", " + ApplyOutcome.count(grants, "grant"));
   }
 
   /** Builds the request body. Members and grants are sorted, because their order is irrelevant. */

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *     caller may only read; null otherwise. Never stored, because such a caller creates no job
  * @param unattended whether the caller runs a refresh, a scheduled notebook, a report or a guest
  *     link. The authors of a view or model then limit what is read through it
+ * @param historyDenied whether the caller is a guest whose token does not allow time travel
  */
 public record Caller(
     String tenant,
@@ -44,7 +45,8 @@ public record Caller(
     @JsonIgnore @Nullable String session,
     @JsonIgnore @Nullable String transaction,
     @JsonIgnore @Nullable String viewer,
-    @JsonIgnore boolean unattended) {
+    @JsonIgnore boolean unattended,
+    @JsonIgnore boolean historyDenied) {
   /** The prefix of a guest principal, which has the permissions of one role: {@code role/sales}. */
   public static final String ROLE_PREFIX = "role/";
 
@@ -72,6 +74,7 @@ public record Caller(
         null,
         null,
         null,
+        false,
         false);
   }
 
@@ -132,7 +135,8 @@ public record Caller(
         sessionId,
         transaction,
         viewer,
-        unattended);
+        unattended,
+        historyDenied);
   }
 
   /** Returns a copy in the given transaction, or in none if {@code transactionId} is null. */
@@ -150,7 +154,8 @@ public record Caller(
         session,
         transactionId,
         viewer,
-        unattended);
+        unattended,
+        historyDenied);
   }
 
   /** Returns a read-only copy for the administrator with this ID. */
@@ -168,6 +173,7 @@ public record Caller(
         null,
         null,
         adminId,
+        false,
         false);
   }
 
@@ -247,15 +253,32 @@ public record Caller(
    */
   public Caller withLimits(List<String> userIds) {
     return copy(
-        Stream.concat(limitedBy.stream(), userIds.stream()).distinct().toList(), unattended);
+        Stream.concat(limitedBy.stream(), userIds.stream()).distinct().toList(),
+        unattended,
+        historyDenied);
   }
 
   /** Returns a copy for work that runs without its user. */
   public Caller asUnattended() {
-    return copy(limitedBy, true);
+    return copy(limitedBy, true, historyDenied);
   }
 
-  private Caller copy(List<String> limits, boolean runsUnattended) {
+  /** Returns a copy that may not select a snapshot or a time. */
+  public Caller withoutHistory() {
+    return copy(limitedBy, unattended, true);
+  }
+
+  /** Throws PERMISSION_DENIED unless the caller may select a snapshot or a time. */
+  public void requireHistory() {
+    if (historyDenied) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          "This guest token shows only current data.",
+          "Ask the dashboard's owner for a token with allowHistory.");
+    }
+  }
+
+  private Caller copy(List<String> limits, boolean runsUnattended, boolean deniesHistory) {
     return new Caller(
         tenant,
         principal,
@@ -269,6 +292,7 @@ public record Caller(
         session,
         transaction,
         viewer,
-        runsUnattended);
+        runsUnattended,
+        deniesHistory);
   }
 }

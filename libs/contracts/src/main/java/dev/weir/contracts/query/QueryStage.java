@@ -14,6 +14,6 @@ public record QueryStage(
     int id, int nodes, int splits, long rowsRead, long bytesRead, long cpuMicros) {
   /** Returns a copy for a user who is subject to a row filter. */
   public QueryStage withoutCounts() {
-    return new QueryStage(id, nodes, splits, 0, 0, cpuMicros);
+    return new QueryStage(id, nodes, 0, 0, 0, cpuMicros);
   }
 }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     finished
  * @param bytesFetched bytes fetched from the object store because they were not in the disk cache;
  *     0 without a disk cache, on a result cache hit, and until the query has finished
- * @param rowsTotal rows in all files of the pinned snapshots; like rowsRead, 0 if a row filter
- *     applies
+ * @param rowsTotal rows in all files of the pinned snapshots; like the rows, bytes and files read,
+ *     0 if a row filter applies
  * @param filesRead number of data files read
  * @param filesTotal number of data files in the pinned snapshots
  * @param percent progress from 0 to 100; -1 if unknown
@@ -100,8 +100,8 @@ public record QueryStats(
   }
 
   /**
-   * Returns a copy without the tables' row counts, which must be hidden from a user who is subject
-   * to a row filter.
+   * Returns a copy for a user who is subject to a row filter. It omits row counts, and the files
+   * and bytes read, which reveal the bounds of hidden values.
    */
   public QueryStats withoutRowCounts() {
     return new QueryStats(
@@ -114,15 +114,15 @@ public record QueryStats(
         rowsReturned,
         bytesReturned,
         0,
-        bytesRead,
-        bytesFetched,
         0,
-        filesRead,
+        0,
+        0,
+        0,
         filesTotal,
         percent,
         truncated,
         tables,
         stages.stream().map(QueryStage::withoutCounts).toList(),
-        filesStreamed);
+        null);
   }
 }

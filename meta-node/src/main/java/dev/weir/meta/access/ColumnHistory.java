@@ -1,0 +1,42 @@
+package dev.weir.meta.access;
+
+import dev.weir.meta.state.v1.ColumnBaseline;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The present and former columns of a table or view. All names are lowercase.
+ *
+ * @param uuid identifies the relation
+ * @param current the field ID of each present column
+ * @param holders the field IDs that have had each name, earliest first
+ */
+public record ColumnHistory(
+    String uuid, boolean view, Map<String, Integer> current, Map<String, List<Integer>> holders) {
+  /** Returns the present name of a column, or null if it was dropped. */
+  @Nullable String nameOf(int id) {
+    return current.keySet().stream().filter(name -> current.get(name) == id).findAny().orElse(null);
+  }
+
+  List<Integer> holdersOf(String name) {
+    return holders.getOrDefault(name, List.of());
+  }
+
+  /** Returns the changes of the columns so far, which a policy that is written now accepts. */
+  public ColumnBaseline baseline() {
+    ColumnBaseline.Builder baseline = ColumnBaseline.newBuilder();
+    Set<Integer> dropped = new TreeSet<>();
+    holders.values().forEach(dropped::addAll);
+    current.forEach(
+        (name, id) -> {
+          dropped.remove(id);
+          if (!holdersOf(name).getFirst().equals(id)) {
+            baseline.putReusedNames(name, id);
+          }
+        });
+    return baseline.addAllDroppedIds(dropped).build();
+  }
+}

@@ -1,0 +1,138 @@
+package dev.weir.meta.access;
+
+import dev.weir.meta.state.v1.ColumnBaseline;
+import dev.weir.meta.state.v1.ColumnNames;
+import dev.weir.sql.ColumnReferences;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Fits a grant's row filter and masks, which name columns, to the present columns of one relation.
+ * A mask extends to every column that has had its name. A grant that does not fit closes the
+ * relation to its role. Performs no I/O.
+ */
+final class GrantFit {
+  private final ResolvedGrant grant;
+  private final ColumnHistory columns;
+  private final ColumnBaseline baseline;
+  private final Map<String, String> masks = new TreeMap<>();
+
+  /** The names that must be columns even if this relation never had them, as after a rebuild. */
+  private final Set<String> expected = new HashSet<>();
+
+  /**
+   * @param name the name under which the grant applies to the relation
+   */
+  GrantFit(ResolvedGrant grant, List<String> name, ColumnHistory columns) {
+    this.grant = grant;
+    this.columns = columns;
+    this.baseline =
+        grant.baselines().getOrDefault(columns.uuid(), ColumnBaseline.getDefaultInstance());
+    new TreeMap<>(grant.columnMasks())
+        .forEach((column, mask) -> masks.putIfAbsent(ColumnReferences.fold(column), mask));
+    expected.addAll(
+        grant
+            .expectedColumns()
+            .getOrDefault(new ObjectName(name).text(), ColumnNames.getDefaultInstance())
+            .getNamesList());
+    // A grant on a namespace also covers tables without the column, and a view with * can return
+    // more columns than its schema lists.
+    if (grant.object().levels().equals(name) && !columns.view()) {
+      expected.addAll(masks.keySet());
+    }
+  }
+
+  /** Returns why the grant does not fit, if it does not. */
+  Optional<String> findProblem() {
+    List<Optional<String>> problems = new ArrayList<>();
+    ColumnReferences.of(grant.rowFilter())
+        .forEach(input -> problems.add(checkInput("the row filter", input)));
+    masks.forEach(
+        (column, mask) -> {
+          problems.add(checkMasked(column));
+          ColumnReferences.of(mask).stream()
+              .filter(input -> !input.equals(column) && columns.current().containsKey(column))
+              .forEach(input -> problems.add(checkInput("the mask of " + column, input)));
+        });
+    problems.add(checkRestored());
+    return problems.stream().flatMap(Optional::stream).findFirst();
+  }
+
+  private Optional<String> checkInput(String user, String name) {
+    String uses = user + " uses the column " + name;
+    if (columns.current().containsKey(name)) {
+      return hasPassedOn(name)
+          ? Optional.of(uses + ", whose name has passed to another column")
+          : Optional.empty();
+    }
+    return expected.contains(name) || columns.holders().containsKey(name)
+        ? Optional.of(uses + ", which was dropped or renamed")
+        : Optional.empty();
+  }
+
+  /** Returns whether the name means another column than it did when the policy was written. */
+  private boolean hasPassedOn(String name) {
+    Integer id = columns.current().get(name);
+    return id != null
+        && id != baseline.getReusedNamesOrDefault(name, columns.holdersOf(name).getFirst());
+  }
+
+  private Optional<String> checkMasked(String name) {
+    String subject = "the masked column " + name;
+    boolean found = false;
+    for (int id : columns.holdersOf(name)) {
+      String now = columns.nameOf(id);
+      if (now == null && !baseline.getDroppedIdsList().contains(id)) {
+        // Its values may have been copied to another column.
+        return Optional.of(subject + " was dropped or replaced");
+      }
+      if (now != null && !columns.current().containsKey(name) && !masks.containsKey(now)) {
+        return Optional.of(subject + " is now named " + now);
+      }
+      found |= now != null;
+    }
+    return !found && expected.contains(name)
+        ? Optional.of(subject + " does not exist")
+        : Optional.empty();
+  }
+
+  /** A column's mask is removed after the column is dropped, but the column can be restored. */
+  private Optional<String> checkRestored() {
+    if (masks.isEmpty() || columns.view()) {
+      return Optional.empty();
+    }
+    return baseline.getDroppedIdsList().stream()
+        .filter(
+            id -> masks.keySet().stream().noneMatch(name -> columns.holdersOf(name).contains(id)))
+        .map(columns::nameOf)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .map(name -> "the dropped column " + name + " was restored after the masks were written");
+  }
+
+  /**
+   * Returns the grant with a mask on each covered column. Differing masks of a column give NULL.
+   */
+  ResolvedGrant fitted() {
+    Map<String, String> fitted = new TreeMap<>(masks);
+    masks.forEach(
+        (name, mask) -> {
+          for (int id : columns.holdersOf(name)) {
+            String now = columns.nameOf(id);
+            if (now != null && (!masks.containsKey(now) || hasPassedOn(now))) {
+              fitted.merge(
+                  now,
+                  ColumnReferences.rename(mask, Map.of(name, now)),
+                  (one, other) -> one.equals(other) ? one : "NULL");
+            }
+          }
+        });
+    return grant.with(grant.object(), fitted);
+  }
+}

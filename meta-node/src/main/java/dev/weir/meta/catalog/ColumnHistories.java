@@ -1,0 +1,76 @@
+package dev.weir.meta.catalog;
+
+import dev.weir.meta.access.ColumnHistory;
+import dev.weir.sql.ColumnReferences;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.iceberg.MetadataUpdate;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.types.Types;
+import org.apache.iceberg.view.ViewMetadata;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the {@link ColumnHistory} of a relation from its Iceberg schemas. Stateless. */
+final class ColumnHistories {
+  private ColumnHistories() {}
+
+  static ColumnHistory of(TableMetadata table) {
+    Map<String, Integer> current = new HashMap<>();
+    table
+        .schema()
+        .columns()
+        .forEach(column -> current.put(ColumnReferences.fold(column.name()), column.fieldId()));
+    return new ColumnHistory(table.uuid(), false, current, holders(table.schemas()));
+  }
+
+  /** The field IDs of a view are only positions, so its columns are identified by name. */
+  static ColumnHistory of(ViewMetadata view) {
+    Map<String, List<Integer>> holders = new HashMap<>();
+    holders(view.schemas()).keySet().forEach(name -> holders.put(name, List.of(holders.size())));
+    Map<String, Integer> current = new HashMap<>();
+    holders(List.of(view.schema()))
+        .keySet()
+        .forEach(name -> current.put(name, holders.get(name).getFirst()));
+    return new ColumnHistory(view.uuid(), true, current, holders);
+  }
+
+  /** Limits an expiry of schemas to those that the history of column names does not depend on. */
+  static MetadataUpdate retainHistory(@Nullable TableMetadata base, MetadataUpdate update) {
+    if (base == null || !(update instanceof MetadataUpdate.RemoveSchemas remove)) {
+      return update;
+    }
+    Set<Integer> removable = new HashSet<>();
+    Set<Map.Entry<String, Integer>> seen = new HashSet<>();
+    for (Schema schema : base.schemas()) {
+      if (!seen.addAll(
+          schema.columns().stream()
+              .map(column -> Map.entry(column.name(), column.fieldId()))
+              .toList())) {
+        removable.add(schema.schemaId());
+      }
+    }
+    removable.retainAll(remove.schemaIds());
+    return new MetadataUpdate.RemoveSchemas(removable);
+  }
+
+  private static Map<String, List<Integer>> holders(List<Schema> schemas) {
+    Map<String, List<Integer>> holders = new LinkedHashMap<>();
+    for (Schema schema : schemas) {
+      for (Types.NestedField column : schema.columns()) {
+        List<Integer> ids =
+            holders.computeIfAbsent(
+                ColumnReferences.fold(column.name()), name -> new ArrayList<>());
+        if (!ids.contains(column.fieldId())) {
+          ids.add(column.fieldId());
+        }
+      }
+    }
+    return holders;
+  }
+}
