@@ -20,6 +20,7 @@ import dev.weir.engine.write.RowPolicyCheck;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TableOptions;
+import dev.weir.engine.write.TableReplacement;
 import dev.weir.engine.write.TableRestorer;
 import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.engine.write.maintenance.Compaction;
@@ -135,7 +136,8 @@ final class CatalogStatements {
   }
 
   private CommandResult createTable(
-      TableCommand.CreateTable create, QueryContext context, Progress progress) {
+      TableCommand.CreateTable create, QueryContext context, Progress progress)
+      throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(create.table(), context);
     TableDefinition definition = TableDefinition.declared(create.columns(), create.clauses());
     Optional<Relation> existing = access.find(name, context);
@@ -145,7 +147,7 @@ final class CatalogStatements {
     progress.reportLineage(Derivation.ofEmptyTable(name.toString()), List.of());
     if (existing.isPresent() && create.orReplace()) {
       access.require(name, RelationKind.TABLE, Privilege.DROP, context);
-      data.creation().replace(TableAccess.identifier(existing.get()), definition, context);
+      replace(TableAccess.identifier(existing.get()), definition, context, progress);
       return CommandResults.status("table " + name + " replaced");
     }
     requireAbsent(existing, name);
@@ -172,7 +174,7 @@ final class CatalogStatements {
               queries.describe(create.query(), List.of(), context), create.clauses());
       progress.reportLineage(Derivation.ofEmptyTable(name.toString()), List.of());
       if (existing.isPresent()) {
-        data.creation().replace(TableAccess.identifier(existing.get()), definition, context);
+        replace(TableAccess.identifier(existing.get()), definition, context, progress);
       } else {
         data.creation().create(name, definition, context);
       }
@@ -180,6 +182,14 @@ final class CatalogStatements {
     }
     return CommandResults.count(
         data.createAs(create, existing.isPresent(), context, progress).rows());
+  }
+
+  private void replace(
+      TableIdentifier name, TableDefinition definition, QueryContext context, Progress progress)
+      throws InterruptedException {
+    Table existing = data.creation().loadReplaced(name, context);
+    new TableReplacement(data.writer(), data.creation(), name, existing, definition, context)
+        .writeEmpty(progress);
   }
 
   static void requireAbsent(Optional<Relation> existing, TableIdentifier name) {
@@ -241,6 +251,8 @@ final class CatalogStatements {
                 RelationName.of(relation.getName()),
                 VerifiedCommits.load(catalogs, name, context),
                 pinOf(restore),
+                context.caller().admin()
+                    || relation.getPolicy().getPrivilegesList().contains(Privilege.ALTER),
                 context,
                 progress);
     return CommandResults.status("table " + name + " restored to snapshot " + snapshot);

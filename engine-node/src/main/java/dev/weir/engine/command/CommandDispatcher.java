@@ -37,7 +37,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /** Parses statements that are not queries and dispatches each to the handler for its kind. */
 public final class CommandDispatcher implements CommandRunner {
@@ -56,6 +58,9 @@ public final class CommandDispatcher implements CommandRunner {
   private final ColumnRefresher columnRefresher;
   private final StatementParameters parameters;
   private final TransactionStatements transactions;
+  private final StatementTables tables;
+  private final MetaServiceCalls meta;
+  private @Nullable WriteOrder order;
   private StreamCommands streams = StreamCommands.UNSUPPORTED;
 
   /**
@@ -80,6 +85,8 @@ public final class CommandDispatcher implements CommandRunner {
     QueryColumns queries = new QueryColumns(sessions);
     ViewStatements views = new ViewStatements(catalogs, access, queries);
     this.data = data;
+    this.meta = meta;
+    this.tables = new StatementTables(access, sessions);
     this.resubmitted = new ResubmittedWrites(catalogs, access);
     DroppedTables dropped = new DroppedTables(meta, access);
     this.catalog =
@@ -112,6 +119,21 @@ public final class CommandDispatcher implements CommandRunner {
   public CommandDispatcher withStreams(StreamCommands handler) {
     streams = handler;
     return this;
+  }
+
+  /** Orders statements after streamed rows. Call it before the first statement. */
+  public CommandDispatcher withBacklogs(Backlogs backlogs) {
+    order = new WriteOrder(backlogs, tables, meta);
+    return this;
+  }
+
+  @Override
+  public void applyBacklogs(
+      @Nullable Command command, QueryContext context, Consumer<String> warnings)
+      throws InterruptedException {
+    if (order != null) {
+      order.applyBacklogs(command, context, warnings);
+    }
   }
 
   @Override

@@ -33,6 +33,7 @@ import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.ComposedSql;
 import dev.weir.engine.write.InsertColumns;
 import dev.weir.engine.write.InsertRows;
+import dev.weir.engine.write.Isolation;
 import dev.weir.engine.write.LoadRecord;
 import dev.weir.engine.write.MappedSource;
 import dev.weir.engine.write.ParameterRows;
@@ -49,6 +50,7 @@ import dev.weir.engine.write.TableCreator;
 import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TableLayout;
 import dev.weir.engine.write.TableRefresher;
+import dev.weir.engine.write.TableReplacement;
 import dev.weir.engine.write.TableWriter;
 import dev.weir.engine.write.TransactionRebase;
 import dev.weir.engine.write.UpsertExecutor;
@@ -353,7 +355,23 @@ public final class DataStatementExecutor implements AutoCloseable {
     }
     RowPolicyCheck check = RowPolicyCheck.of(relation, sessions);
     TableIdentifier name = TableAccess.identifier(relation);
-    Table table = VerifiedCommits.load(catalogs, name, context);
+    return writer
+        .commits()
+        .untilNoConflict(
+            () -> VerifiedCommits.load(catalogs, name, context),
+            context,
+            table -> insertOnce(insert, table, check, rows, context, progress));
+  }
+
+  private WriteResult insertOnce(
+      DataCommand.Insert insert,
+      Table table,
+      RowPolicyCheck check,
+      @Nullable ParameterRows rows,
+      QueryContext context,
+      Progress progress)
+      throws InterruptedException {
+    TableIdentifier name = check.table();
     List<String> columns = InsertColumns.of(insert, TableLayout.of(table));
     InsertRows values = new InsertRows(insert, TableLayout.of(table));
     ComposedSql text = rows == null ? values.addTo(new ComposedSql()) : values.batchQuery(rows);
@@ -361,7 +379,7 @@ public final class DataStatementExecutor implements AutoCloseable {
     try {
       OpenQuery query = StagedQuery.open(writer, sessions, bound, text, progress);
       InsertColumns.requireMatching(columns, query);
-      try (MappedSource source = query.mapTo(columns)) {
+      try (MappedSource source = query.mapTo(columns, Isolation.of(query.session().reads(name)))) {
         query.reportLineage(progress, name, false, columns);
         return insert.orReplace()
             ? replacement.replace(table, source, LoadRecord.NONE, bound, progress)
@@ -388,17 +406,37 @@ public final class DataStatementExecutor implements AutoCloseable {
       TableCommand.CreateTableAs command, boolean replace, QueryContext context, Progress progress)
       throws InterruptedException {
     TableIdentifier name = TableAccess.qualified(command.table(), context);
+    if (!replace) {
+      return createOnce(command, name, null, context, progress);
+    }
+    TableIdentifier exact = access.find(name, context).map(TableAccess::identifier).orElse(name);
+    return writer
+        .commits()
+        .untilNoConflict(
+            () -> creation.loadReplaced(exact, context),
+            context,
+            existing -> createOnce(command, exact, existing, context, progress));
+  }
+
+  private WriteResult createOnce(
+      TableCommand.CreateTableAs command,
+      TableIdentifier name,
+      @Nullable Table existing,
+      QueryContext context,
+      Progress progress)
+      throws InterruptedException {
     ComposedSql text = new ComposedSql().add(command.query());
     QueryContext bound = text.bind(context);
     OpenQuery query = StagedQuery.open(writer, sessions, bound, text, progress);
     List<String> columns = query.columns().stream().map(Map.Entry::getKey).toList();
-    try (MappedSource source = query.mapTo(columns)) {
+    try (MappedSource source = query.mapTo(columns, Isolation.of(query.session().reads(name)))) {
       query.reportLineage(progress, name, true, columns);
       TableDefinition definition = TableDefinition.derived(query.columns(), command.clauses());
-      Transaction transaction =
-          replace
-              ? creation.beginReplace(name, definition, context)
-              : creation.begin(name, definition, context);
+      if (existing != null) {
+        return new TableReplacement(writer, creation, name, existing, definition, bound)
+            .write(source, LoadRecord.NONE, progress);
+      }
+      Transaction transaction = creation.begin(name, definition, context);
       return creation.finish(
           transaction, () -> writer.create(transaction, source, LoadRecord.NONE, bound, progress));
     }

@@ -12,12 +12,13 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries a change to a tag, or a statement with IF [NOT] EXISTS or OR REPLACE when a concurrent
- * statement changed the object between the existence check and the commit. Such a statement should
- * succeed regardless of which one commits first. Thread-safe.
+ * Retries a change to a tag or a column, or a statement with IF [NOT] EXISTS or OR REPLACE when a
+ * concurrent statement changed the object between the existence check and the commit. Such a
+ * statement should succeed regardless of which one commits first. Thread-safe.
  */
 final class DdlRetries {
   /**
@@ -52,7 +53,11 @@ final class DdlRetries {
           case TableCommand.AlterIfExists alter -> Set.of(ErrorCode.TABLE_NOT_FOUND);
           case TableCommand.CreateTag _, TableCommand.DropTag _ ->
               Set.of(ErrorCode.COMMIT_CONFLICT);
-          default -> CREATE_RACES;
+          case TableCommand.AddColumn add when add.ifNotExists() -> CREATE_RACES;
+          default ->
+              StatementTables.columnTargetOf(command) == null
+                  ? CREATE_RACES
+                  : Set.of(ErrorCode.COMMIT_CONFLICT);
         };
     for (int retries = 0; ; retries++) {
       try {
@@ -89,8 +94,6 @@ final class DdlRetries {
           TableAccess.qualified(create.table(), context).toString();
       case TableCommand.CreateView create when create.ifNotExists() || create.orReplace() ->
           TableAccess.qualified(create.name(), context).toString();
-      case TableCommand.AddColumn add when add.ifNotExists() ->
-          TableAccess.qualified(add.table(), context).toString();
       case TableCommand.DropRelation drop when drop.ifExists() ->
           TableAccess.qualified(drop.name(), context).toString();
       case TableCommand.CreateTag create ->
@@ -99,7 +102,10 @@ final class DdlRetries {
       case TableCommand.CreateTableLike create -> targetOf(create.declared(), context);
       case TableCommand.AlterIfExists alter ->
           TableAccess.qualified(alter.name(), context).toString();
-      default -> null;
+      default -> {
+        TableIdentifier altered = StatementTables.columnTargetOf(command);
+        yield altered == null ? null : TableAccess.qualified(altered, context).toString();
+      }
     };
   }
 }

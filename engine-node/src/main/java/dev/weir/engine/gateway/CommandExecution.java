@@ -73,6 +73,7 @@ final class CommandExecution {
     }
     ScheduledFuture<?> deadline = waits.armDeadline(query);
     try {
+      applyBacklogs(query, command);
       // A write is admitted by its scheduler, once it is known where the write runs.
       CommandResult result =
           WriteScheduler.schedules(command)
@@ -96,6 +97,33 @@ final class CommandExecution {
       throw SinkFailures.of(e, sink != null);
     } finally {
       deadline.cancel(false);
+    }
+  }
+
+  /** Calls {@link CommandRunner#applyBacklogs} as a wait that can be cancelled. */
+  void applyBacklogs(TrackedQuery query, @Nullable Command command) {
+    try {
+      query.canceller().enterWait();
+      commands.applyBacklogs(command, query.context(), query::warn);
+    } catch (InterruptedException e) {
+      throw QueryWaits.interrupted(query.canceller());
+    } finally {
+      query.canceller().leaveWait();
+    }
+  }
+
+  /**
+   * Describing a statement in a transaction fixes the versions of its tables, as running it does.
+   */
+  void beforeDescribe(QueryContext context, @Nullable Command command) {
+    if (!context.caller().inTransaction()) {
+      return;
+    }
+    try {
+      commands.applyBacklogs(command, context, warning -> {});
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new WeirException(ErrorCode.CANCELLED, "the statement was interrupted", null, e);
     }
   }
 
@@ -159,6 +187,7 @@ final class CommandExecution {
   }
 
   StatementDescription describe(QueryContext context, Command command) {
+    beforeDescribe(context, command);
     return new StatementDescription(
         command.kind(),
         columns(command, context),

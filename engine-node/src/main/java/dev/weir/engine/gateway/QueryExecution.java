@@ -95,6 +95,9 @@ final class QueryExecution implements AutoCloseable {
       }
       case StatementCache.QueryStatement select -> {
         try (CommandRunner.Activity activity = commands.enter(caller)) {
+          if (caller.inTransaction()) {
+            commandExecution.applyBacklogs(query, null);
+          }
           selects.execute(query, select.parsed(), sink);
         }
       }
@@ -132,10 +135,12 @@ final class QueryExecution implements AutoCloseable {
           limits.isTrino()
               ? describeOnTrino(context, limits, command)
               : commandExecution.describe(context, command);
-      case StatementCache.QueryStatement(ParsedStatement query) ->
-          limits.isTrino()
-              ? new TrinoDescriber(sessions, clusters).describe(context, limits, query)
-              : selects.describe(context, query);
+      case StatementCache.QueryStatement(ParsedStatement query) -> {
+        commandExecution.beforeDescribe(context, null);
+        yield limits.isTrino()
+            ? new TrinoDescriber(sessions, clusters).describe(context, limits, query)
+            : selects.describe(context, query);
+      }
     };
   }
 

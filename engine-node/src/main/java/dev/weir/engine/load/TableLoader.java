@@ -21,6 +21,7 @@ import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableCreator;
 import dev.weir.engine.write.TableDefinition;
 import dev.weir.engine.write.TableLayout;
+import dev.weir.engine.write.TableReplacement;
 import dev.weir.engine.write.TableWriter;
 import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.engine.write.WriteEnginePool;
@@ -36,6 +37,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
@@ -179,7 +181,7 @@ public final class TableLoader {
                 context,
                 byteProgress,
                 rejects);
-        return load(load, input, existing, null);
+        return load(load, input, source -> write(load, source, existing));
       }
       if (!input.hasRows()) {
         throw new WeirException(
@@ -188,21 +190,23 @@ public final class TableLoader {
             "Create the table with CREATE TABLE, then load the file.");
       }
       TableDefinition definition = define(input.inferColumns(), options);
-      Transaction transaction =
-          replaced
-              ? creation.beginReplace(TableAccess.identifier(found.get()), definition, context)
-              : creation.begin(TableAccess.qualified(name, context), definition, context);
-      Load load =
-          new Load(
-              TableLayout.of(transaction.table()),
-              options,
-              1,
-              new RowPolicyCheck(TableAccess.qualified(name, context), ""),
-              record,
-              context,
-              byteProgress,
-              rejects);
-      return load(load, input, transaction.table(), transaction);
+      RowPolicyCheck unrestricted = new RowPolicyCheck(TableAccess.qualified(name, context), "");
+      return create(
+          replaced ? TableAccess.identifier(found.get()) : unrestricted.table(),
+          replaced,
+          definition,
+          input,
+          context,
+          table ->
+              new Load(
+                  TableLayout.of(table),
+                  options,
+                  1,
+                  unrestricted,
+                  record,
+                  context,
+                  byteProgress,
+                  rejects));
     } catch (SQLException failure) {
       throw SqlFailures.of(failure, writer.config().stagingFolder());
     }
@@ -268,12 +272,42 @@ public final class TableLoader {
       Progress progress,
       RejectReport rejects) {}
 
-  private WriteResult load(Load load, FileSet input, Table table, @Nullable Transaction transaction)
+  /** Writes and commits the rows of a load. */
+  private interface Target {
+    WriteResult write(WriteSource source) throws InterruptedException;
+  }
+
+  private WriteResult create(
+      TableIdentifier name,
+      boolean replace,
+      TableDefinition definition,
+      FileSet input,
+      QueryContext context,
+      Function<Table, Load> loadInto)
       throws InterruptedException {
+    if (replace) {
+      TableReplacement table =
+          new TableReplacement(
+              writer, creation, name, creation.loadReplaced(name, context), definition, context);
+      Load load = loadInto.apply(table.draft());
+      return load(load, input, source -> table.write(source, load.record(), load.progress()));
+    }
+    Transaction transaction = creation.begin(name, definition, context);
+    Load load = loadInto.apply(transaction.table());
+    return load(
+        load,
+        input,
+        source ->
+            creation.finish(
+                transaction,
+                () -> writer.create(transaction, source, load.record(), context, load.progress())));
+  }
+
+  private WriteResult load(Load load, FileSet input, Target target) throws InterruptedException {
     try (WriteSource source =
         input.source(load.layout(), load.firstKey(), writer.config().stagingFolder())) {
       try {
-        WriteResult result = withNotes(write(load, source, table, transaction), load, input);
+        WriteResult result = withNotes(target.write(source), load, input);
         result.notes().forEach(load.progress()::warn);
         return result;
       } catch (WeirException failure) {
@@ -282,14 +316,8 @@ public final class TableLoader {
     }
   }
 
-  private WriteResult write(
-      Load load, WriteSource source, Table table, @Nullable Transaction transaction)
+  private WriteResult write(Load load, WriteSource source, Table table)
       throws InterruptedException {
-    if (transaction != null) {
-      return creation.finish(
-          transaction,
-          () -> writer.create(transaction, source, load.record(), load.context(), load.progress()));
-    }
     return load.options().replaceRows()
         ? replacement.replace(table, source, load.record(), load.context(), load.progress())
         : writer.append(

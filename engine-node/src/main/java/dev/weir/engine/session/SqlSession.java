@@ -33,6 +33,11 @@ public interface SqlSession extends AutoCloseable {
   /** Returns whether the statement reads the table or view, directly or through another view. */
   boolean reads(TableIdentifier relation);
 
+  /** Counts the references to a table in the statement and its views. */
+  default long countReferences(TableIdentifier table) {
+    return reads(table) ? 1 : 0;
+  }
+
   /** Returns the tables and columns from which the statement's result is derived. */
   QuerySources sources();
 

@@ -2,6 +2,7 @@ package dev.weir.engine.stream;
 
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Caller;
+import dev.weir.engine.command.Backlogs;
 import dev.weir.engine.stream.lease.LeasedTasks;
 import dev.weir.engine.stream.log.LogAppliers;
 import dev.weir.engine.stream.log.LogLimits;
@@ -39,6 +40,7 @@ public final class StreamServices implements AutoCloseable {
   private final SegmentStore segments;
   private final ChangeApplier applier;
   private final StreamLog log;
+  private final Backlogs backlogs;
 
   /** Creates the services. No task runs before {@link #start}. */
   public StreamServices(Dependencies dependencies, LogLimits limits) {
@@ -64,6 +66,7 @@ public final class StreamServices implements AutoCloseable {
                 limits,
                 metrics));
     tasks.register("log", appliers);
+    this.backlogs = appliers.newBacklogs();
     this.log =
         new StreamLog(
             meta,
@@ -97,6 +100,10 @@ public final class StreamServices implements AutoCloseable {
 
   public ChangeApplier applier() {
     return applier;
+  }
+
+  public Backlogs backlogs() {
+    return backlogs;
   }
 
   public StreamLog log() {

@@ -1,6 +1,7 @@
 package dev.weir.engine.transaction;
 
 import dev.weir.contracts.meta.v1.Pointer;
+import dev.weir.engine.write.StagedAlterations;
 import org.apache.iceberg.BaseMetastoreTableOperations;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -47,9 +48,14 @@ final class ScopedTableOperations extends BaseMetastoreTableOperations {
       return;
     }
     String expected = currentMetadataLocation();
-    Pointer written = files.write(next, expected, scope.caller());
+    boolean alters = base == null || !TableChanges.changesOnlyRows(base, next);
+    TableMetadata staged =
+        base != null && alters && scope.caller().inTransaction()
+            ? StagedAlterations.record(base, next, TableChanges.isMergeable(base, next))
+            : next;
+    Pointer written = files.write(staged, expected, scope.caller());
     try {
-      scope.put(name, expected, written, base == null || !TableChanges.changesOnlyRows(base, next));
+      scope.put(name, expected, written, alters);
     } catch (RuntimeException failure) {
       if (!(failure instanceof CommitStateUnknownException)) {
         files.deleteQuietly(written.getMetadataLocation());

@@ -1,11 +1,13 @@
 package dev.weir.engine.transaction;
 
 import dev.weir.engine.write.LoadRecord;
+import dev.weir.storage.iceberg.CommitBase;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.iceberg.DataOperations;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.util.SnapshotUtil;
 
@@ -15,7 +17,24 @@ final class TableChanges {
 
   /** Returns whether a commit does nothing but add and remove rows, and record load IDs. */
   static boolean changesOnlyRows(TableMetadata base, TableMetadata next) {
-    return continues(base, next) && settings(base).equals(settings(next));
+    return continues(base, next)
+        && settings(base).equals(settings(next))
+        && next.properties().keySet().containsAll(base.properties().keySet())
+        && references(base).equals(references(next));
+  }
+
+  /** Returns whether a commit changes no more than rows, columns and properties. */
+  static boolean isMergeable(TableMetadata base, TableMetadata next) {
+    // A replacement or a restore names the one version that it is valid for.
+    return continuesHistory(base, next)
+        && references(base).equals(references(next))
+        && base.property(CommitBase.PROPERTY, "").equals(next.property(CommitBase.PROPERTY, ""));
+  }
+
+  private static Map<String, SnapshotRef> references(TableMetadata table) {
+    Map<String, SnapshotRef> references = new HashMap<>(table.refs());
+    references.remove(SnapshotRef.MAIN_BRANCH);
+    return references;
   }
 
   /**
@@ -23,9 +42,12 @@ final class TableChanges {
    * that the table was neither altered, replaced nor restored.
    */
   static boolean continues(TableMetadata base, TableMetadata later) {
+    return base.currentSchemaId() == later.currentSchemaId() && continuesHistory(base, later);
+  }
+
+  private static boolean continuesHistory(TableMetadata base, TableMetadata later) {
     Snapshot before = base.currentSnapshot();
     return base.formatVersion() == later.formatVersion()
-        && base.currentSchemaId() == later.currentSchemaId()
         && base.defaultSpecId() == later.defaultSpecId()
         && base.defaultSortOrderId() == later.defaultSortOrderId()
         && (before == null

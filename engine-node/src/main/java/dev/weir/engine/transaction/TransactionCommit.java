@@ -14,8 +14,12 @@ import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.CommitPriority;
 import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.MetaServiceCalls;
+import dev.weir.engine.write.StagedAlterations;
+import dev.weir.engine.write.TableReplacement;
 import dev.weir.engine.write.TransactionRebase;
+import dev.weir.storage.iceberg.StreamOptions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -25,10 +29,11 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One execution of COMMIT. It replays the transaction's row changes onto the tables that other
- * writers have changed, and then swaps all pointers at once. Not thread-safe.
+ * One execution of COMMIT. It replays the transaction's changes onto the tables that other writers
+ * have changed, and then swaps all pointers at once. Not thread-safe.
  */
 final class TransactionCommit {
   private static final long PAUSE_MILLIS_MAX = 100;
@@ -40,6 +45,7 @@ final class TransactionCommit {
   private final QueryContext context;
   private final Scope scope;
   private List<TransactionNote> notes = List.of();
+  private List<String> warnings = List.of();
   private boolean undecided;
 
   TransactionCommit(
@@ -59,6 +65,10 @@ final class TransactionCommit {
   /** Returns the notes of the transaction's statements, as far as {@link #run} has read them. */
   List<TransactionNote> notes() {
     return notes;
+  }
+
+  List<String> warnings() {
+    return warnings;
   }
 
   /** Returns whether {@link #run} failed in a commit request, which may have been applied. */
@@ -81,17 +91,13 @@ final class TransactionCommit {
         });
   }
 
-  /**
-   * Loads the catalog's versions of the permanent tables in which the transaction only changes
-   * rows.
-   */
+  /** Loads the catalog's versions of the permanent tables that the transaction changes. */
   private List<Table> loadWritten(List<PreparedTransaction.Change> changes) {
     Catalog catalog = catalogs.tables(context.caller().withTransaction(null).withSession(null));
     return changes.stream()
         .filter(
             change ->
                 change.hasStaged()
-                    && !change.getAltered()
                     && !Scopes.isTemporary(change.getName().getNamespaceList())
                     && !change.getStaged().equals(change.getBase()))
         .map(
@@ -135,17 +141,52 @@ final class TransactionCommit {
         CommitTransactionRequest.newBuilder().setScope(scope).setRevision(prepared.getRevision());
     for (PreparedTransaction.Change change : prepared.getChangesList()) {
       Pointer pointer =
-          change.getBase().equals(change.getLive()) ? change.getStaged() : merge(change);
+          change.getBase().equals(change.getLive()) ? publishable(change) : merge(change);
       CommitTransactionRequest.Change.Builder published =
           request.addChangesBuilder().setExpectedLocation(change.getLive().getMetadataLocation());
       if (change.hasStaged()) {
         published.setPointer(pointer);
       }
     }
+    warnings = findLostVersionColumns(prepared.getChangesList());
     undecided = true;
     boolean committed = meta.call(stub -> stub.commitTransaction(request.build())).getCommitted();
     undecided = false;
     return committed;
+  }
+
+  private Pointer publishable(PreparedTransaction.Change change) {
+    Pointer staged = change.getStaged();
+    if (!change.getAltered() || !change.hasStaged() || staged.getView()) {
+      return staged;
+    }
+    String location = staged.getMetadataLocation();
+    return files.write(StagedAlterations.remove(files.read(location)), location, context.caller());
+  }
+
+  private List<String> findLostVersionColumns(List<PreparedTransaction.Change> changes) {
+    List<String> lost = new ArrayList<>();
+    for (PreparedTransaction.Change old : changes) {
+      String column = old.getSuperseded() ? versionColumn(old.getLive()) : null;
+      if (column != null
+          && changes.stream()
+              .filter(
+                  other ->
+                      other.hasStaged()
+                          && !other.getSuperseded()
+                          && (other.hasBase() || other.getName().equals(old.getName())))
+              .allMatch(successor -> versionColumn(successor.getStaged()) == null)) {
+        lost.add(
+            TableReplacement.lostVersionColumn(RelationName.of(old.getName()).toString(), column));
+      }
+    }
+    return lost;
+  }
+
+  private @Nullable String versionColumn(Pointer relation) {
+    return relation.getView()
+        ? null
+        : files.read(relation.getMetadataLocation()).properties().get(StreamOptions.VERSION_COLUMN);
   }
 
   /**
@@ -162,27 +203,29 @@ final class TransactionCommit {
       throw conflict(
           "another statement altered, replaced or restored " + name + " during the transaction");
     }
-    if (!change.hasStaged()) {
-      if (!TableChanges.hasSameRows(base, live)) {
-        throw conflict("the transaction drops " + name + ", but another statement wrote to it");
-      }
-      return change.getLive();
-    }
-    if (change.getStaged().equals(change.getBase())) {
-      return change.getLive();
-    }
-    if (change.getAltered()) {
+    boolean sameRows = TableChanges.hasSameRows(base, live);
+    if (!sameRows && (!change.hasStaged() || change.getSuperseded())) {
       throw conflict(
-          "the transaction alters, replaces or restores "
+          "the transaction "
+              + (change.hasStaged() ? "replaces " : "drops ")
               + name
-              + ", but another statement changed it");
+              + ", but another statement or a stream wrote to it");
+    }
+    if (!change.hasStaged() || change.getStaged().equals(change.getBase())) {
+      return change.getLive();
+    }
+    TableMetadata staged = files.read(change.getStaged().getMetadataLocation());
+    if (change.getAltered()
+        && StagedAlterations.of(staged.properties())
+            .filter(StagedAlterations::mergeable)
+            .isEmpty()) {
+      throw conflict(
+          "the transaction replaces, restores or tags "
+              + name
+              + ", but another statement or a stream changed it");
     }
     ScratchOperations target = new ScratchOperations(live, files.io());
-    rebase.rebase(
-        new BaseTable(target, name, report -> {}),
-        base,
-        files.read(change.getStaged().getMetadataLocation()),
-        context);
+    rebase.rebase(new BaseTable(target, name, report -> {}), base, staged, sameRows, context);
     return target.current() == live
         ? change.getLive()
         : files.write(target.current(), live.metadataFileLocation(), context.caller());

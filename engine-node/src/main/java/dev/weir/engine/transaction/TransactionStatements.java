@@ -116,6 +116,7 @@ public final class TransactionStatements {
       }
     }
     audit(commit.notes().stream().anyMatch(TransactionNote::getAudited), caller, progress);
+    commit.warnings().forEach(progress::warn);
     progress.usage().recordCommitted(commit.notes());
     return row("status", "transaction committed");
   }

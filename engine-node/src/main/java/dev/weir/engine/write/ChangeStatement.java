@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +70,17 @@ record ChangeStatement(
   @Override
   public boolean writesRows() {
     return !assignments.isEmpty();
+  }
+
+  @Override
+  public Isolation isolation(Table table, long references) {
+    int generated = joined != null && layout.keyColumns().isEmpty() ? 2 : 1;
+    return Isolation.of(references > generated)
+        .overriddenBy(
+            table,
+            writesRows()
+                ? TableProperties.UPDATE_ISOLATION_LEVEL
+                : TableProperties.DELETE_ISOLATION_LEVEL);
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.iceberg.OverwriteFiles;
 import org.apache.iceberg.Snapshot;
@@ -23,6 +24,7 @@ import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.util.DataFileSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds a column and gives every existing row its default, in one commit. The data files are
@@ -33,19 +35,47 @@ public final class ColumnBackfill {
   /** Maximum number of data files that are read together. */
   private static final int BATCH_FILES_MAX = 1_000;
 
+  /** The entries of the snapshot's summary by which COMMIT can repeat the backfill. */
+  private static final String FIELD_ID = "weir.backfill.field-id";
+
+  private static final String VALUE = "weir.backfill.value";
+
   private final WriteScope scope;
-  private final ColumnDefinition column;
-  private final Type type;
+  private final String name;
+  private final @Nullable String defaultSql;
+
+  /** Begins a transaction in which the table has the column. */
+  private final Function<Table, Transaction> withColumn;
 
   /**
    * The rewritten batches of files. A retry rewrites only those that a concurrent commit changed.
    */
   private final List<FileChanges> batches = new ArrayList<>();
 
-  private ColumnBackfill(WriteScope scope, ColumnDefinition column, Type type) {
+  private ColumnBackfill(
+      WriteScope scope,
+      String name,
+      @Nullable String defaultSql,
+      Function<Table, Transaction> withColumn) {
     this.scope = scope;
-    this.column = column;
-    this.type = type;
+    this.name = name;
+    this.defaultSql = defaultSql;
+    this.withColumn = withColumn;
+  }
+
+  /** Returns whether a backfill created the snapshot. */
+  static boolean created(Snapshot snapshot) {
+    return snapshot.summary().containsKey(FIELD_ID);
+  }
+
+  /** Repeats the backfill of a staged snapshot, unless its column was dropped again. */
+  static void repeat(WriteScope scope, Snapshot staged) throws InterruptedException {
+    Types.NestedField column =
+        scope.table().schema().findField(Integer.parseInt(staged.summary().get(FIELD_ID)));
+    if (column != null) {
+      new ColumnBackfill(scope, column.name(), staged.summary().get(VALUE), Table::newTransaction)
+          .run();
+    }
   }
 
   /**
@@ -61,13 +91,13 @@ public final class ColumnBackfill {
       QueryContext context,
       Progress progress)
       throws InterruptedException {
-    if (column.required()) {
-      NotNullChange.requireEnforceable(column.name(), type);
-    }
+
     try (StagedWork work = writer.begin(context)) {
       WriteScope scope =
           new WriteScope(writer, table, context, work, new CancellableSqlRunner(context, progress));
-      new ColumnBackfill(scope, column, type).run();
+      new ColumnBackfill(
+              scope, column.name(), column.defaultSql(), base -> withColumn(base, column, type))
+          .run();
     } catch (RuntimeException failure) {
       throw CommitFailures.of(failure, "add the column " + column.name());
     }
@@ -82,7 +112,7 @@ public final class ColumnBackfill {
             () -> FileChanges.of(batches).addedLocations(),
             () -> {
               // The bulk of the rows is rewritten first, while other writers can still commit.
-              catchUp(scope.table(), withColumn(scope.table()).table());
+              catchUp(scope.table(), withColumn.apply(scope.table()).table());
               return writer
                   .commits()
                   .commit(
@@ -90,7 +120,7 @@ public final class ColumnBackfill {
                       scope.context(),
                       pinned -> {
                         ConstraintGuard.requireSchema(pinned, schemaId);
-                        Transaction change = withColumn(pinned);
+                        Transaction change = withColumn.apply(pinned);
                         catchUp(pinned, change.table());
                         addSnapshot(pinned, change);
                         change.commitTransaction();
@@ -99,7 +129,7 @@ public final class ColumnBackfill {
             });
   }
 
-  private Transaction withColumn(Table table) {
+  private static Transaction withColumn(Table table, ColumnDefinition column, Type type) {
     Transaction change = table.newTransaction();
     UpdateSchema schema = change.updateSchema().allowIncompatibleChanges();
     (column.required()
@@ -128,6 +158,13 @@ public final class ColumnBackfill {
           DataFileSet.of(changes.removed().stream().map(LiveFile::file).toList()),
           StoredFiles.obsoleteDeletes(pinned, current, changes.removed()));
     }
+    if (scope.context().caller().inTransaction()) {
+      overwrite.set(
+          FIELD_ID, Integer.toString(change.table().schema().asStruct().field(name).fieldId()));
+      if (defaultSql != null) {
+        overwrite.set(VALUE, defaultSql);
+      }
+    }
     overwrite.commit();
   }
 
@@ -144,9 +181,10 @@ public final class ColumnBackfill {
       }
     }
     TableLayout layout = TableLayout.of(altered).withRowLineage(table);
-    Types.NestedField added = altered.schema().columns().getLast();
-    String value = layout.defaultSql(added);
-    if (column.defaultSql() == null
+    Types.NestedField added = altered.schema().asStruct().field(name);
+    String value =
+        defaultSql == null ? "NULL" : DefaultExpressions.sql(name, added.type(), defaultSql);
+    if (defaultSql == null
         && remaining.values().stream().anyMatch(file -> file.deletes().isEmpty())) {
       throw noValue();
     }
@@ -183,7 +221,8 @@ public final class ColumnBackfill {
                 field ->
                     field.fieldId() == added.fieldId()
                         ? "CAST(%s AS %s) AS %s"
-                            .formatted(value, SqlTypeNames.of(type), SqlText.name(field.name()))
+                            .formatted(
+                                value, SqlTypeNames.of(added.type()), SqlText.name(field.name()))
                         : SqlText.name(field.name()))
             .collect(Collectors.joining(", "));
     return scope.read(
@@ -208,9 +247,7 @@ public final class ColumnBackfill {
   private WeirException noValue() {
     return new WeirException(
         ErrorCode.NULL_NOT_ALLOWED,
-        "the new column "
-            + column.name()
-            + " cannot be NOT NULL: existing rows have no value for it",
+        "the new column " + name + " cannot be NOT NULL: existing rows have no value for it",
         "Give the column a DEFAULT other than NULL, or remove NOT NULL from its definition.");
   }
 }

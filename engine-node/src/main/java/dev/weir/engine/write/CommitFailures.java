@@ -3,6 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.storage.StorageFailures;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
 import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
@@ -91,6 +92,15 @@ public final class CommitFailures {
           new WeirException(ErrorCode.UNAVAILABLE, message, "Try again in a moment.", unreachable);
       default -> other(failure, operation, message);
     };
+  }
+
+  /**
+   * Like {@link #of}, but passes on the conflict after which a query of its own target runs again.
+   */
+  static RuntimeException ofWrite(RuntimeException failure, Table table, WriteSource source) {
+    return failure instanceof RowConflictException && source.isolation() == Isolation.SERIALIZABLE
+        ? failure
+        : of(failure, "commit to " + table.name());
   }
 
   // Iceberg wraps errors from its FileIO and catalog, so look for a more specific cause.

@@ -4,12 +4,15 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.storage.iceberg.LocationGuard;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.Table;
@@ -47,12 +50,18 @@ public final class CommitLoop {
   /** Refreshes {@code table} and runs the attempt, until no concurrent commit gets ahead of it. */
   public <T> T commit(Table table, QueryContext context, Attempt<T> attempt)
       throws InterruptedException {
+    return commit(table, CommitLoop::refresh, context, attempt);
+  }
+
+  /** Like {@link #commit(Table, QueryContext, Attempt)}, with another way to refresh the table. */
+  <T> T commit(Table table, Consumer<Table> refresh, QueryContext context, Attempt<T> attempt)
+      throws InterruptedException {
     return exclusively(
         table,
         () -> {
           try (CommitPriority priority = priority(table, context)) {
             for (int number = 1; ; number++) {
-              refresh(table);
+              refresh.accept(table);
               priority.awaitTurn(number - 1);
               try {
                 return attempt.run(PinnedOperations.pin(table));
@@ -77,12 +86,20 @@ public final class CommitLoop {
   public <T> T untilNoConflict(Supplier<Table> load, QueryContext context, Attempt<T> statement)
       throws InterruptedException {
     Table table = load.get();
+    AtomicLong startNanos = new AtomicLong();
+    Attempt<T> timed =
+        loaded -> {
+          startNanos.set(System.nanoTime());
+          return statement.run(loaded);
+        };
     for (int number = 1; ; number++) {
       try {
         int lost = number - 1;
-        return lost == 0
-            ? statement.run(table)
-            : exclusively(table, () -> runAgain(load.get(), context, lost, statement));
+        if (lost == 0) {
+          return timed.run(table);
+        }
+        Duration lastRun = Duration.ofNanos(System.nanoTime() - startNanos.get());
+        return exclusively(table, () -> runAgain(load.get(), context, lost, lastRun, timed));
       } catch (RuntimeException failure) {
         if (!(failure instanceof RowConflictException) || number >= attemptsMax) {
           throw CommitFailures.of(failure, "commit to " + table.name());
@@ -92,10 +109,11 @@ public final class CommitLoop {
     }
   }
 
-  private <T> T runAgain(Table table, QueryContext context, int lost, Attempt<T> statement)
+  private <T> T runAgain(
+      Table table, QueryContext context, int lost, Duration lastRun, Attempt<T> statement)
       throws InterruptedException {
     try (CommitPriority priority = priority(table, context)) {
-      priority.awaitTurn(lost);
+      priority.awaitTurn(lost, lastRun);
       return statement.run(table);
     }
   }

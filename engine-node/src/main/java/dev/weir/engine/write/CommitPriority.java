@@ -27,8 +27,16 @@ public final class CommitPriority implements AutoCloseable {
   /** The number of lost attempts after which a writer claims priority. */
   private static final int LOSSES_MIN = 3;
 
-  /** How long writers respect one claim. Its owner may have been killed. */
+  /** How long writers respect a claim that states no later end. Its owner may have been killed. */
   private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration CLAIM_TIMEOUT_MAX = Duration.ofMinutes(30);
+
+  /** An attempt from this duration on claims priority after fewer losses, and for longer. */
+  private static final Duration LONG_ATTEMPT = Duration.ofSeconds(2);
+
+  /** The time for a commit that began before a claim to finish. */
+  private static final Duration SETTLE_TIME = Duration.ofMillis(500);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -54,11 +62,22 @@ public final class CommitPriority implements AutoCloseable {
    * @param lost the number of attempts that the writer has lost
    */
   public void awaitTurn(int lost) throws InterruptedException {
+    awaitTurn(lost, Duration.ZERO);
+  }
+
+  /** Like {@link #awaitTurn(int)}, for an attempt that is expected to take the given time. */
+  void awaitTurn(int lost, Duration expected) throws InterruptedException {
+    boolean slow = expected.compareTo(LONG_ATTEMPT) >= 0;
     for (Table table : tables) {
       awaitOthers(table);
-      if (lost >= LOSSES_MIN && claimOn(table) == null) {
-        change(table, update -> update.set(PROPERTY, claim));
+      // The first loss may have been to a writer of this process, which now waits.
+      if (lost >= (slow ? 2 : LOSSES_MIN) && claimOn(table) == null) {
+        long end = System.currentTimeMillis() + 2 * expected.toMillis();
+        change(table, update -> update.set(PROPERTY, claim + "@" + end));
         claimed.add(table);
+        if (slow) {
+          Thread.sleep(SETTLE_TIME);
+        }
         CommitLoop.refresh(table);
       }
     }
@@ -69,7 +88,7 @@ public final class CommitPriority implements AutoCloseable {
     if (other == null || other.startsWith(process)) {
       return;
     }
-    long deadline = System.nanoTime() + CLAIM_TIMEOUT.toNanos();
+    long deadline = System.nanoTime() + timeoutOf(other).toNanos();
     while (other.equals(claimOn(table))) {
       if (System.nanoTime() - deadline > 0) {
         change(table, update -> update.remove(PROPERTY));
@@ -78,6 +97,13 @@ public final class CommitPriority implements AutoCloseable {
       Thread.sleep(POLL_INTERVAL);
       CommitLoop.refresh(table);
     }
+  }
+
+  private static Duration timeoutOf(String claim) {
+    String end = claim.substring(claim.indexOf('@') + 1);
+    long millis = end.matches("[0-9]{1,18}") ? Long.parseLong(end) - System.currentTimeMillis() : 0;
+    return Duration.ofMillis(
+        Math.clamp(millis, CLAIM_TIMEOUT.toMillis(), CLAIM_TIMEOUT_MAX.toMillis()));
   }
 
   /** Returns whether a metadata update only makes or withdraws a claim. */
@@ -105,6 +131,11 @@ public final class CommitPriority implements AutoCloseable {
   /** Withdraws the claim, if one was made. */
   @Override
   public void close() {
+    // A cancelled statement must withdraw its claim too.
+    boolean interrupted = Thread.interrupted();
     claimed.forEach(table -> change(table, update -> update.remove(PROPERTY)));
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -127,7 +127,7 @@ public final class ComposedSql {
     return parameters.size();
   }
 
-  String text() {
+  public String text() {
     return text.toString();
   }
 

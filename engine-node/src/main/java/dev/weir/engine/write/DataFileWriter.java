@@ -198,6 +198,7 @@ public final class DataFileWriter {
       CancellableSqlRunner run, DuckDBConnection connection, Statistics file, TableLayout layout)
       throws SQLException, InterruptedException {
     Map<Integer, FieldStatistics> fields = new HashMap<>(file.fields());
+    fields.putAll(NestedNulls.find(run, connection, Path.of(file.file()), layout.schema()));
     if (!file.missing().isEmpty()) {
       addMissingBounds(run, connection, file, NestedFieldPaths.leaves(layout.schema()), fields);
     }

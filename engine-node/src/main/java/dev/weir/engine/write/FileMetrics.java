@@ -35,8 +35,8 @@ final class FileMetrics {
         .forEach(
             (id, field) -> {
               Type type = schema.findType(id);
-              if (type == null) {
-                return; // an Iceberg metadata column, never used in filters
+              if (type == null || type.isNestedType()) {
+                return; // metadata columns and nested columns have no metrics
               }
               sizes.put(id, field.bytes());
               MetricsMode mode = config.columnMode(id);

@@ -22,8 +22,7 @@ public final class KeyCheck {
   /** Returns the first key or NOT NULL column that contains nulls. */
   static Optional<Types.NestedField> columnWithNulls(List<WrittenFile> files, TableLayout layout) {
     return layout.schema().columns().stream()
-        .filter(field -> field.isRequired() || layout.isKey(field))
-        .filter(field -> field.type().isPrimitiveType())
+        .filter(field -> field.isRequired() || layout.isKey(field) || field.type().isNestedType())
         .filter(
             field ->
                 files.stream()
@@ -41,7 +40,12 @@ public final class KeyCheck {
             "Provide a value for each primary key column in every row; nothing was written.")
         : new WeirException(
             ErrorCode.NULL_NOT_ALLOWED,
-            where + " no value in " + field.name() + ", which is NOT NULL",
+            where
+                + " no value in "
+                + field.name()
+                + (NestedNulls.hasRequiredMembers(field)
+                    ? " or in a part of it that is NOT NULL"
+                    : ", which is NOT NULL"),
             "Provide a value for each NOT NULL column in every row; nothing was written.");
   }
 

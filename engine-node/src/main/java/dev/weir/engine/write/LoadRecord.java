@@ -88,7 +88,10 @@ public record LoadRecord(@Nullable String id) {
   /** Adds the load ID to {@code transaction}. */
   void writeTo(Transaction transaction, String queryId) {
     if (id != null) {
-      transaction.updateProperties().set(PREFIX + id, queryId).commit();
+      transaction
+          .updateProperties()
+          .set(PREFIX + id, LoadHistory.startingNow(queryId, transaction.table()))
+          .commit();
     }
   }
 }

@@ -9,14 +9,19 @@ import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
+import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +64,36 @@ final class MergeStatement implements RowChanges {
   @Override
   public boolean writesRows() {
     return merge.clauses().stream().anyMatch(each -> each.inserts() || each.updates());
+  }
+
+  @Override
+  public Isolation isolation(Table table, long references) {
+    long generated = merge.clauses().stream().map(MergeClause::match).distinct().count();
+    boolean readsAbsence =
+        merge.clauses().stream()
+            .anyMatch(
+                each ->
+                    each.match() == Match.NOT_MATCHED_BY_SOURCE
+                        || (each.inserts() && !joinsOnKey()));
+    return Isolation.of(readsAbsence || references > generated)
+        .overriddenBy(table, TableProperties.MERGE_ISOLATION_LEVEL);
+  }
+
+  /** Returns whether the key check finds a matching row that was inserted concurrently. */
+  private boolean joinsOnKey() {
+    Set<String> joined = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    joined.addAll(merge.using());
+    List<Token> on = merge.on() == null ? List.of() : SqlLexer.tokenize(merge.on().text());
+    on.forEach(token -> joined.add(token.value()));
+    boolean equalities =
+        on.stream()
+            .noneMatch(
+                token ->
+                    token.isWord("OR")
+                        || token.isWord("BETWEEN")
+                        || token.isSymbol('<')
+                        || token.isSymbol('>'));
+    return equalities && !layout.keyColumns().isEmpty() && joined.containsAll(layout.keyColumns());
   }
 
   @Override

@@ -2,14 +2,12 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.SqlText;
 import java.util.List;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.expressions.Expressions;
-import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 
 /**
@@ -32,7 +30,7 @@ public final class NotNullChange {
     if (column.isRequired()) {
       return;
     }
-    requireEnforceable(column.name(), column.type());
+
     try (StagedWork work = writer.begin(context)) {
       WriteScope scope = new WriteScope(writer, table, context, work);
       int schemaId = table.schema().schemaId();
@@ -63,19 +61,6 @@ public final class NotNullChange {
                   });
     } catch (RuntimeException failure) {
       throw CommitFailures.of(failure, "make the column " + column.name() + " NOT NULL");
-    }
-  }
-
-  /** Writes check NOT NULL with Parquet's null counts, which exist only for primitive columns. */
-  static void requireEnforceable(String column, Type type) {
-    if (!type.isPrimitiveType()) {
-      throw new WeirException(
-          ErrorCode.STATEMENT_NOT_SUPPORTED,
-          "NOT NULL cannot be enforced for the column "
-              + column
-              + ", which is "
-              + SqlTypeNames.of(type),
-          "Leave a list, STRUCT or MAP column nullable.");
     }
   }
 

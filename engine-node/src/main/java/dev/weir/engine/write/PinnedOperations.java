@@ -31,7 +31,7 @@ final class PinnedOperations implements TableOperations {
   private final TableMetadata pinned;
   private boolean committed;
 
-  private PinnedOperations(TableOperations catalog) {
+  PinnedOperations(TableOperations catalog) {
     this.catalog = catalog;
     this.pinned = catalog.current();
   }

@@ -98,6 +98,11 @@ public final class QuerySource {
 
     /** Returns a source that maps the query's columns, in order, to the given table columns. */
     public MappedSource mapTo(List<String> tableColumns) {
+      return mapTo(tableColumns, Isolation.SNAPSHOT);
+    }
+
+    /** Like {@link #mapTo(List)}, for a query that may read the target table. */
+    public MappedSource mapTo(List<String> tableColumns, Isolation isolation) {
       Map<String, MappedSource.Column> mapped = new LinkedHashMap<>();
       for (int i = 0; i < tableColumns.size(); i++) {
         mapped.put(
@@ -112,6 +117,11 @@ public final class QuerySource {
           false,
           cause -> failure(session, cause),
           session::close) {
+        @Override
+        public Isolation isolation() {
+          return isolation;
+        }
+
         @Override
         String rowNumber() {
           return numbered ? number : super.rowNumber();

@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A table option for streaming or replication. The empty string resets it to its default. */
@@ -38,6 +40,14 @@ public enum ResettableOption {
   /** Returns whether a change from {@link TableOptions#changes} removes its property. */
   public static boolean isReset(String property, String value) {
     return value.isEmpty() && Stream.of(values()).anyMatch(each -> each.property.equals(property));
+  }
+
+  /** Returns the properties that these options reset. */
+  static Set<String> resets(Map<String, String> options) {
+    return Stream.of(values())
+        .filter(each -> "".equals(options.get(each.option)))
+        .map(each -> each.property)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the options that recreate a table's properties. Replication is always included. */

@@ -14,9 +14,12 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DeleteFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.Transaction;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
@@ -59,14 +62,14 @@ public final class RowChangeExecutor {
     Relation relation = require(delete.table(), Privilege.DELETE, context);
     boolean all = delete.where() == null && delete.using() == null && delete.with() == null;
     if (all && relation.getPolicy().getRowFiltersCount() == 0) {
-      return deleteAll(relation, context);
+      return deleteAll(relation, false, context);
     }
     TableIdentifier name = TableAccess.identifier(relation);
     return execute(
         relation, layout -> ChangeStatement.of(name, delete, layout, rows), context, progress);
   }
 
-  /** Deletes all rows. */
+  /** Deletes all rows, and forgets the load IDs and tombstones. */
   public WriteResult truncate(DataCommand.Truncate truncate, QueryContext context)
       throws InterruptedException {
     Relation relation = require(truncate.table(), Privilege.DELETE, context);
@@ -78,7 +81,7 @@ public final class RowChangeExecutor {
               + " from you, and TRUNCATE would delete them too",
           "Use DELETE FROM, which deletes only the rows that you can see.");
     }
-    return deleteAll(relation, context);
+    return deleteAll(relation, true, context);
   }
 
   /**
@@ -118,29 +121,37 @@ public final class RowChangeExecutor {
     return relation;
   }
 
-  private WriteResult deleteAll(Relation relation, QueryContext context)
+  private WriteResult deleteAll(Relation relation, boolean reset, QueryContext context)
       throws InterruptedException {
     TableIdentifier name = TableAccess.identifier(relation);
     Table table = VerifiedCommits.load(catalogs, name, context);
     try {
-      return writer.commits().commit(table, context, pinned -> deleteAll(pinned, context));
+      return writer.commits().commit(table, context, pinned -> deleteAll(pinned, reset, context));
     } catch (RuntimeException failure) {
       throw CommitFailures.of(failure, "delete the rows of " + name);
     }
   }
 
-  private WriteResult deleteAll(Table table, QueryContext context) throws InterruptedException {
-    if (table.currentSnapshot() == null) {
-      return WriteResult.EMPTY;
-    }
+  private WriteResult deleteAll(Table table, boolean reset, QueryContext context)
+      throws InterruptedException {
+    Transaction change = table.newTransaction();
     long rows = countRows(table, context);
-    DeleteFiles delete =
-        table
-            .newDelete()
-            .scanManifestsWith(ManifestExecutors.of(table))
-            .deleteFromRowFilter(Expressions.alwaysTrue());
-    WriteId.of(context).recordIn(delete, rows);
-    delete.commit();
+    if (table.currentSnapshot() != null) {
+      DeleteFiles delete =
+          change
+              .newDelete()
+              .scanManifestsWith(ManifestExecutors.of(table))
+              .deleteFromRowFilter(Expressions.alwaysTrue());
+      WriteId.of(context).recordIn(delete, rows);
+      Isolation.SNAPSHOT
+          .overriddenBy(table, TableProperties.DELETE_ISOLATION_LEVEL)
+          .recordIn(delete, context);
+      delete.commit();
+    }
+    if (reset) {
+      RowState.clear(change);
+    }
+    change.commitTransaction();
     return WriteResult.of(rows, List.of());
   }
 
@@ -222,6 +233,7 @@ public final class RowChangeExecutor {
     QueryContext bound = text.bind(context);
     CancellableSqlRunner run = new CancellableSqlRunner(bound, progress);
     try (StagedWork work = writer.begin(context)) {
+      Isolation isolation;
       Snapshot base;
       List<WrittenFile> rows;
       OpenQuery query = QuerySource.open(sessions, bound, text, run);
@@ -229,6 +241,7 @@ public final class RowChangeExecutor {
           query.mapTo(staged.schema().columns().stream().map(Types.NestedField::name).toList())) {
         query.reportLineage(progress, check.table(), false, statement.changedColumns());
         base = query.snapshotOf(check.table(), table);
+        isolation = statement.isolation(table, query.session().countReferences(check.table()));
         try {
           rows =
               DataFileWriter.write(
@@ -237,15 +250,33 @@ public final class RowChangeExecutor {
           throw source.explain(run, staged, failure);
         }
       }
-      return rows.isEmpty()
-          ? WriteResult.EMPTY
-          : apply(
-              new WriteScope(writer, table, context, work),
-              layout,
-              base,
-              statement,
-              new StagedChanges(layout, staged, rows),
-              check);
+      if (rows.isEmpty()) {
+        recordRead(table, context);
+        return WriteResult.EMPTY;
+      }
+      return apply(
+          new WriteScope(writer, table, context, work),
+          layout,
+          base,
+          statement,
+          new StagedChanges(layout, staged, rows),
+          check,
+          isolation);
+    }
+  }
+
+  /**
+   * Records a statement without matching rows that follows a change of columns in its transaction.
+   * It may be meant to fill a new column, so COMMIT must not accept rows that it did not see.
+   */
+  private static void recordRead(Table table, QueryContext context) {
+    if (context.caller().inTransaction()
+        && StagedAlterations.of(table.properties())
+            .filter(StagedAlterations::columns)
+            .isPresent()) {
+      AppendFiles empty = table.newFastAppend();
+      Isolation.SERIALIZABLE.recordIn(empty, context);
+      empty.commit();
     }
   }
 
@@ -255,7 +286,8 @@ public final class RowChangeExecutor {
       @Nullable Snapshot base,
       RowChanges statement,
       StagedChanges changes,
-      RowPolicyCheck check)
+      RowPolicyCheck check,
+      Isolation isolation)
       throws InterruptedException {
     Optional<DuplicateKey> repeated = changes.findRepeatedKey(scope);
     if (repeated.isPresent()) {
@@ -300,7 +332,8 @@ public final class RowChangeExecutor {
             files,
             oldRows == 0 ? layout : layout.withRowLineage(scope.table()),
             scope.work());
-    boolean unused = new RowCommit(scope, pending).commit(files, changes.rows(), LoadRecord.NONE);
+    boolean unused =
+        new RowCommit(scope, pending, isolation).commit(files, changes.rows(), LoadRecord.NONE);
     return WriteResult.of(changes.rows(), files);
   }
 

@@ -3,6 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.util.List;
+import org.apache.iceberg.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,13 @@ public interface RowChanges {
 
   /** Returns whether the statement can insert a row or assign to a primary key column. */
   boolean changesKey();
+
+  /**
+   * Returns the statement's isolation level.
+   *
+   * @param references how often {@link #query} and its views refer to the target table
+   */
+  Isolation isolation(Table table, long references);
 
   /** Returns the target table column of each column of {@link #query}; null if it has none. */
   List<@Nullable String> changedColumns();

@@ -9,16 +9,22 @@ import org.apache.iceberg.SnapshotUpdate;
 import org.apache.iceberg.Table;
 
 /**
- * Commits one write. Concurrent commits conflict with it only if they touch the same rows. If it
+ * Commits one write. Its {@link Isolation} decides which concurrent commits conflict with it. If it
  * fails, the files that it put in the store are deleted. Not thread-safe.
  */
 public final class RowCommit {
   private final WriteScope scope;
   private final RowRemover remover;
+  private final Isolation isolation;
   private PendingRows pending;
   private List<DataFile> published = List.of();
 
   public RowCommit(WriteScope scope, PendingRows pending) {
+    this(scope, pending, Isolation.SNAPSHOT);
+  }
+
+  RowCommit(WriteScope scope, PendingRows pending, Isolation isolation) {
+    this.isolation = isolation;
     this.scope = scope;
     this.remover = new RowRemover(scope);
     this.pending = pending;
@@ -45,6 +51,7 @@ public final class RowCommit {
                 table -> {
                   SnapshotUpdate<?> update = changes.toUpdate(table, false);
                   WriteId.of(scope.context()).recordIn(update, rows);
+                  isolation.recordIn(update, scope.context());
                   update.commit();
                 }));
   }
@@ -128,6 +135,7 @@ public final class RowCommit {
 
   private FileChanges rebased(FileChanges added, RowRemover.Rewrites rewrites)
       throws InterruptedException {
+    isolation.validate(pending.version().snapshot(), scope.table());
     pending = pending.rebase(scope);
     return FileChanges.of(
         List.of(added, remover.remove(pending.removed(), pending.version(), rewrites)));

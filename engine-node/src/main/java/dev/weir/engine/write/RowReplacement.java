@@ -46,7 +46,7 @@ public final class RowReplacement {
           context,
           progress);
     } catch (RuntimeException failure) {
-      throw CommitFailures.of(failure, "commit to " + table.name());
+      throw CommitFailures.ofWrite(failure, table, source);
     }
   }
 
@@ -90,7 +90,10 @@ public final class RowReplacement {
       TableVersion version = scope.version(base, range);
       RowPositions replaced = new RowLocator(scope, layout).find(version.all(), keys);
       long rows = TableWriter.rowsOf(files);
-      return new RowCommit(scope, new PendingRows(layout, range, version, replaced, keys, onNewKey))
+      return new RowCommit(
+                  scope,
+                  new PendingRows(layout, range, version, replaced, keys, onNewKey),
+                  source.isolation())
               .commit(files, rows, record)
           ? WriteResult.of(rows, files)
           : WriteResult.EMPTY;

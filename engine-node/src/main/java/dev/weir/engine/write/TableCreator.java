@@ -1,12 +1,15 @@
 package dev.weir.engine.write;
 
+import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.storage.iceberg.CommitBase;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.storage.iceberg.StreamStateFiles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.iceberg.BaseTransaction;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
@@ -45,11 +48,36 @@ public final class TableCreator {
         () -> forCreation(builder(name, definition, context), definition).create());
   }
 
-  /** Replaces the table of this name with an empty one. */
-  public void replace(TableIdentifier name, TableDefinition definition, QueryContext context) {
-    IcebergCatalogCalls.run(
+  /** Loads a table that is about to be replaced. Its files may be damaged, so none is read. */
+  public Table loadReplaced(TableIdentifier name, QueryContext context) {
+    return IcebergCatalogCalls.call(
         "replace the table " + name,
-        () -> beginReplace(name, definition, context).commitTransaction());
+        () -> {
+          try {
+            return catalogs.tables(context.caller()).loadTable(name);
+          } catch (NoSuchTableException dropped) {
+            throw TableReplacement.dropped(name, dropped);
+          }
+        });
+  }
+
+  /**
+   * Starts a transaction that replaces exactly the present version of a table.
+   *
+   * @param rebuild whether the new rows derive from the old rows, whose state therefore remains
+   */
+  Transaction beginPinnedReplace(
+      TableIdentifier name, TableDefinition definition, boolean rebuild, QueryContext context) {
+    Transaction replace =
+        VerifiedCommits.ofReplace(
+            builder(name, definition, context).replaceTransaction(), true, context);
+    replaceProperties(replace, definition, rebuild);
+    // The REST protocol has no other requirement for a replacement.
+    replace
+        .updateProperties()
+        .set(CommitBase.PROPERTY, CommitBase.of(((BaseTransaction) replace).startMetadata()))
+        .commit();
+    return replace;
   }
 
   /** Starts a transaction that creates the table when it is committed. */
@@ -72,8 +100,9 @@ public final class TableCreator {
         () -> {
           Catalog.TableBuilder builder = builder(name, definition, context);
           try {
-            Transaction replace = VerifiedCommits.ofReplace(builder.replaceTransaction(), context);
-            replaceDefaults(replace, definition);
+            Transaction replace =
+                VerifiedCommits.ofReplace(builder.replaceTransaction(), false, context);
+            replaceProperties(replace, definition, false);
             return replace;
           } catch (NoSuchTableException absent) {
             return VerifiedCommits.ofCreate(
@@ -83,7 +112,11 @@ public final class TableCreator {
   }
 
   // A replaced table keeps its properties and the field IDs of columns that keep their names.
-  private static void replaceDefaults(Transaction replace, TableDefinition definition) {
+  private static void replaceProperties(
+      Transaction replace, TableDefinition definition, boolean rebuild) {
+    if (!rebuild) {
+      RowState.clear(replace);
+    }
     Table table = replace.table();
     Map<String, String> defaults = defaults(table.schema(), definition);
     List<String> stale =
@@ -91,8 +124,9 @@ public final class TableCreator {
             .filter(
                 name ->
                     name.startsWith(ColumnDefaults.PREFIX)
-                        || name.equals(StreamOptions.VERSION_COLUMN)
-                        || name.equals(StreamStateFiles.PROPERTY))
+                        || definition.resets().contains(name)
+                        || (name.equals(StreamOptions.VERSION_COLUMN) && !hasVersionColumn(table))
+                        || (name.equals(StreamStateFiles.PROPERTY) && !rebuild))
             .filter(
                 name -> !defaults.containsKey(name) && !definition.properties().containsKey(name))
             .toList();
@@ -101,6 +135,14 @@ public final class TableCreator {
       stale.forEach(update::remove);
       defaults.forEach(update::set);
       update.commit();
+    }
+  }
+
+  private static boolean hasVersionColumn(Table table) {
+    try {
+      return StreamOptions.versionColumn(table.schema(), table.properties()).isPresent();
+    } catch (WeirException unusable) {
+      return false;
     }
   }
 

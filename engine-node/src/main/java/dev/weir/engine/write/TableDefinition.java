@@ -22,6 +22,7 @@ import org.apache.iceberg.NullOrder;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.SortOrder;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.exceptions.ValidationException;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Type.TypeID;
@@ -36,13 +37,15 @@ import org.jspecify.annotations.Nullable;
  * @param sortOrder the primary key, followed by the statement's ORDER BY columns
  * @param properties the Iceberg table properties
  * @param defaults the validated default expressions, by column name
+ * @param resets the properties that a replaced table must not retain
  */
 public record TableDefinition(
     Schema schema,
     PartitionSpec partitioning,
     SortOrder sortOrder,
     Map<String, String> properties,
-    Map<String, String> defaults) {
+    Map<String, String> defaults,
+    Set<String> resets) {
   /** Maximum number of columns in a table. */
   public static final int COLUMNS_MAX = 2_000;
 
@@ -82,6 +85,23 @@ public record TableDefinition(
       typed.add(new Column(column.getKey(), type, false, null));
     }
     return of(typed, clauses, Map.of());
+  }
+
+  /** Returns this definition for replacing a table, whose format version cannot be lowered. */
+  TableDefinition replacing(int formatVersion) {
+    Map<String, String> all = new HashMap<>(properties);
+    String version =
+        all.computeIfAbsent(
+            TableProperties.FORMAT_VERSION, _ -> Integer.toString(Math.max(2, formatVersion)));
+    if (Integer.parseInt(version) < formatVersion) {
+      throw TableOptions.invalidValue(
+          "format_version",
+          version,
+          "The table has format version "
+              + formatVersion
+              + ". Omit the option, or create another table.");
+    }
+    return new TableDefinition(schema, partitioning, sortOrder, all, defaults, resets);
   }
 
   /**
@@ -127,7 +147,8 @@ public record TableDefinition(
         partitioning(schema, clauses, columns),
         sortOrder(schema, key, clauses, columns),
         TableOptions.properties(clauses),
-        Map.copyOf(defaults));
+        Map.copyOf(defaults),
+        ResettableOption.resets(clauses.options()));
   }
 
   /**

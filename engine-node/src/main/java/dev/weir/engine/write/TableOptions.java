@@ -56,7 +56,7 @@ public final class TableOptions {
 
   static Map<String, String> properties(TableClauses clauses) {
     Map<String, String> properties = new LinkedHashMap<>();
-    properties.put(TableProperties.FORMAT_VERSION, "2");
+
     properties.put(
         TableProperties.WRITE_TARGET_FILE_SIZE_BYTES,
         Long.toString(TableLayout.FILE_BYTES_DEFAULT));
@@ -77,6 +77,7 @@ public final class TableOptions {
    */
   static Map<String, String> withCreationDefaults(Map<String, String> properties) {
     Map<String, String> all = new LinkedHashMap<>(properties);
+    all.putIfAbsent(TableProperties.FORMAT_VERSION, "2");
     all.putIfAbsent(TableProperties.MAX_SNAPSHOT_AGE_MS, millis(RETENTION_DAYS_DEFAULT));
     return all;
   }
@@ -144,6 +145,7 @@ public final class TableOptions {
                   .map(nearest -> "Did you mean " + nearest + "?")
                   .orElse("Options: " + String.join(", ", NAMES) + "."));
         }
+        Isolation.requireValid(name, value);
         properties.put(name, value);
       }
     }

@@ -8,14 +8,20 @@ import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationName;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.sql.SqlText;
+import dev.weir.storage.iceberg.CommitBase;
+import dev.weir.storage.iceberg.RowExpiration;
+import dev.weir.storage.iceberg.StreamOptions;
 import java.util.List;
+import java.util.Map;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableOperations;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.TypeUtil;
@@ -25,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes an earlier snapshot the table's current one, as Iceberg's rollback does. No file is
- * written, all snapshots remain, and the table keeps its present columns. Thread-safe.
+ * written, all snapshots remain, and dropped columns, load IDs and tombstones return with the rows.
+ * Thread-safe.
  */
 public final class TableRestorer {
   private static final String COPY_HINT =
@@ -40,18 +47,27 @@ public final class TableRestorer {
   /**
    * Restores the table and returns the ID of the snapshot.
    *
+   * @param mayAlter whether the caller may bring back dropped columns
    * @throws WeirException VALUE_ERROR if there is no such snapshot; NULL_NOT_ALLOWED or
    *     TYPE_MISMATCH if its rows do not fit the present definition
    */
   public long restore(
-      RelationName name, Table table, Pin pin, QueryContext context, Progress progress)
+      RelationName name,
+      Table table,
+      Pin pin,
+      boolean mayAlter,
+      QueryContext context,
+      Progress progress)
       throws InterruptedException {
     try (StagedWork work = writer.begin(context)) {
       int schemaId = table.schema().schemaId();
       Snapshot target = pin.snapshotOf(name, ((HasTableOperations) table).operations().current());
       Schema then = SnapshotUtil.schemaFor(table, target.snapshotId());
       requireCompatible(table, then, target);
-      requireNoNulls(new WriteScope(writer, table, context, work), then, target);
+      Schema before = table.schema();
+      Schema restored =
+          mayAlter && !isPresent(pin, table) ? RestoredColumns.of(before, then) : before;
+      requireNoNulls(new WriteScope(writer, table, context, work), restored, then, target);
       long id =
           writer
               .commits()
@@ -64,21 +80,59 @@ public final class TableRestorer {
                     TableMetadata now = ((HasTableOperations) pinned).operations().current();
                     long present =
                         new Pin(target.snapshotId(), null).snapshotOf(name, now).snapshotId();
-                    pinned.manageSnapshots().setCurrentSnapshot(present).commit();
+                    commit(((HasTableOperations) pinned).operations(), restored, target);
                     return present;
                   });
       warn(
           progress,
-          missing(table.schema(), then),
+          missing(restored, then),
           "did not exist in that snapshot, so the restored rows have NULL there");
       warn(
           progress,
-          missing(then, table.schema()),
-          "were dropped after that snapshot and are not restored");
+          missing(then, restored),
+          "were dropped after that snapshot and are not restored"
+              + (mayAlter ? "" : " without the ALTER privilege"));
+      warn(
+          progress, missing(restored, before), "were dropped after that snapshot and are restored");
       return id;
     } catch (RuntimeException failure) {
       throw CommitFailures.of(failure, "restore the table " + name);
     }
+  }
+
+  /** A drop adds no snapshot, so a time after it still selects a snapshot that has the column. */
+  private static boolean isPresent(Pin pin, Table table) {
+    return pin.epochMillis() != null
+        && pin.epochMillis()
+            >= ((HasTableOperations) table).operations().current().lastUpdatedMillis();
+  }
+
+  private static void commit(TableOperations table, Schema columns, Snapshot target) {
+    TableMetadata now = table.current();
+    TableMetadata.Builder builder =
+        TableMetadata.buildFrom(now)
+            .setBranchSnapshot(target.snapshotId(), SnapshotRef.MAIN_BRANCH);
+    Map<String, String> properties = RowState.at(now, target.sequenceNumber());
+    if (!columns.sameSchema(now.schema())) {
+      requireSettingsFit(now, columns, target);
+      builder.setCurrentSchema(columns, now.lastColumnId());
+    }
+    TableMetadata next = builder.build().replaceProperties(properties);
+    if (!next.changes().isEmpty()) {
+      properties.put(CommitBase.PROPERTY, CommitBase.of(now));
+      table.commit(now, next.replaceProperties(properties));
+    }
+  }
+
+  private static void requireSettingsFit(TableMetadata table, Schema columns, Snapshot target) {
+    if (table.spec().fields().stream()
+            .anyMatch(field -> columns.findField(field.sourceId()) == null)
+        || table.sortOrder().fields().stream()
+            .anyMatch(field -> columns.findField(field.sourceId()) == null)) {
+      throw incompatible("a column of the partitioning or sort order did not exist", target);
+    }
+    var unused = StreamOptions.versionColumn(columns, table.properties());
+    var unusedRetention = RowExpiration.of(columns, table.properties());
   }
 
   /** CREATE OR REPLACE keeps the snapshots, but can change the key, types and partitioning. */
@@ -116,10 +170,10 @@ public final class TableRestorer {
         COPY_HINT.formatted(target.snapshotId()));
   }
 
-  private static void requireNoNulls(WriteScope scope, Schema then, Snapshot target)
-      throws InterruptedException {
+  private static void requireNoNulls(
+      WriteScope scope, Schema restored, Schema then, Snapshot target) throws InterruptedException {
     List<Types.NestedField> columns =
-        scope.table().schema().columns().stream()
+        restored.columns().stream()
             .filter(column -> column.isRequired() && !isRequired(then.findField(column.fieldId())))
             .toList();
     if (columns.isEmpty()) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DataFile;
@@ -106,11 +107,11 @@ public final class TableWriter {
               retainKeys(files, layout, work),
               PendingRows.OnNewKey.FAIL);
       pending.requireNewKeysAbsent(scope);
-      return new RowCommit(scope, pending).commit(files, rowsOf(files), record)
+      return new RowCommit(scope, pending, source.isolation()).commit(files, rowsOf(files), record)
           ? WriteResult.of(rowsOf(files), files)
           : WriteResult.EMPTY;
     } catch (RuntimeException failure) {
-      throw CommitFailures.of(failure, "commit to " + table.name());
+      throw CommitFailures.ofWrite(failure, table, source);
     }
   }
 
@@ -122,7 +123,33 @@ public final class TableWriter {
       QueryContext context,
       Progress progress)
       throws InterruptedException {
-    Table table = creation.table();
+    return create(
+        creation.table(),
+        (empty, commit) -> commit.accept(creation),
+        source,
+        record,
+        context,
+        progress);
+  }
+
+  /** Supplies the transaction that defines a table, once the table's files are written. */
+  @FunctionalInterface
+  interface Definition {
+    /**
+     * @param commit adds the files to a transaction and commits it
+     */
+    void commit(boolean empty, Consumer<Transaction> commit) throws InterruptedException;
+  }
+
+  /** Writes the rows of {@code source} for an uncommitted table. */
+  WriteResult create(
+      Table table,
+      Definition definition,
+      WriteSource source,
+      LoadRecord record,
+      QueryContext context,
+      Progress progress)
+      throws InterruptedException {
     TableLayout layout = TableLayout.of(table);
     try (StagedWork work = begin(context)) {
       List<WrittenFile> files = write(source, layout, work, context, progress);
@@ -132,18 +159,22 @@ public final class TableWriter {
           work,
           () -> published.stream().map(DataFile::location).toList(),
           () -> {
-            // A background statement needs a snapshot even if it writes no rows, because the
-            // snapshot records its write ID, which prevents a second execution.
-            WriteId writeId = WriteId.of(context);
-            if (!published.isEmpty() || writeId.value() != null) {
-              AppendFiles append =
-                  creation.newAppend().scanManifestsWith(ManifestExecutors.of(table));
-              published.forEach(append::appendFile);
-              writeId.recordIn(append, rowsOf(files));
-              append.commit();
-            }
-            record.writeTo(creation, context.queryId());
-            creation.commitTransaction();
+            definition.commit(
+                published.isEmpty(),
+                creation -> {
+                  // A background statement needs a snapshot even if it writes no rows, because the
+                  // snapshot records its write ID, which prevents a second execution.
+                  WriteId writeId = WriteId.of(context);
+                  if (!published.isEmpty() || writeId.value() != null) {
+                    AppendFiles append =
+                        creation.newAppend().scanManifestsWith(ManifestExecutors.of(table));
+                    published.forEach(append::appendFile);
+                    writeId.recordIn(append, rowsOf(files));
+                    append.commit();
+                  }
+                  record.writeTo(creation, context.queryId());
+                  creation.commitTransaction();
+                });
             return WriteResult.of(rowsOf(files), files);
           });
     }

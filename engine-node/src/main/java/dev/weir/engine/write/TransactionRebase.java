@@ -2,7 +2,9 @@ package dev.weir.engine.write;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.refresh.RowHistory;
 import dev.weir.engine.session.QueryContext;
+import dev.weir.storage.iceberg.ThinnedHistory;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,11 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.DataOperations;
+import org.apache.iceberg.HasTableOperations;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.StaticTableOperations;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableOperations;
 import org.apache.iceberg.UpdateProperties;
 import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.types.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,13 +38,19 @@ public final class TransactionRebase {
 
   /**
    * Commits the difference between {@code base} and {@code staged} to {@code target}, as one
-   * snapshot, along with the transaction's load IDs. Other metadata changes are not replayed.
+   * snapshot, along with the transaction's load IDs and {@link StagedAlterations}.
    *
    * @param target the table in its current state
+   * @param sameRows whether {@code target} still has the rows of {@code base}
    * @throws WeirException COMMIT_CONFLICT if a concurrent commit changed one of the same rows,
    *     PRIMARY_KEY_DUPLICATE if it added one of the same keys
    */
-  public void rebase(Table target, TableMetadata base, TableMetadata staged, QueryContext context)
+  public void rebase(
+      Table target,
+      TableMetadata base,
+      TableMetadata staged,
+      boolean sameRows,
+      QueryContext context)
       throws InterruptedException {
     try (StagedWork work = writer.begin(context)) {
       Map<String, String> loads = new HashMap<>(staged.properties());
@@ -47,13 +61,10 @@ public final class TransactionRebase {
       if (loads.keySet().stream().anyMatch(target.properties()::containsKey)) {
         throw new RowConflictException("used the same load ID");
       }
-      replay(
-          new WriteScope(writer, target, context, work),
-          asTable(base, target),
-          asTable(staged, target));
+      merge(new WriteScope(writer, target, context, work), base, staged, sameRows);
       if (!loads.isEmpty()) {
         UpdateProperties update = target.updateProperties();
-        loads.forEach(update::set);
+        loads.forEach((name, value) -> update.set(name, LoadHistory.startingNow(value, target)));
         update.commit();
       }
     } catch (RowConflictException conflict) {
@@ -76,6 +87,65 @@ public final class TransactionRebase {
   public <T> T exclusively(List<UUID> tables, TableCreator.Step<T> step)
       throws InterruptedException {
     return writer.commits().exclusively(tables, step);
+  }
+
+  private static void merge(
+      WriteScope scope, TableMetadata base, TableMetadata staged, boolean sameRows)
+      throws InterruptedException {
+    Table target = scope.table();
+    List<Snapshot> own =
+        ThinnedHistory.ancestors(staged).stream()
+            .takeWhile(snapshot -> snapshot.snapshotId() != RowHistory.idOf(base.currentSnapshot()))
+            .toList();
+    List<Snapshot> backfills = own.reversed().stream().filter(ColumnBackfill::created).toList();
+    List<Snapshot> writes =
+        own.stream().filter(snapshot -> snapshot.summary().containsKey(WriteId.ROWS)).toList();
+    // An update beside a change of columns migrates values, and has missed the concurrent rows.
+    boolean migrates =
+        !hasSameColumns(base.schema(), staged.schema())
+            && writes.stream()
+                .anyMatch(
+                    write ->
+                        !backfills.isEmpty() || !DataOperations.APPEND.equals(write.operation()));
+    if (!sameRows && (migrates || own.stream().anyMatch(Isolation::isSerializable))) {
+      throw new RowConflictException("changed the rows that the transaction read");
+    }
+    TableOperations operations = ((HasTableOperations) target).operations();
+    StagedAlterations.of(staged.properties())
+        .ifPresent(
+            altered ->
+                operations.commit(
+                    operations.current(), altered.applyTo(operations.current(), staged)));
+    if (writes.isEmpty() && !backfills.isEmpty()) {
+      for (Snapshot backfill : backfills) {
+        ColumnBackfill.repeat(scope, backfill);
+      }
+    } else {
+      replay(scope, asTable(base, target), asTable(staged, target));
+    }
+    requireNoNulls(scope, base.schema());
+  }
+
+  private static boolean hasSameColumns(Schema before, Schema after) {
+    return before.idToName().keySet().equals(after.idToName().keySet());
+  }
+
+  /** Checks the concurrent rows against the columns that the transaction made NOT NULL. */
+  private static void requireNoNulls(WriteScope scope, Schema before) throws InterruptedException {
+    Table table = scope.table();
+    for (Types.NestedField column : table.schema().columns()) {
+      Types.NestedField former = before.findField(column.fieldId());
+      if (column.isRequired() && (former == null || former.isOptional())) {
+        if (NullSearch.finds(
+            scope,
+            TableVersion.of(table, table.currentSnapshot(), Expressions.alwaysTrue()).all(),
+            column)) {
+          throw new RowConflictException("added a row without a value in " + column.name());
+        }
+        // See NotNullChange for the purpose of the snapshot.
+        table.newFastAppend().commit();
+      }
+    }
   }
 
   private static Table asTable(TableMetadata metadata, Table target) {

@@ -71,7 +71,9 @@ public final class UpsertExecutor {
     QueryContext bound = text.bind(context);
     OpenQuery query = open(text, bound, progress);
     List<String> all = layout.schema().columns().stream().map(Types.NestedField::name).toList();
-    try (MappedSource source = query.mapTo(all)) {
+    int generated = insert.conflict().assignments().isEmpty() ? 1 : 2;
+    Isolation isolation = Isolation.of(query.session().countReferences(name) > generated);
+    try (MappedSource source = query.mapTo(all, isolation)) {
       query.reportLineage(progress, name, false, all);
       return replacement.replaceIfUnchanged(
           table, query.snapshotOf(name, table), source, bound, progress);

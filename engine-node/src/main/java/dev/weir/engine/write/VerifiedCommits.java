@@ -90,19 +90,26 @@ public final class VerifiedCommits implements TableOperations {
         NO_REPORTS);
   }
 
-  /** Wraps a transaction that replaces a table and has no updates yet. */
-  static Transaction ofReplace(Transaction transaction, QueryContext context) {
+  /**
+   * Wraps a transaction that replaces a table and has no updates yet.
+   *
+   * @param pinned whether it fails, instead of retrying, after a concurrent commit
+   */
+  static Transaction ofReplace(Transaction transaction, boolean pinned, QueryContext context) {
     BaseTransaction replace = (BaseTransaction) transaction;
+    TableOperations operations = new VerifiedCommits(replace.underlyingOps(), null, context);
     return Transactions.replaceTableTransaction(
         replace.tableName(),
-        new VerifiedCommits(replace.underlyingOps(), null, context),
+        pinned ? new PinnedOperations(operations) : operations,
         replace.currentMetadata(),
         NO_REPORTS);
   }
 
   @Override
   public void commit(@Nullable TableMetadata base, TableMetadata next) {
-    if (base != null && writeId.findRows(base.snapshots()).isPresent()) {
+    if (base != null
+        && writeId.findRows(base.snapshots()).isPresent()
+        && !next.changes().stream().allMatch(CommitPriority::isClaim)) {
       throw new WeirException(
           ErrorCode.COMMIT_CONFLICT,
           "another execution of this statement has already committed",

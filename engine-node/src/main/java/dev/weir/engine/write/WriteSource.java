@@ -43,4 +43,9 @@ public interface WriteSource extends AutoCloseable {
 
   @Override
   void close();
+
+  /** Returns SERIALIZABLE if the rows were computed from other rows of the target table. */
+  default Isolation isolation() {
+    return Isolation.SNAPSHOT;
+  }
 }

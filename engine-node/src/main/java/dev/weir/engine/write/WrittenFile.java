@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param path the local path
  * @param rows the number of rows, at least 1
  * @param bytes the file size
- * @param fields exact statistics by field ID
+ * @param fields exact statistics by field ID; a nested column has them only if it violates NOT NULL
  * @param rowGroupOffsets the start offset of each row group, ascending
  * @param partitioning the table's partition spec when the file was written
  * @param partition the partition of all its rows; null if not yet determined or if the table is

@@ -66,7 +66,7 @@ class LoadOnceIT {
     assertThat(db.rows("SELECT id, name FROM t ORDER BY id")).containsExactly("1,Ada", "2,Grace");
 
     // The load stays recorded after its rows and snapshots are removed
-    db.run("TRUNCATE t");
+    db.run("DELETE FROM t");
     db.table("t").expireSnapshots().expireOlderThan(System.currentTimeMillis() + 1).commit();
     assertThat(load(NUMBERED)).isZero();
 

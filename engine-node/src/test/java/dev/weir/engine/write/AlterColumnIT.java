@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests changing the type and nullability of a column, and RESTORE TABLE. */
@@ -227,6 +228,53 @@ class AlterColumnIT {
     WeirExceptionAssert.by(() -> db.run(restore))
         .has(ErrorCode.TYPE_MISMATCH)
         .hasText("id was INTEGER");
+  }
+
+  @Test
+  void shouldRestoreColumnsThatWereDroppedOrReplaced() throws Exception {
+    db.run("CREATE TABLE t AS SELECT 1 AS id, 'x' AS a, 5 AS b");
+    long first = snapshot();
+    db.run("ALTER TABLE t DROP COLUMN a, DROP COLUMN b, ADD COLUMN b VARCHAR");
+    db.run("UPDATE t SET b = 'new'");
+    long second = snapshot();
+
+    db.run("RESTORE TABLE t TO VERSION " + first);
+    assertThat(db.rows("FROM t")).containsExactly("1,x,5");
+    db.run("RESTORE TABLE t TO VERSION " + second);
+    assertThat(db.rows("SELECT id, b FROM t")).containsExactly("1,new");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"INT[] | []", "STRUCT(a INT) | {a: NULL}", "MAP(INT, INT) | MAP {1: NULL}"})
+  void shouldEnforceNotNullOnNestedColumns(String type, String value) throws Exception {
+    db.run("CREATE TABLE t (id INT PRIMARY KEY, v %s NOT NULL, w %s)".formatted(type, type));
+    db.run("INSERT INTO t (id, v) VALUES (1, " + value + ")");
+
+    for (String sql :
+        List.of(
+            "INSERT INTO t (id) VALUES (2)",
+            "INSERT OR REPLACE INTO t (id) VALUES (1)",
+            "INSERT INTO t FROM t ON CONFLICT DO UPDATE SET v = NULL",
+            "UPDATE t SET v = w",
+            "MERGE INTO t USING (SELECT 1 AS k) ON id = k WHEN MATCHED THEN UPDATE SET v = NULL",
+            "ALTER TABLE t ALTER w SET NOT NULL",
+            "ALTER TABLE t ADD COLUMN x " + type + " NOT NULL DEFAULT NULL")) {
+      WeirExceptionAssert.by(() -> db.run(sql)).has(ErrorCode.NULL_NOT_ALLOWED);
+    }
+    db.run("UPDATE t SET w = v");
+    db.run("ALTER TABLE t ALTER w SET NOT NULL");
+  }
+
+  @Test
+  void shouldEnforceRequiredFieldsThatAnotherEngineDeclared() throws Exception {
+    db.run("CREATE TABLE t (l STRUCT(a INT)[])");
+    db.table("t").updateSchema().allowIncompatibleChanges().requireColumn("l.element.a").commit();
+
+    db.run("INSERT INTO t VALUES (NULL), ([NULL, {a: 1}])");
+    WeirExceptionAssert.by(() -> db.run("INSERT INTO t VALUES ([{a: NULL}])"))
+        .has(ErrorCode.NULL_NOT_ALLOWED);
   }
 
   @Test

@@ -128,6 +128,47 @@ class RowConflictsIT {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          INSERT INTO t SELECT 200, 1 WHERE NOT EXISTS (FROM t WHERE id = 200) | 101,10
+          INSERT INTO t SELECT 300, n FROM highest | 102,20
+          MERGE INTO t USING (SELECT 200 AS k) ON id = k WHEN NOT MATCHED THEN INSERT VALUES (k, 1) | 101,10
+          UPDATE t SET n = (FROM highest) WHERE id = 1 | 101,20
+          DELETE FROM t WHERE id = (SELECT max(id) FROM t) | 100,0
+          CREATE OR REPLACE TABLE T PRIMARY KEY (id) AS SELECT id, n * 2 AS n FROM t | 101,20
+          """)
+  void shouldRunAgainAfterAnyChangeToATargetThatItReads(String sql, String totals)
+      throws Exception {
+    create("", 3);
+    db.run("CREATE OR REPLACE VIEW highest AS SELECT max(n) AS n FROM t");
+
+    assertThat(runOvertaken(sql, "INSERT INTO t VALUES (200, 10)")).isEqualTo(2);
+    assertThat(db.rows("SELECT count(*), sum(n) FROM t")).containsExactly(totals);
+    assertThat(runOvertaken(sql, "OPTIMIZE TABLE t")).isEqualTo(1);
+  }
+
+  @Test
+  void shouldFollowTheIsolationLevelOfTheTable() throws Exception {
+    create("PRIMARY KEY", 2);
+    db.run("ALTER TABLE t SET ('write.update.isolation-level' = 'serializable')");
+
+    assertThat(runOvertaken("UPDATE t SET n = 1", "INSERT INTO t VALUES (200, 10)")).isEqualTo(2);
+    assertThat(
+            runOvertaken(
+                "MERGE INTO t USING (SELECT 300 AS k) ON id = k WHEN MATCHED THEN DELETE WHEN NOT MATCHED THEN INSERT VALUES (k, 1)",
+                "DELETE FROM t WHERE id = 0"))
+        .isEqualTo(1);
+    assertThat(db.rows("SELECT count(*), sum(n) FROM t")).containsExactly("101,101");
+    for (String option :
+        List.of("'write.merge.isolation-level' = 'none'", "'write.isolation-level' = 'snapshot'")) {
+      WeirExceptionAssert.by(() -> db.run("ALTER TABLE t SET (" + option + ")"))
+          .has(ErrorCode.BAD_REQUEST);
+    }
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"INSERT INTO t VALUES (200, 1)", "UPDATE t SET id = 200 WHERE id = 1"})
   void shouldRefuseAKeyThatAnotherWriterAddedFirst(String sql) throws Exception {
     create("PRIMARY KEY", 2);

@@ -15,6 +15,7 @@ import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.meta.state.v1.SessionRecord;
 import dev.weir.meta.state.v1.SqlTransactionRecord;
 import dev.weir.meta.state.v1.SqlTransactionRecord.Relation;
+import dev.weir.meta.stream.LogFence;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ final class ScopeState {
   private final TemporaryTables temporary;
   private final CatalogOverlay overlay;
   private @Nullable CatalogCommit commit;
+  private List<LogFence> fences = List.of();
 
   /**
    * Loads the scope.
@@ -130,6 +132,7 @@ final class ScopeState {
         .forEach(overlay::requirePresent);
     overlay.privileges().addTo(catalog);
     List<Relation> changed = overlay.changed();
+    fences = RebuiltTables.fences(view, context.tenant(), changed);
     List<CatalogOverlay.@Nullable Live> lives =
         changed.stream()
             .map(each -> each.hasBase() ? overlay.findLive(each.getBaseNameList()) : null)
@@ -223,6 +226,7 @@ final class ScopeState {
     boolean changed = temporary.saveTo(write);
     changed |= inTransaction() && saveTransaction(write);
     discarded.saveTo(write);
+    fences.forEach(fence -> fence.addTo(write, WriteConflictException::new));
     if (commit != null && !commit.commit(write)) {
       throw new WriteConflictException();
     }

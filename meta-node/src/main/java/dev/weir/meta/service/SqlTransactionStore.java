@@ -170,7 +170,10 @@ public final class SqlTransactionStore {
     if (relation.getNameCount() > 0) {
       change.setStaged(ScopedNames.pointer(relation.getStaged()));
     }
-    return change.setAltered(relation.getAltered()).build();
+    return change
+        .setAltered(relation.getAltered())
+        .setSuperseded(RebuiltTables.isSuperseded(relation, overlay.used()))
+        .build();
   }
 
   /** Returns false, and leaves the transaction open, if it must be prepared again. */

@@ -1,5 +1,7 @@
 package dev.weir.meta.stream;
 
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.StreamLimits;
 import dev.weir.contracts.meta.v1.AppendLogRequest;
 import dev.weir.contracts.meta.v1.AppendLogResponse;
@@ -9,17 +11,23 @@ import dev.weir.contracts.meta.v1.LogChannel;
 import dev.weir.contracts.meta.v1.LogRecord;
 import dev.weir.contracts.meta.v1.LogSegment;
 import dev.weir.contracts.meta.v1.LogTable;
+import dev.weir.meta.catalog.CatalogRecords;
 import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.StateView;
 import dev.weir.meta.state.StreamKeys;
+import dev.weir.meta.state.Versioned;
 import dev.weir.meta.state.v1.LogTailRecord;
+import dev.weir.meta.state.v1.RelationRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of each batch of an append, and the changes that store the accepted batches. Every
@@ -29,6 +37,7 @@ final class AppendPlan {
   private final AppendLogRequest request;
   private final LogTable table;
   private final TableLog log;
+  private final Versioned<RelationRecord> pointer;
   private final long nowMillis;
   private final long sequence;
   private final List<LogSegment> segments = new ArrayList<>();
@@ -41,6 +50,8 @@ final class AppendPlan {
     this.request = request;
     this.table = TableLog.requireTable(view, request.getTable());
     this.log = TableLog.read(view, table);
+    this.pointer = Objects.requireNonNull(find(view, table));
+    requireNameNotTaken(view);
     this.nowMillis = nowMillis;
     this.sequence = log.appended() + 1;
     this.channels = log.tail().value().getChannels();
@@ -48,6 +59,23 @@ final class AppendPlan {
     for (AppendLogRequest.Batch batch : request.getBatchesList()) {
       response.addResults(
           batch.hasChannel() ? addToChannel(view, batch, full) : add(batch.getSegment(), full));
+    }
+  }
+
+  private static @Nullable Versioned<RelationRecord> find(StateView view, LogTable table) {
+    return CatalogRecords.relation(
+        view, table.getTenant(), table.getNamespaceList(), table.getName());
+  }
+
+  /** The sender means the table that has the name, not the table that was swapped out. */
+  private void requireNameNotTaken(StateView view) {
+    if (!table.equals(request.getTable()) && find(view, request.getTable()) != null) {
+      throw new WeirException(
+          ErrorCode.TABLE_NOT_FOUND,
+          "another table took the name "
+              + request.getTable().getName()
+              + " while the batch was received",
+          "No rows were accepted. Send the batch again.");
     }
   }
 
@@ -167,6 +195,13 @@ final class AppendPlan {
     OptimisticWrites.requireAsRead(write, log.tailKey(), log.tail())
         .put(log.tailKey(), tail)
         .put(StreamKeys.logRecord(log.tenant(), log.uuid(), sequence), record);
+    if (log.appended() == 0) {
+      // There is no tail yet that a LogFence could touch.
+      OptimisticWrites.requireAsRead(
+          write,
+          StateKeys.relation(log.tenant(), table.getNamespaceList(), table.getName()),
+          pointer);
+    }
     evicted.forEach(name -> write.delete(keyOf(name)));
     changed.forEach((name, channel) -> write.put(keyOf(name), channel));
     return write;

@@ -220,6 +220,7 @@ public final class GatewayComponent implements AutoCloseable {
             adapters.history()::listUsage,
             new ConnectionStore(adapters.store()),
             new ExternalDatabases(config))
+        .withBacklogs(streams.backlogs())
         .withStreams(new StreamStatements(streams.records(), streams.tasks()::wake));
   }
 

@@ -144,6 +144,7 @@ class StreamLogIT {
     assertThat(local.run("SHOW BACKLOG FROM damaged")).contains("DISCARD RECORD 2 FROM");
     assertThat(local.run("SELECT id FROM damaged")).isEqualTo("[[1]]");
     await(() -> Double.valueOf(1).equals(gauge("weir_log_failing", "default.damaged")));
+    assertFails(ErrorCode.UNAVAILABLE, () -> local.run("DELETE FROM damaged"));
     assertThat(gauge("weir_log_backlog_rows", "default.damaged")).isEqualTo(2);
 
     assertFails(ErrorCode.BAD_REQUEST, () -> local.run("DISCARD RECORD 3 FROM damaged"));
@@ -167,9 +168,12 @@ class StreamLogIT {
 
     // When
     local.run("VACUUM TABLE moving");
+    // The backlog cannot be applied while its object is away.
+    Path away = Files.move(pending, pending.resolveSibling("away"));
     local.run("ALTER TABLE moving RENAME COLUMN v TO w");
     local.run("ALTER TABLE moving RENAME TO moved");
     local.run("DROP TABLE moved");
+    Files.move(away, pending);
     local.run("CREATE TABLE moving (id BIGINT PRIMARY KEY, v VARCHAR)");
     assertFails(ErrorCode.TABLE_NOT_FOUND, () -> log.append("{'id':2}"));
     assertFails(ErrorCode.TABLE_NOT_FOUND, () -> log.awaitVisible(receipt));

@@ -134,7 +134,7 @@ class TransactionalDdlIT {
     List<List<String>> races =
         List.of(
             List.of("INSERT INTO race VALUES (3, 30)", "ALTER TABLE race ADD COLUMN c INT"),
-            List.of("ALTER TABLE race ADD COLUMN d INT", "DELETE FROM race WHERE k = 2"),
+            List.of("CREATE OR REPLACE TABLE race AS FROM race", "DELETE FROM race WHERE k = 2"),
             List.of("DROP TABLE race", "INSERT INTO race (k) VALUES (5)"),
             List.of("CREATE TABLE rival (a INT)", "CREATE TABLE rival (b INT)"),
             List.of("INSERT INTO rival VALUES (1)", "DROP TABLE rival"));

@@ -424,6 +424,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(132)
+  void shouldOrderWrites() throws Exception {
+    OrderedWrites.check(this);
+  }
+
+  @Test
   @Order(230)
   void shouldRefreshDynamicTables() throws Exception {
     DynamicTables.verify(this);

@@ -7,6 +7,8 @@ import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.session.QueryContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses and runs every statement that is not a query. Thread-safe.
@@ -39,6 +41,18 @@ public interface CommandRunner {
    * same effect as running it once per row.
    */
   boolean supportsBatch(Command command);
+
+  /**
+   * Applies the streamed rows that a statement must follow. Call it before the statement is
+   * admitted, because applying them needs a slot too.
+   *
+   * @param command null for a query
+   * @throws dev.weir.contracts.error.WeirException UNAVAILABLE or DEADLINE_EXCEEDED if the
+   *     statement must not run
+   */
+  default void applyBacklogs(
+      @Nullable Command command, QueryContext context, Consumer<String> warnings)
+      throws InterruptedException {}
 
   /**
    * Runs the command atomically: it either commits or has no effect.

@@ -10,6 +10,8 @@ import dev.weir.engine.analyzer.lineage.QuerySources;
 import dev.weir.engine.analyzer.parse.EditedText;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SourceText;
+import dev.weir.engine.analyzer.resolve.RelationKey;
+import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.planner.OrderedColumns;
 import dev.weir.engine.planner.StatementColumns;
 import dev.weir.engine.planner.StatementPlan;
@@ -23,6 +25,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +106,26 @@ public final class DuckSession implements SqlSession {
   public boolean reads(TableIdentifier relation) {
     return plan.resolution().relations().values().stream()
         .anyMatch(read -> read.name().toString().equalsIgnoreCase(relation.toString()));
+  }
+
+  @Override
+  public long countReferences(TableIdentifier table) {
+    Resolution resolution = plan.resolution();
+    Stream<RelationKey> direct =
+        parsed.tables().values().stream()
+            .map(each -> resolution.key(each, namespace, resolution.defaultPin()));
+    Stream<RelationKey> inViews =
+        resolution.views().stream()
+            .flatMap(
+                view ->
+                    view.definition().statement().tables().values().stream()
+                        .map(
+                            each ->
+                                resolution.key(
+                                    each, view.definition().defaultNamespace(), view.pin())));
+    return Stream.concat(direct, inViews)
+        .filter(key -> key.name().toString().equalsIgnoreCase(table.toString()))
+        .count();
   }
 
   @Override

@@ -20,7 +20,9 @@ import dev.weir.engine.write.DynamicTableGuard;
 import dev.weir.engine.write.TableAccess;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds dynamic tables to a {@link CommandRunner}: runs their own statements, and the general
@@ -192,5 +194,12 @@ final class DynamicTableCommands implements CommandRunner {
   @Override
   public Activity enter(Caller caller) {
     return others.enter(caller);
+  }
+
+  @Override
+  public void applyBacklogs(
+      @Nullable Command command, QueryContext context, Consumer<String> warnings)
+      throws InterruptedException {
+    others.applyBacklogs(command, context, warnings);
   }
 }

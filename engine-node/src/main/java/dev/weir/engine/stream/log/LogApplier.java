@@ -40,6 +40,9 @@ final class LogApplier {
   private static final Duration BACKLOG_WAIT = Duration.ofSeconds(2);
   private static final Duration SIZE_CHECK_INTERVAL = Duration.ofMillis(250);
 
+  /** How long another applier gets to trim after its commit. Only its trim has the rejections. */
+  private static final Duration TRIM_WAIT = Duration.ofSeconds(1);
+
   /** How soon a changed commit interval takes effect. */
   private static final Duration OPTIONS_AGE_MAX = Duration.ofSeconds(5);
 
@@ -91,6 +94,34 @@ final class LogApplier {
     }
   }
 
+  /**
+   * Applies the backlog that this applier was created with, at once.
+   *
+   * @throws WeirException TABLE_NOT_FOUND if the table has been dropped, or the failure of a commit
+   */
+  void drain() throws InterruptedException {
+    long last = log.getAppended().getSequence();
+    while (read(request(), Duration.ZERO).getStatus().getApplied().getSequence() < last) {
+      attempted = 0;
+      try {
+        applySlice();
+      } catch (StaleOffsetsException overtaken) {
+        continue;
+      } catch (RuntimeException failure) {
+        ApplyFailure cause = ApplyFailure.of(failure);
+        if (cause.code() == ErrorCode.TABLE_NOT_FOUND) {
+          // The next read finds the table's new name, or fails.
+          pause();
+        } else if (cause.mayDependOnRows() && attempted > 1) {
+          recordsMax = attempted / 2;
+        } else {
+          report(cause.toError(log, attempted == 1), failure);
+          throw failure;
+        }
+      }
+    }
+  }
+
   /** The interval counts from the start of a commit, so that its duration adds no lag. */
   private void awaitDue() throws InterruptedException {
     while (true) {
@@ -98,11 +129,13 @@ final class LogApplier {
       if (backlogRecords() == 0) {
         continue;
       }
-      if (behind || isBacklogLarge()) {
-        return;
-      }
+
       if (since(loadedNanos).compareTo(OPTIONS_AGE_MAX) >= 0) {
         loadTable();
+      }
+      services.metrics().setInterval(log.getTable().getUuid(), interval);
+      if (behind || isBacklogLarge()) {
+        return;
       }
       Duration remaining = interval.minus(since(startedNanos));
       if (remaining.compareTo(SIZE_CHECK_INTERVAL) <= 0) {
@@ -135,6 +168,11 @@ final class LogApplier {
     long trimmed = log.getApplied().getSequence();
     long committed = AppliedSequence.of(properties, log);
     if (committed > trimmed) {
+      read(request().setUntilApplied(committed), TRIM_WAIT);
+      if (log.getApplied().getSequence() >= committed) {
+        behind = false;
+        return;
+      }
       // An applier stopped between its commit and its trim.
       long last = Math.min(committed, trimmed + StreamLimits.RECORDS_PER_CALL_MAX);
       trim(table, last, last + 1, List.of());
@@ -171,7 +209,7 @@ final class LogApplier {
     }
     interval = StreamOptions.commitInterval(table.properties());
     loadedNanos = System.nanoTime();
-    services.metrics().setInterval(log.getTable().getUuid(), interval);
+
     return table;
   }
 

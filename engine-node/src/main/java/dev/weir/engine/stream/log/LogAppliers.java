@@ -4,6 +4,7 @@ import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.v1.ListActiveLogsRequest;
 import dev.weir.contracts.meta.v1.LogStatus;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.engine.command.Backlogs;
 import dev.weir.engine.stream.lease.LeasedWork;
 import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.engine.write.segment.SegmentStore;
@@ -71,5 +72,10 @@ public final class LogAppliers implements LeasedWork {
     } finally {
       dependencies.metrics().removeInterval(tableUuid);
     }
+  }
+
+  /** Creates the service that applies backlogs ahead of statements. */
+  public Backlogs newBacklogs() {
+    return new LogBacklogs(meta, tenant, dependencies);
   }
 }

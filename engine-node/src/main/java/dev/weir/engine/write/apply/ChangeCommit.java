@@ -5,6 +5,7 @@ import dev.weir.engine.write.FileChanges;
 import dev.weir.engine.write.RowCommit;
 import dev.weir.engine.write.RowConflictException;
 import dev.weir.engine.write.SqlFailures;
+import dev.weir.engine.write.TombstoneHistory;
 import dev.weir.engine.write.WriteId;
 import dev.weir.engine.write.WriteScope;
 import dev.weir.storage.ObjectInfo;
@@ -128,6 +129,7 @@ final class ChangeCommit {
         ColumnDefaults.of(table.schema(), table.properties()),
         Stream.of(
                 StreamOptions.VERSION_COLUMN,
+                TombstoneHistory.PROPERTY,
                 StreamStateFiles.PROPERTY,
                 RejectedRows.COUNT_PROPERTY)
             .map(table.properties()::get)
@@ -140,7 +142,9 @@ final class ChangeCommit {
       var all = scope.version(pinned.currentSnapshot(), Expressions.alwaysTrue()).all();
       files = new FileChanges(changed.added(), List.of(), all, List.of());
     }
-    if (files.equals(FileChanges.NONE)) {
+    // New tombstones need a snapshot, by which RESTORE TABLE can undo them.
+    if (files.equals(FileChanges.NONE)
+        && before.tombstones().containsAll(prepared.state().tombstones())) {
       commitProperties(pinned, updates());
       return;
     }

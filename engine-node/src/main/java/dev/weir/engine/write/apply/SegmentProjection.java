@@ -160,9 +160,30 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
               ErrorCode.STATEMENT_NOT_SUPPORTED,
               "the table has no primary key, so its rows cannot be updated or deleted"));
     }
+    if (layout().keyColumns().isEmpty() && !accepted.identifierFieldIds().isEmpty()) {
+      cases.append(
+          when(
+              UPSERT,
+              ErrorCode.PRIMARY_KEY_MISSING,
+              "the primary key was removed after the row was accepted"));
+    }
+    if (layout().schema().columns().stream()
+        .anyMatch(column -> accepted.findField(column.fieldId()) == null)) {
+      accepted.columns().forEach(sent -> cases.append(replacementCheck(sent)));
+    }
     layout().schema().columns().forEach(column -> cases.append(typeCheck(column)));
     layout().schema().columns().forEach(column -> cases.append(nullCheck(column)));
     return cases + " END";
+  }
+
+  /** A new column may have taken over the values of a dropped column, but not this row's value. */
+  private String replacementCheck(NestedField sent) {
+    return layout().schema().findField(sent.fieldId()) != null
+        ? ""
+        : when(
+            "%s AND %s IS NOT NULL".formatted(UPSERT, SegmentFormat.columnName(sent.fieldId())),
+            ErrorCode.COLUMN_NOT_FOUND,
+            "the column " + sent.name() + " was replaced after the row was accepted");
   }
 
   private String typeCheck(NestedField column) {

@@ -3,6 +3,7 @@ package dev.weir.engine.write.apply;
 import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.RowLocator;
 import dev.weir.engine.write.StoredRows;
+import dev.weir.engine.write.TombstoneHistory;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.StreamOptions;
 import dev.weir.storage.iceberg.StreamStateFiles;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
@@ -29,6 +31,9 @@ final class Tombstones {
   private static final NestedField FILTER =
       NestedField.optional(
           StateFileSet.FIRST_FIELD_ID + 1, "weir_row_filter", Types.StringType.get());
+  private static final NestedField SEQUENCE =
+      NestedField.optional(
+          StateFileSet.FIRST_FIELD_ID + 2, "weir_snapshot_sequence", Types.LongType.get());
 
   private final ApplyScope scope;
   private final String columns;
@@ -42,7 +47,7 @@ final class Tombstones {
       fields.add(
           NestedField.optional(key.fieldId(), RowLocator.keyName(fields.size()), key.type()));
     }
-    fields.addAll(List.of(VERSION, FILTER));
+    fields.addAll(List.of(VERSION, FILTER, SEQUENCE));
     this.columns = scope.version() == null ? "" : describe(scope);
     this.files =
         new StateFileSet(
@@ -125,7 +130,10 @@ final class Tombstones {
                   ChangeTable.NAME,
                   ChangeTable.IS_UPSERT,
                   highest,
-                  files.unexpired(stored),
+                  files.unexpired(stored)
+                      + " AND "
+                      + TombstoneHistory.counts(
+                          scope.write().table().properties(), SEQUENCE.name()),
                   summary.lowestVersion(),
                   scope.keyNames()));
     }
@@ -147,9 +155,12 @@ final class Tombstones {
    * @param query see {@link NetChanges#tombstones}
    */
   void add(String query) throws SQLException, IOException, InterruptedException {
+    long sequence =
+        ((HasTableOperations) scope.write().table()).operations().current().lastSequenceNumber()
+            + 1;
     files.add(
         scope,
-        query,
+        "SELECT *, %s::BIGINT AS %s FROM (%s)".formatted(sequence, SEQUENCE.name(), query),
         StreamOptions.tombstoneRetention(scope.write().table().properties()).toMillis());
   }
 }

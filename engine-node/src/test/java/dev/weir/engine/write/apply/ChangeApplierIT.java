@@ -150,7 +150,8 @@ class ChangeApplierIT {
     db.run(
         "CREATE TABLE t (id INTEGER PRIMARY KEY, a VARCHAR, gone INTEGER, n INTEGER,"
             + " d VARCHAR DEFAULT 'default')");
-    SegmentRef old = changes().upsert(1, "one", 5, 10, OMITTED).upsert(2, null, 5, 20, null).put();
+    SegmentRef old =
+        changes().upsert(1, "one", null, 10, OMITTED).upsert(2, null, null, 20, null).put();
     db.run("ALTER TABLE t RENAME COLUMN a TO b");
     db.run("ALTER TABLE t DROP COLUMN gone");
     db.run("ALTER TABLE t ADD COLUMN gone INTEGER DEFAULT 7");
@@ -181,6 +182,24 @@ class ChangeApplierIT {
 
     assertThat(rows()).containsExactly("2,null");
     assertThat(reasons(applied)).singleElement().asString().contains("from VARCHAR to DATE");
+  }
+
+  @Test
+  void shouldRejectRowsThatARebuildWouldDamage() throws Exception {
+    db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, v VARCHAR)");
+    SegmentRef old = changes().upsert(1, "text").put();
+
+    db.run("CREATE OR REPLACE TABLE t AS FROM t");
+    assertThat(reasons(TestingChanges.apply(db, List.of(old))))
+        .singleElement()
+        .asString()
+        .contains("primary key was removed");
+    db.run("CREATE OR REPLACE TABLE t PRIMARY KEY (id) AS SELECT id, v AS w FROM t");
+    assertThat(reasons(TestingChanges.apply(db, List.of(old))))
+        .singleElement()
+        .asString()
+        .contains("column v was replaced");
+    assertThat(rows()).isEmpty();
   }
 
   @Test

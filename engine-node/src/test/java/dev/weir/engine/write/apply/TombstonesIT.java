@@ -111,6 +111,40 @@ class TombstonesIT {
   }
 
   @Test
+  void shouldReturnToTheTombstonesOfARestoredSnapshot() throws Exception {
+    changes().upsert(1, 1, "a").delete(2, 50).apply();
+    long early = metadata().currentSnapshot().snapshotId();
+    changes().delete(3, 99).apply();
+    changes().delete(1, 99).apply();
+    long late = metadata().currentSnapshot().snapshotId();
+
+    db.run("RESTORE TABLE t TO VERSION " + early);
+    assertThat(upsertAll()).containsExactly("1,b", "3,b");
+    db.run("TRUNCATE t");
+    changes().delete(3, 99).apply();
+    assertThat(upsertAll()).containsExactly("1,b", "2,b");
+    db.run("RESTORE TABLE t TO VERSION " + late);
+    assertThat(upsertAll()).isEmpty();
+  }
+
+  @Test
+  void shouldKeepTheVersionColumnAndTombstonesInARebuild() throws Exception {
+    changes().upsert(1, 5, "a").delete(2, 50).apply();
+
+    db.run("CREATE OR REPLACE TABLE t PRIMARY KEY (id) PARTITION BY (name) AS FROM t");
+    assertThat(upsertAll()).containsExactly("1,a", "3,b");
+    assertThat(db.warningsOf("CREATE OR REPLACE TABLE t AS FROM t"))
+        .singleElement()
+        .asString()
+        .contains("version_column v");
+  }
+
+  private static List<String> upsertAll() throws Exception {
+    changes().upsert(1, 2, "b").upsert(2, 2, "b").upsert(3, 2, "b").apply();
+    return rows();
+  }
+
+  @Test
   void shouldMergeFilesAndDeleteTheSupersededOnes() throws Exception {
     for (int id = 0; id < 10; id++) {
       changes().delete(id, 10).apply();

@@ -24,6 +24,9 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   /** Prefix of the table properties that record completed loads. The load ID follows the prefix. */
   private static final String LOADED = "weir.loaded.";
 
+  /** Like {@link #LOADED}, for loads whose rows were removed. Initial data is loaded only once. */
+  private static final String UNLOADED = "weir.unloaded.";
+
   @Override
   public List<Reference> references(Table resource) {
     List<Reference> references =
@@ -154,8 +157,9 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   private static List<String> loaded(JsonNode stored) {
     return stored.path("properties").properties().stream()
         .map(Map.Entry::getKey)
-        .filter(name -> name.startsWith(LOADED))
-        .map(name -> name.substring(LOADED.length()))
+        .filter(name -> name.startsWith(LOADED) || name.startsWith(UNLOADED))
+        .map(name -> name.substring((name.startsWith(LOADED) ? LOADED : UNLOADED).length()))
+        .distinct()
         .sorted()
         .toList();
   }

@@ -82,6 +82,12 @@ public final class MetaStreamCalls {
     };
   }
 
+  /** Returns whether a call failed because the meta nodes are of a release without table logs. */
+  public static boolean isNotUpgraded(WeirException failure) {
+    return failure.getCause() instanceof StatusRuntimeException cause
+        && cause.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+  }
+
   private static WeirException notUpgraded(StatusRuntimeException cause) {
     return new WeirException(
         ErrorCode.UNAVAILABLE,

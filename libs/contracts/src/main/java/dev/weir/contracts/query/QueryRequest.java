@@ -244,4 +244,23 @@ public record QueryRequest(
         writeId,
         timeZone);
   }
+
+  /** Returns a copy that runs outside the caller's transaction. */
+  public QueryRequest withoutTransaction() {
+    return new QueryRequest(
+        caller.withTransaction(null),
+        sql,
+        parameters,
+        filters,
+        defaultNamespace,
+        origin,
+        cluster,
+        asOf,
+        timeoutMillis,
+        rowsMax,
+        useCache,
+        parameterRows,
+        writeId,
+        timeZone);
+  }
 }
