@@ -1,5 +1,7 @@
 package dev.weir.datadir;
 
+import java.util.ArrayList;
+import java.util.List;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
@@ -104,7 +106,7 @@ public record DataDirectory(Path root) {
   }
 
   /**
-   * Creates and initializes the directory if it is new, and verifies that it is usable.
+   * Creates and initializes the directory if it is new, verifies that it is usable, and makes it private.
    *
    * @throws WeirException DATA_FOLDER_UNUSABLE if it is not writable, contains unrelated files, or
    *     has an unsupported format
@@ -118,6 +120,8 @@ public record DataDirectory(Path root) {
         requireEmpty();
         writeVersion();
       }
+      // Only now, so that a mistyped path leaves an unrelated directory unchanged.
+      makePrivate();
       Path probe = Files.createTempFile(root, ".probe", "");
       Files.delete(probe);
     } catch (IOException e) {
@@ -127,6 +131,24 @@ public record DataDirectory(Path root) {
           "Specify another directory with --data, or grant yourself write permission.",
           e);
     }
+  }
+
+  /**
+   * Closes the directory to other OS accounts, and also its subdirectories, which may be links or
+   * mount points.
+   *
+   * @return a warning for each directory that remains accessible
+   */
+  public List<String> makePrivate() {
+    List<String> warnings = new ArrayList<>();
+    for (Path folder : List.of(root, meta(), objects(), database(), scratch(), resources(), logs())) {
+      if (!PrivateFiles.restrict(folder)) {
+        warnings.add(
+            "Other OS accounts can access " + folder + ", and Weir cannot change its permissions."
+                + " Make your account its owner, or specify another directory with --data.");
+      }
+    }
+    return warnings;
   }
 
   /** Marks the directory as a data directory of the current format. */

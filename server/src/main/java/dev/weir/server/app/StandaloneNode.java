@@ -112,6 +112,7 @@ public final class StandaloneNode implements ProcessComponents {
                       true),
                   metrics,
                   version));
+      folder.makePrivate().forEach(LOG::warn);
     } catch (IOException | RuntimeException e) {
       lifecycle.close();
       throw e;

@@ -1,5 +1,8 @@
 package dev.weir.datadir.backup;
 
+import dev.weir.storage.ObjectKeys;
+import dev.weir.datadir.PrivateFiles;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.backup.BackupEnvironment;
 import dev.weir.contracts.config.StorageConfig;
@@ -93,7 +96,25 @@ public final class BackupLocation implements AutoCloseable {
           "Backup directory " + folder + " does not exist.",
           "Specify the location that was passed to ./weir backup.");
     }
-    return new BackupLocation(ObjectStores.open(StorageConfig.folder(folder.toString())));
+    ObjectStore store = ObjectStores.open(StorageConfig.folder(folder.toString()));
+    if (create) {
+      makePrivate(folder);
+    }
+    return new BackupLocation(store);
+  }
+
+  /**
+   * Closes the existing backups to other OS accounts, and the directory itself unless it also holds
+   * unrelated files. The launcher's umask covers the files that are written later.
+   */
+  private static void makePrivate(Path folder) {
+    List<Path> own =
+        Stream.of(FILES, BACKUPS, UNFINISHED, ObjectKeys.RESERVED_SEGMENT).map(folder::resolve).toList();
+    own.forEach(PrivateFiles::restrict);
+    String[] names = folder.toFile().list();
+    if (names != null && Stream.of(names).map(folder::resolve).allMatch(own::contains)) {
+      PrivateFiles.restrict(folder);
+    }
   }
 
   private static StorageConfig.S3 bucketOf(

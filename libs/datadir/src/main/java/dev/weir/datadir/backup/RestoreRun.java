@@ -69,6 +69,7 @@ public final class RestoreRun {
       throws IOException, InterruptedException {
     requireEmpty();
     Files.createDirectories(folder.root());
+    folder.makePrivate();
     try (DataDirectoryLock ignored = DataDirectoryLock.acquire(folder)) {
       String interrupted = Files.exists(marker) ? Files.readString(marker) : "";
       DataDirectory.writeAtomically(marker, interrupted, "rw-------");
@@ -121,6 +122,7 @@ public final class RestoreRun {
       objects.undo();
       throw failure;
     }
+    warnings.addAll(folder.makePrivate());
     folder.writeVersion();
     Files.delete(marker);
     return warnings;
