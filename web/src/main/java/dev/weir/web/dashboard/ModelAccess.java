@@ -29,7 +29,7 @@ final class ModelAccess {
     }
     ContentSummary model = sources.loadModel(edited, name).stored().summary();
     if (!model.mayRead(caller)
-        && dashboards.findReadable(caller, edited.slug().text()).stream()
+        && dashboards.findEditable(caller, edited.slug().text()).stream()
             .flatMap(stored -> sources.listModels(stored).stream())
             .noneMatch(used -> used.id().equals(model.id()))) {
       throw SourceResolver.noModel(name);

@@ -49,11 +49,11 @@ public final class DashboardLoader {
     return cache.find(tenant, slug).map(ContentCache.Entry::parsed);
   }
 
-  /** Finds a dashboard that the caller may view. */
-  public Optional<LoadedDashboard> findReadable(Caller caller, String slug) {
+  /** Finds a dashboard that the caller may edit. */
+  public Optional<LoadedDashboard> findEditable(Caller caller, String slug) {
     return cache
         .find(caller.tenant(), slug)
-        .filter(found -> found.stored().summary().mayRead(caller))
+        .filter(found -> found.stored().summary().mayEdit(caller))
         .map(ContentCache.Entry::parsed);
   }
 

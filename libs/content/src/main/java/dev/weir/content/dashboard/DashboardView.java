@@ -43,6 +43,7 @@ public final class DashboardView {
   private final @Nullable ChartDataRequest request;
   private final ZoneId zone;
   private final LocalDate today;
+  private final ModelDisclosure disclosure;
   private final List<ChartConditions.Selection> selections = new ArrayList<>();
 
   private enum Output {
@@ -66,6 +67,7 @@ public final class DashboardView {
     this.zone = zone;
     Instant asOf = ChartQuery.asOf(request == null ? null : request.asOf());
     this.today = LocalDate.ofInstant(asOf == null ? Instant.now() : asOf, zone);
+    this.disclosure = new ModelDisclosure(sources, caller, today);
     List<ChartMark> marks =
         request == null || request.crossFilters() == null ? List.of() : request.crossFilters();
     requireAtMost(marks, CROSS_FILTERS_MAX, "crossFilters");
@@ -83,8 +85,12 @@ public final class DashboardView {
     return prepare(dashboard.chart(name), Output.FILE);
   }
 
-  /** Returns the source that the marks of a chart refer to. */
+  /** Returns the source that the marks of a chart refer to, as far as the caller may see it. */
   public QuerySource source(String name) {
+    return disclosure.visiblePart(wholeSource(name), markedQuery(dashboard.chart(name)));
+  }
+
+  private QuerySource wholeSource(String name) {
     return sources.load(dashboard, markedQuery(dashboard.chart(name)));
   }
 
@@ -101,8 +107,10 @@ public final class DashboardView {
   private PreparedChart drill(String name, DrillRequest drill, Output output) {
     Chart chart = dashboard.chart(name);
     SqlMarks.requireExact(dashboard, chart, drill);
-    QuerySource source = source(name);
+    QuerySource whole = wholeSource(name);
     StructuredQuery query = markedQuery(chart);
+    // The dashboard's conditions may need further fields and joins of the model.
+    QuerySource source = disclosure.visiblePart(whole, filter(query, whole, conditions(chart, whole), output).query());
     List<DrillStep> steps = drill.steps() == null ? List.of() : drill.steps();
     requireAtMost(steps, STEPS_MAX, "steps");
     for (DrillStep step : steps) {
@@ -194,7 +202,7 @@ public final class DashboardView {
     QuerySource source =
         chart.structuredQuery() == null
             ? QuerySource.ofTable(TableName.of(query.table(), dashboard.spec().namespace()))
-            : source(mark.chart());
+            : wholeSource(mark.chart());
     return new ChartConditions.Selection(
         chart.name(), source, marks(chart, source, query).conditions(mark.mark()));
   }
@@ -232,20 +240,18 @@ public final class DashboardView {
   private PreparedChart prepare(
       Chart chart, StructuredQuery query, QuerySource source, Output output) {
     ChartConditions conditions = conditions(chart, source);
-    TableFilters.Filtered filtered =
-        TableFilters.apply(
-            query.withFilters(conditions.fieldFilters()),
-            source,
-            conditions.tableFilters(),
-            dashboard.spec().namespace(),
-            output == Output.SELF_CONTAINED);
-    CompiledQuery compiled =
+    TableFilters.Filtered filtered = filter(query, source, conditions, output);
+    CompiledQuery compiled = disclosure.compile(source, () ->
         output == Output.FILE
             ? QueryCompiler.compileForFile(filtered.query(), source, today)
-            : QueryCompiler.compile(filtered.query(), source, today);
+            : QueryCompiler.compile(filtered.query(), source, today));
     return conditions.prepared(
         request(chart, compiled.sql(), filtered.filters()),
         new PreparedChart.Structured(filtered.query(), source, compiled));
+  }
+
+  private TableFilters.Filtered filter(StructuredQuery query, QuerySource source, ChartConditions conditions, Output output) {
+    return TableFilters.apply(query.withFilters(conditions.fieldFilters()), source, conditions.tableFilters(), dashboard.spec().namespace(), output == Output.SELF_CONTAINED);
   }
 
   /** Collects all conditions of the dashboard on a chart. */

@@ -48,6 +48,7 @@ final class MeasureSql {
           source.measures().stream().limit(visible).map(ModelMeasure::name).toList());
     }
     if (!measures.containsKey(index)) {
+      fields.useMeasure(index);
       measures.put(index, define(source.measures().get(index), index));
     }
     return measures.get(index);

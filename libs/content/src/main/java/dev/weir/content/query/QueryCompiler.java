@@ -32,19 +32,18 @@ public final class QueryCompiler {
    * @throws WeirException BAD_REQUEST if the query or the part of the model that it uses is invalid
    */
   public static CompiledQuery compile(StructuredQuery query, QuerySource source, LocalDate today) {
-    return compile(query, source, today, false);
+    return compile(query, source, new SourceSql(source, today), false);
   }
 
   /** Like {@link #compile}, but writes "Other" and "Total" into the cells of those rows. */
   public static CompiledQuery compileForFile(
       StructuredQuery query, QuerySource source, LocalDate today) {
-    return compile(query, source, today, true);
+    return compile(query, source, new SourceSql(source, today), true);
   }
 
   private static CompiledQuery compile(
-      StructuredQuery query, QuerySource source, LocalDate today, boolean labels) {
+      StructuredQuery query, QuerySource source, SourceSql fields, boolean labels) {
     QueryRules.check(query);
-    SourceSql fields = new SourceSql(source, today);
     QueryTerms terms = new QueryTerms(query, fields);
     String sql =
         needsSeveralPasses(query)
@@ -54,6 +53,18 @@ public final class QueryCompiler {
         sql + (query.limit() == null ? "" : "\nLIMIT " + query.limit()),
         formats(query, source),
         fields.usedJoins());
+  }
+
+  /**
+   * Returns the source without the joins, calculated columns and measures that a query does not
+   * use, directly or indirectly.
+   *
+   * @throws WeirException as {@link #compile}
+   */
+  public static QuerySource usedSource(StructuredQuery query, QuerySource source, LocalDate today) {
+    SourceSql fields = new SourceSql(source, today);
+    CompiledQuery unused = compile(query, source, fields, false);
+    return fields.usedSource();
   }
 
   /**

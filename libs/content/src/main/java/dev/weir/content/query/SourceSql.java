@@ -1,5 +1,7 @@
 package dev.weir.content.query;
 
+import java.util.TreeSet;
+import java.util.Set;
 import dev.weir.crds.model.JoinKey;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.query.QueryFilter;
@@ -31,6 +33,7 @@ final class SourceSql {
 
   private final Map<Integer, String> joinConditions = new HashMap<>();
   private final Map<List<Integer>, SqlExpression> calculated = new HashMap<>();
+  private final Set<Integer> usedMeasures = new TreeSet<>();
   private final MeasureSql measures;
 
   /** The number of joins that may be used. A join's keys may use only the joins before it. */
@@ -157,6 +160,19 @@ final class SourceSql {
   /** Lists the joins that were used. */
   List<ModelJoin> usedJoins() {
     return joined.keySet().stream().map(source.joins()::get).toList();
+  }
+
+  void useMeasure(int index) {
+    usedMeasures.add(index);
+  }
+
+  /** Returns the source with only the joins, calculated columns and measures that were used. */
+  QuerySource usedSource() {
+    return new QuerySource(
+        source.model(), source.table(), source.namespace(), usedJoins(),
+        calculated.keySet().stream().map(List::getFirst).distinct().sorted().map(source.columns()::get).toList(),
+        usedMeasures.stream().map(source.measures()::get).toList(),
+        source.joinTables());
   }
 
   private String joinName(int index) {
