@@ -894,6 +894,10 @@ export interface MarkColumn {
   binWidth?: number | null;
 }
 
+export interface MetricAliasResponse {
+  name: string;
+}
+
 export interface Model {
   spec: ModelSpec;
   status?: {
@@ -1894,6 +1898,7 @@ export interface TokenResponse {
   label: string;
   createdEpochMillis: number;
   expiresEpochMillis?: number | null;
+  revokedIssuers: string[];
 }
 
 export interface TrashItem {
@@ -1988,6 +1993,7 @@ export interface UserResponse {
   roles: string[];
   groupRoles: string[];
   tokens: number;
+  revokedIssuers: string[];
   invitationExpiresEpochMillis?: number | null;
 }
 
@@ -2376,6 +2382,12 @@ export interface Operations {
     query: undefined;
     body: undefined;
     response: JobResponse;
+  };
+  'GET /metric-aliases/{alias}': {
+    path: { alias: string };
+    query: undefined;
+    body: undefined;
+    response: MetricAliasResponse;
   };
   'GET /models': {
     path: undefined;

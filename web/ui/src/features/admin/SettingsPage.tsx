@@ -10,6 +10,7 @@ import { useSession } from '../session/session.ts';
 import { AdminTable } from './AdminTable.tsx';
 import { type Confirmation, ConfirmDialog } from './ConfirmDialog.tsx';
 import { NewTokenDialog } from './NewTokenDialog.tsx';
+import { RevokedIssuers } from './RevokedIssuers.tsx';
 
 const revocationOf = (token: Token): Confirmation => ({
   title: `Revoke “${token.label || token.id}”?`,
@@ -85,7 +86,10 @@ function Tokens({ user, readOnly }: { user: string; readOnly: boolean }) {
       <AdminTable label="Tokens" columns={['Label', 'ID', 'Created', 'Expires']} actions={!readOnly}>
         {rows.map((token) => (
           <tr key={token.id}>
-            <td className="wrap">{token.label || <span className="t2">no label</span>}</td>
+            <td className="wrap">
+              {token.label || <span className="t2">no label</span>}{' '}
+              <RevokedIssuers names={token.revokedIssuers} />
+            </td>
             <td className="mono t2">{token.id}</td>
             <td className="tn">{dateTime(token.createdEpochMillis)}</td>
             <td className="tn">

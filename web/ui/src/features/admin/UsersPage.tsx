@@ -12,6 +12,7 @@ import { AdminTable } from './AdminTable.tsx';
 import { type Confirmation, ConfirmDialog } from './ConfirmDialog.tsx';
 import { InvitationDialog } from './InvitationDialog.tsx';
 import { rolePath, useUsers, useViewAs } from './queries.ts';
+import { RevokedIssuers } from './RevokedIssuers.tsx';
 import { UserDialog } from './UserDialog.tsx';
 import { confirmationsFor, statusOf } from './users.ts';
 
@@ -128,6 +129,7 @@ function UserRow({ user, onOpen, onViewAs }: UserRowProps) {
       </td>
       <td>
         <span className={`tag ${status.tone}`}>{status.label}</span>{' '}
+        <RevokedIssuers names={user.revokedIssuers} />{' '}
         {status.until !== undefined && <span className="t2">link valid until {dateTime(status.until)}</span>}
       </td>
       <td>

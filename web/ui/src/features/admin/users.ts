@@ -54,9 +54,12 @@ export function statusOf(user: User, now: number): { label: string; tone: string
 /** Returns the changes of a user that need confirmation, without those that the server would refuse. */
 export function confirmationsFor(user: User, isSelf: boolean): Confirmation[] {
   const { name } = user;
-  const issued =
-    user.admin || user.groupAdmin ? ' So do the tokens of the users that this administrator invited.' : '';
-  const revoked = `All tokens, browser sessions and invitation links of ${name} stop working.${issued}`;
+  const admin = user.admin || user.groupAdmin;
+  const stopped = `All tokens, browser sessions and invitation links of ${name} stop working.`;
+  const issued = admin ? ' So do the tokens of the users that this administrator invited.' : '';
+  const revoked = admin
+    ? `${stopped} So do the tokens that ${name} created for others. Users who accepted an invitation keep their access, and this page marks them for review.`
+    : stopped;
   const invitation: Confirmation = {
     title: `Revoke the invitation of ${name}?`,
     text: 'The link stops working. The user remains, and you can create a new link.',
@@ -65,7 +68,7 @@ export function confirmationsFor(user: User, isSelf: boolean): Confirmation[] {
   };
   const revoke: Confirmation = {
     title: `Revoke the tokens and sessions of ${name}?`,
-    text: `${revoked} The user needs ${user.singleSignOn ? 'to sign in again' : 'a new link to sign in'}.`,
+    text: `${stopped}${issued} The user needs ${user.singleSignOn ? 'to sign in again' : 'a new link to sign in'}.`,
     verb: 'Revoke tokens and sessions',
     run: () => revokeUserTokens(name),
   };

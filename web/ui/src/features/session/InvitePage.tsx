@@ -9,6 +9,7 @@ import { Loading } from '../../ui/Loading.tsx';
 import { Logo } from '../../ui/Logo.tsx';
 import { SecretField } from '../../ui/SecretField.tsx';
 import { saveFile } from '../../ui/saveFile.ts';
+import { Warnings } from '../../ui/Warnings.tsx';
 import { reloadAllTabs } from './viewAs.ts';
 import './login.css';
 
@@ -88,6 +89,7 @@ function PersonalToken({ token }: { token: NewToken }) {
         Weir has no passwords. You sign in with this token, so store it in your password manager. It is shown
         only now, and is valid until {dateTime(token.expiresEpochMillis)}.
       </p>
+      <Warnings warnings={token.warnings} />
       <SecretField label="Your sign-in token" value={token.token} />
       <button type="button" className="btn" onClick={() => saveFile('weir-token.txt', note, 'text/plain')}>
         Download as a file

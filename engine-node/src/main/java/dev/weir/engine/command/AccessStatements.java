@@ -1,5 +1,7 @@
 package dev.weir.engine.command;
 
+import dev.weir.contracts.meta.v1.ListTokensRequest;
+import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
@@ -128,7 +130,17 @@ final class AccessStatements {
     DeletePrincipalRequest request =
         DeletePrincipalRequest.newBuilder().setTenant(caller.tenant()).setName(drop.user()).build();
     meta.call(stub -> stub.deletePrincipal(request));
-    return CommandResults.status("user " + drop.user() + " dropped");
+    return CommandResults.status("user " + drop.user() + " dropped" + describeInvited(drop.user(), caller));
+  }
+
+  /** Names the users whose tokens have outlived the dropped user, who may know their secrets. */
+  private String describeInvited(String dropped, Caller caller) {
+    ListTokensRequest request = ListTokensRequest.newBuilder().setTenant(caller.tenant()).build();
+    List<String> users =
+        meta.call(stub -> stub.listTokens(request)).getTokensList().stream()
+            .filter(token -> token.getRevokedIssuersList().contains(dropped))
+            .map(TokenInfo::getPrincipal).distinct().sorted().toList();
+    return users.isEmpty() ? "" : "; tokens from this user's invitations remain for " + String.join(", ", users);
   }
 
   private CommandResult changeGrant(AccessCommand.ChangeGrant change, QueryContext context) {

@@ -138,9 +138,11 @@ public final class PrincipalStore {
     if (after.getDisabled() || (before.getAdmin() && !after.getAdmin())) {
       UserRules.requireOtherAdmin(view, directory, tenant, name);
     }
-    // Enabling revokes too: a token may have been issued while the user was being disabled.
-    if (request.getRevokeTokens() || after.getDisabled() != before.getDisabled()) {
+    if (request.getRevokeTokens()) {
       TokenStore.revokeAll(view, tenant, name, write);
+    } else if (after.getDisabled() != before.getDisabled()) {
+      // Enabling revokes too: a token may have been issued while the user was being disabled.
+      TokenStore.revokeExceptInvited(view, tenant, name, write);
     }
     return write.put(StateKeys.principal(tenant, name), after.build());
   }
@@ -165,7 +167,7 @@ public final class PrincipalStore {
             .delete(StateKeys.principal(tenant, name))
             .put(StateKeys.formerUser(tenant, name), FormerNames.record(record.getGeneration()));
     UserRules.retireEmail(view, tenant, name, record.getEmail(), deletion);
-    TokenStore.revokeAll(view, tenant, name, deletion);
+    TokenStore.revokeExceptInvited(view, tenant, name, deletion);
     leaveRoles(view, tenant, name, deletion);
     return deletion;
   }

@@ -58,6 +58,10 @@ public final class TokenStore {
    *     label, the lifetime or the number of tokens exceeds its limit
    */
   public CreateTokenResponse createToken(CreateTokenRequest request) {
+    return WriteConflictException.retry("the list of tokens", () -> create(request));
+  }
+
+  private CreateTokenResponse create(CreateTokenRequest request) {
     String tenant = request.getTenant();
     String principal = request.getPrincipal();
     String label = request.getLabel();
@@ -120,6 +124,8 @@ public final class TokenStore {
       throw parentRevoked();
     }
     write.requirePresent(key, TokenStore::parentRevoked);
+    // A concurrent revocation may add revoked issuers to the parent, which the token must inherit.
+    WriteConflictException.requireUnchanged(write, key, found);
     TokenRecord parent = RecordParser.parse(found.value(), TokenRecord.parser());
     long limit = parent.getExpiresMillis();
     if (limit == 0 && !parent.getPrincipal().equals(token.getPrincipal())) {
@@ -128,6 +134,7 @@ public final class TokenStore {
     long expires = token.getExpiresMillis();
     return token.toBuilder()
         .setParentId(request.getParentTokenId())
+.setInvited(request.getInvited()).addAllRevokedIssuers(parent.getRevokedIssuersList())
         .setExpiresMillis(limit != 0 && (expires == 0 || expires > limit) ? limit : expires)
         .build();
   }
@@ -235,61 +242,20 @@ public final class TokenStore {
                               WriteConflictException.requireUnchanged(
                                       ConditionalWrite.of(tenant), version, view.find(version))
                                   .changesAccess();
-                          String grandparent =
-                              RecordParser.parse(found.value(), TokenRecord.parser()).getParentId();
-                          revoke(
-                              view,
-                              tenant,
-                              token -> token.id().equals(tokenId),
-                              write,
-                              callerTokenId,
-                              grandparent);
-                          return write;
+                          TokenRevocation.extend(write, view, tenant, token -> token.id().equals(tokenId), token -> token.id().equals(callerTokenId));
+return write;
                         })
                     .commit(log));
   }
 
   /** Extends {@code write} to revoke a user's tokens and all tokens that were issued with them. */
   static void revokeAll(StateView view, String tenant, String principal, ConditionalWrite write) {
-    revoke(view, tenant, token -> token.record().getPrincipal().equals(principal), write, "", "");
+    TokenRevocation.extend(write, view, tenant, token -> token.belongsTo(principal), token -> false);
   }
 
-  private record Stored(String id, TokenRecord record) {}
-
-  private static void revoke(
-      StateView view,
-      String tenant,
-      Predicate<Stored> isRoot,
-      ConditionalWrite write,
-      String survivor,
-      String survivorParent) {
-    Map<String, List<Stored>> children = new HashMap<>();
-    Deque<Stored> pending = new ArrayDeque<>();
-    for (StateView.Entry entry : view.scan(StateKeys.tokens(tenant), FROM_FIRST, TOKENS_MAX)) {
-      Stored token =
-          new Stored(
-              StateKeys.nameOf(entry.key()), RecordParser.parse(entry, TokenRecord.parser()));
-      if (isRoot.test(token)) {
-        pending.add(token);
-      } else {
-        children.computeIfAbsent(token.record().getParentId(), id -> new ArrayList<>()).add(token);
-      }
-    }
-    while (!pending.isEmpty()) {
-      Stored token = pending.poll();
-      write
-          .delete(StateKeys.token(tenant, token.id()))
-          .delete(StateKeys.tokenByHash(token.record().getHash().toByteArray()));
-      for (Stored child : children.getOrDefault(token.id(), List.of())) {
-        if (child.id().equals(survivor)) {
-          write.put(
-              StateKeys.token(tenant, survivor),
-              child.record().toBuilder().setParentId(survivorParent).build());
-        } else {
-          pending.add(child);
-        }
-      }
-    }
+  /** Like {@link #revokeAll}, but the users whom this user invited keep their tokens. */
+  static void revokeExceptInvited(StateView view, String tenant, String principal, ConditionalWrite write) {
+    TokenRevocation.extend(write, view, tenant, token -> token.belongsTo(principal), TokenRevocation.Token::invited);
   }
 
   /** Lists the metadata of all tokens, sorted by ID. Secrets are not included. */
@@ -307,6 +273,7 @@ public final class TokenStore {
         .setLabel(token.getLabel())
         .setCreatedEpochMillis(token.getCreatedMillis())
         .setExpiresEpochMillis(token.getExpiresMillis())
+.addAllRevokedIssuers(token.getRevokedIssuersList())
         .build();
   }
 }

@@ -4,6 +4,9 @@ import static dev.weir.server.app.TestingAccess.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.UserDirectory;
@@ -47,11 +50,17 @@ class UsersIT {
   @Inject MetaServiceBlockingStub meta;
   @Inject MetadataDatabase database;
   @Inject AuditLog audit;
+  private final List<String> administrators = new ArrayList<>();
   private TestingCalls admin;
 
   @BeforeEach
   void connect() {
     admin = new TestingCalls(new TestingApi(base, node.adminToken()), Map.of());
+  }
+
+  @AfterEach
+  void dropAdministrators() {
+    administrators.forEach(name -> admin.api().succeed("DROP USER IF EXISTS " + name));
   }
 
   private static String invite(TestingCalls inviter, String user) {
@@ -146,6 +155,75 @@ class UsersIT {
     admin.call("DELETE /tokens/" + brief.path("id").asText());
     assertThat(iris.fail("GET /session", "")).startsWith("UNAUTHENTICATED");
     assertThat(refusal(unused)).contains("revoked");
+  }
+
+  private TestingCalls newUser(TestingCalls inviter, String name) {
+    inviter.call("POST /users", "{'name': '" + name + "', 'admin': true}");
+    administrators.add(name);
+    return accept(invite(inviter, name));
+  }
+
+  private JsonNode listed(String name) {
+    return admin.call("GET /users").valueStream().filter(user -> user.path("name").asText().equals(name)).findFirst().orElseThrow();
+  }
+
+  private String firstTokenOf(String name) {
+    return admin.call("GET /tokens").valueStream().filter(token -> token.path("user").asText().equals(name))
+        .findFirst().orElseThrow().path("id").asText();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"removed", "disabled", "dropped"})
+  void shouldKeepAndMarkTheUsersThatAFormerAdministratorInvited(String name) {
+    TestingCalls senior = newUser(admin, name + "_senior");
+    TestingCalls inviter = newUser(senior, name);
+    String hired = name + "_hire";
+    TestingCalls hire = newUser(inviter, hired);
+    String unused = invite(inviter, hired);
+    TestingCalls own = accept(invite(inviter, name));
+    TestingCalls issued = admin.as(inviter.call("POST /tokens", "{'user': '" + hired + "', 'label': 'Personal sign-in token'}").path("token").asText());
+
+    switch (name) {
+      case "removed" -> admin.call("DELETE /users/removed");
+      case "disabled" -> admin.call("PATCH /users/disabled", "{'disabled': true}");
+      default -> assertThat(admin.api().rows("DROP USER dropped").toString()).contains(hired);
+    }
+
+    for (TestingCalls revoked : List.of(inviter, own, issued)) {
+      assertThat(revoked.fail("GET /session", "")).startsWith("UNAUTHENTICATED");
+    }
+    assertThat(refusal(unused)).contains("revoked");
+    assertThat(listed(hired).hasNonNull("invitationExpiresEpochMillis")).isFalse();
+    if (!name.equals("dropped")) {
+      assertThat(admin.audit("object=inviter%20" + name)).singleElement().asString().contains(hired);
+    }
+    // Replacing the token sheds neither the mark nor the link to the remaining ancestor.
+    String first = firstTokenOf(hired);
+    TestingCalls replaced = admin.as(hire.call("POST /tokens", "{}").path("token").asText());
+    replaced.call("DELETE /tokens/" + first);
+    assertThat(listed(hired).path("revokedIssuers")).hasToString("[\"" + name + "\"]");
+    admin.call("DELETE /users/" + name + "_senior/tokens");
+    assertThat(replaced.fail("GET /session", "")).startsWith("UNAUTHENTICATED");
+    assertThat(listed(hired).path("revokedIssuers")).isEmpty();
+  }
+
+  @Test
+  void shouldMarkATokenThatRevokesTheTokenOfItsIssuer() {
+    TestingCalls second = newUser(newUser(admin, "olga"), "oleg");
+
+    second.call("DELETE /tokens/" + firstTokenOf("olga"));
+
+    assertThat(listed("oleg").path("revokedIssuers")).hasToString("[\"olga\"]");
+  }
+
+  @Test
+  void shouldWarnAboutAShortenedLinkAndToken() {
+    admin.call("POST /users", "{'name': 'wanda'}");
+    TestingCalls brief = admin.as(admin.call("POST /tokens", "{'lifetimeSeconds': 600}").path("token").asText());
+
+    assertThat(brief.call("POST /users/wanda/invitation", "{}").path("warnings").toString()).contains("earlier than requested");
+    assertThat(admin.call("POST /invitations/accept", body(invite(brief, "wanda"))).path("warnings").toString()).contains("expires earlier");
+    assertThat(admin.call("POST /invitations/accept", body(invite(admin, "wanda"))).path("warnings")).isEmpty();
   }
 
   @Test

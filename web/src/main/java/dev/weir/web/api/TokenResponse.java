@@ -1,5 +1,6 @@
 package dev.weir.web.api;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param user the user that the token authenticates
  * @param label user-defined label; may be empty
  * @param expiresEpochMillis expiration time; null if the token never expires
+ * @param revokedIssuers the other users from whose revoked tokens this token descends, such as a removed inviter; they may know its secret
  */
 public record TokenResponse(
     String id,
     String user,
     String label,
     long createdEpochMillis,
-    @Nullable Long expiresEpochMillis) {}
+    @Nullable Long expiresEpochMillis, List<String> revokedIssuers) {}

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param roles the roles that list the user as a member
  * @param groupRoles the roles that the user has only through groups of the identity provider
  * @param tokens the number of the user's valid tokens
+ * @param revokedIssuers the {@link TokenResponse#revokedIssuers} of those tokens
  * @param invitationExpiresEpochMillis when the user's unused invitation expires or has expired;
  *     null if there is none
  */
@@ -29,4 +30,5 @@ public record UserResponse(
     List<String> roles,
     List<String> groupRoles,
     int tokens,
+    List<String> revokedIssuers,
     @Nullable Long invitationExpiresEpochMillis) {}

@@ -170,7 +170,7 @@ public final class TokenService {
         token.getPrincipal(),
         token.getLabel(),
         token.getCreatedEpochMillis(),
-        token.getExpiresEpochMillis() == 0 ? null : token.getExpiresEpochMillis());
+        token.getExpiresEpochMillis() == 0 ? null : token.getExpiresEpochMillis(), token.getRevokedIssuersList());
   }
 
   private static WeirException notFound(String id) {

@@ -1,5 +1,6 @@
 package dev.weir.web.user;
 
+import java.util.stream.Collectors;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TokenInfo;
@@ -26,8 +27,7 @@ final class UserList {
         memberships.computeIfAbsent(member, name -> new ArrayList<>()).add(role.getName());
       }
     }
-    Map<String, Integer> tokenCounts = new HashMap<>();
-    tokens.forEach(token -> tokenCounts.merge(token.getPrincipal(), 1, Integer::sum));
+Map<String, List<TokenInfo>> tokensByUser = tokens.stream().collect(Collectors.groupingBy(TokenInfo::getPrincipal));
     Map<String, Long> invited = new HashMap<>();
     pending.forEach(each -> invited.put(each.userId(), each.expiresEpochMillis()));
     return users.stream()
@@ -36,13 +36,13 @@ final class UserList {
                 toResponse(
                     user,
                     memberships.getOrDefault(user.getName(), List.of()),
-                    tokenCounts.getOrDefault(user.getName(), 0),
+                    tokensByUser.getOrDefault(user.getName(), List.of()),
                     invited.get(user.getId())))
         .toList();
   }
 
   private static UserResponse toResponse(
-      Principal user, List<String> roles, int tokens, @Nullable Long invitationExpires) {
+      Principal user, List<String> roles, List<TokenInfo> tokens, @Nullable Long invitationExpires) {
     return new UserResponse(
         user.getName(),
         user.getDisplayName(),
@@ -54,7 +54,8 @@ final class UserList {
         user.getSingleSignOn(),
         roles,
         user.getRolesList().stream().filter(role -> !roles.contains(role)).toList(),
-        tokens,
+tokens.size(),
+tokens.stream().flatMap(token -> token.getRevokedIssuersList().stream()).distinct().sorted().toList(),
         invitationExpires);
   }
 }

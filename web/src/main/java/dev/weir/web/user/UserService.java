@@ -1,5 +1,9 @@
 package dev.weir.web.user;
 
+import dev.weir.database.Invitation;
+import java.util.stream.Collectors;
+import java.util.Set;
+import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
@@ -119,6 +123,7 @@ public final class UserService {
     changeFields(caller, name, change);
     if (disables) {
       endSessions(user);
+      auditRetainedTokens(caller, name);
     }
     removed.forEach(role -> changeMembership(caller, name, role, false));
     added.forEach(role -> changeMembership(caller, name, role, true));
@@ -171,6 +176,16 @@ public final class UserService {
                     .build()));
     audit.record(caller, "delete", "User " + name, AuditLog.OK);
     endSessions(user);
+    auditRetainedTokens(caller, name);
+  }
+
+  /** Records whose tokens have outlived their inviter, who may have accepted the links. */
+  private void auditRetainedTokens(Caller caller, String inviter) {
+    records.listValidTokens(caller.tenant(), clock.millis()).stream()
+        .filter(token -> token.getRevokedIssuersList().contains(inviter))
+        .map(TokenInfo::getPrincipal)
+        .distinct()
+        .forEach(user -> audit.record(caller, "update", "Tokens of " + user + ": retained without the inviter " + inviter, AuditLog.OK));
   }
 
   /**
@@ -233,11 +248,15 @@ public final class UserService {
   }
 
   private List<UserResponse> describe(String tenant, List<Principal> users) {
-    return UserList.of(
-        users,
-        records.listRoles(tenant),
-        records.listValidTokens(tenant, clock.millis()),
-        invitations.listPending(tenant));
+    long now = clock.millis();
+    List<TokenInfo> tokens = records.listValidTokens(tenant, now);
+    Set<String> valid = tokens.stream().map(TokenInfo::getTokenId).collect(Collectors.toSet());
+    // An invitation is revoked with the token that created it.
+    List<Invitation> pending =
+        invitations.listPending(tenant).stream()
+            .filter(each -> each.expiresEpochMillis() <= now || valid.contains(each.parentTokenId()))
+            .toList();
+    return UserList.of(users, records.listRoles(tenant), tokens, pending);
   }
 
   private static ChangePrincipalRequest.Builder changeOf(Caller caller, String name) {
