@@ -33,10 +33,11 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The last run of {{ $labels.kind }} {{ $labels.name }} failed."
+          summary: "The last run of the {{ $labels.kind }} with UID {{ $labels.name }} failed."
           description: >-
             The alert resolves with the next successful run. The cause is in status.lastError:
-            kubectl -n {{ $labels.resource_namespace }} describe {{ $labels.kind }}.weir.dev {{ $labels.name }}
+            kubectl -n {{ $labels.resource_namespace }} get {{ $labels.kind }}.weir.dev
+            -o custom-columns=NAME:.metadata.name,UID:.metadata.uid,ERROR:.status.lastError | grep {{ $labels.name }}
   - name: weir-queries
     rules:
       - alert: WeirQueriesHaveNoNode
@@ -76,8 +77,9 @@ groups:
         annotations:
           summary: "Streamed rows of table {{ $labels.table }} are more than five minutes overdue."
           description: >-
+            An administrator gets the table's name from /api/v1/metric-aliases/{{ $labels.table }} in the web app.
             The rows are durable but not visible. Check that the table's ComputeCluster has nodes, and read the last error with:
-            SHOW BACKLOG FROM {{ $labels.table }}
+            SHOW BACKLOG FROM NAME
   # A counter appears with its first increment, which increase() does not see. The next two rules therefore use the value
   # itself for a counter that is younger than their window.
       - alert: WeirStreamFails
@@ -87,6 +89,7 @@ groups:
         annotations:
           summary: "Stream {{ $labels.stream }} of Warehouse {{ $labels.warehouse }} is failing."
           description: >-
+            An administrator gets the Stream's name from /api/v1/metric-aliases/{{ $labels.stream }} in the web app.
             Its tables are not updated, and a PostgreSQL source retains WAL. The cause is in the column error:
             kubectl weir -n {{ $labels.namespace }} sql "SHOW STREAMS"
       - alert: WeirStreamLags
@@ -96,6 +99,7 @@ groups:
         annotations:
           summary: "Stream {{ $labels.stream }} of Warehouse {{ $labels.warehouse }} is more than 15 minutes behind."
           description: >-
+            An administrator gets the Stream's name from /api/v1/metric-aliases/{{ $labels.stream }} in the web app.
             Check that the lag is falling, and that its ComputeCluster has free slots:
             kubectl weir -n {{ $labels.namespace }} sql "SHOW STREAMS"
   - name: weir-jobs

@@ -1,5 +1,6 @@
 package dev.weir.operator.runtime;
 
+import java.util.List;
 import dev.weir.operator.TestingConfig;
 import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.config.OperatorConfig;
@@ -111,13 +112,12 @@ public final class RunningOperator implements AutoCloseable {
     return count == null ? 0 : count;
   }
 
-  /** Returns whether the operator exports a failed last run for the resource. */
-  public boolean exportsFailedRun(String kind, String namespace, String name) {
-    return registry.getSampleValue(
-            "weir_operator_last_run_failed",
-            new String[] {"kind", "resource_namespace", "name"},
-            new String[] {kind, namespace, name})
-        != null;
+  /** Returns whether the operator exports a failed last run for a resource in the namespace. */
+  public boolean exportsFailedRun(String kind, String namespace) {
+    return Collections.list(registry.metricFamilySamples()).stream()
+        .filter(family -> family.name.equals("weir_operator_last_run_failed"))
+        .flatMap(family -> family.samples.stream())
+        .anyMatch(sample -> sample.labelValues.containsAll(List.of(kind, namespace)));
   }
 
   /** Returns the number of objects applied or deleted. */

@@ -2,6 +2,7 @@ package dev.weir.server.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import dev.weir.client.testing.TestingApi;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -44,7 +45,31 @@ class MetricsIT {
         .doesNotContain("secretive", "admin", "weir_wrong");
     assertThat(labels(response.body()))
         .contains("state", "le")
-        .isSubsetOf("state", "le", "kind", "end", "log", "reason");
+        .isSubsetOf("state", "le", "kind", "end", "log", "reason", "result", "table");
+  }
+
+  @Test
+  void shouldRevealNamesOnlyToAdministrators() {
+    TestingApi admin = new TestingApi(base, node.adminToken());
+    TestingApi anonymous = new TestingApi(base, null);
+    TestingApi user = admin.asNewUser("scraper", node.meta());
+    admin.succeed("CREATE TABLE bids AS SELECT 1 AS id");
+    admin.succeed("CREATE DYNAMIC TABLE takeover TARGET_LAG = '77 seconds' AS SELECT id FROM bids");
+    Pattern series = Pattern.compile("target_lag_seconds\\{table=\"([^\"]+)\",} 77");
+    TestingAccess.await("the gauges", () -> admin.get("/metrics").body().contains("failing{table=\"default.takeover\""));
+
+    String alias = series.matcher(anonymous.get("/metrics").body()).results().findFirst().orElseThrow().group(1);
+
+    for (TestingApi other : List.of(anonymous, user, new TestingApi(base, "weir_wrong"))) {
+      assertThat(other.get("/metrics").body()).contains("failing{table=\"" + alias).doesNotContain("takeover");
+    }
+    String path = "/api/v1/metric-aliases/";
+    assertThat(TestingApi.json(admin.get(path + alias)).path("name").asText()).isEqualTo("default.takeover");
+    assertThat(user.get(path + alias).statusCode()).isEqualTo(403);
+    for (String invalid : List.of("xx", "a.b", alias.substring(4), "A".repeat(alias.length()))) {
+      assertThat(admin.get(path + invalid).statusCode()).isEqualTo(404);
+    }
+    admin.succeed("DROP DYNAMIC TABLE takeover");
   }
 
   private static Set<String> labels(String metrics) {
