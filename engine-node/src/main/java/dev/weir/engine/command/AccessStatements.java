@@ -1,7 +1,5 @@
 package dev.weir.engine.command;
 
-import dev.weir.contracts.meta.v1.ListTokensRequest;
-import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
@@ -10,6 +8,7 @@ import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
 import dev.weir.contracts.meta.v1.DeleteRoleRequest;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
+import dev.weir.contracts.meta.v1.ListTokensRequest;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -18,6 +17,7 @@ import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.RolePrivileges;
 import dev.weir.contracts.meta.v1.StageChangeRequest;
+import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.AccessCommand;
 import dev.weir.engine.analyzer.command.CommandResult;
@@ -130,7 +130,8 @@ final class AccessStatements {
     DeletePrincipalRequest request =
         DeletePrincipalRequest.newBuilder().setTenant(caller.tenant()).setName(drop.user()).build();
     meta.call(stub -> stub.deletePrincipal(request));
-    return CommandResults.status("user " + drop.user() + " dropped" + describeInvited(drop.user(), caller));
+    return CommandResults.status(
+        "user " + drop.user() + " dropped" + describeInvited(drop.user(), caller));
   }
 
   /** Names the users whose tokens have outlived the dropped user, who may know their secrets. */
@@ -139,8 +140,13 @@ final class AccessStatements {
     List<String> users =
         meta.call(stub -> stub.listTokens(request)).getTokensList().stream()
             .filter(token -> token.getRevokedIssuersList().contains(dropped))
-            .map(TokenInfo::getPrincipal).distinct().sorted().toList();
-    return users.isEmpty() ? "" : "; tokens from this user's invitations remain for " + String.join(", ", users);
+            .map(TokenInfo::getPrincipal)
+            .distinct()
+            .sorted()
+            .toList();
+    return users.isEmpty()
+        ? ""
+        : "; tokens from this user's invitations remain for " + String.join(", ", users);
   }
 
   private CommandResult changeGrant(AccessCommand.ChangeGrant change, QueryContext context) {

@@ -1,7 +1,5 @@
 package dev.weir.datadir;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import java.io.IOException;
@@ -12,7 +10,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -106,7 +106,8 @@ public record DataDirectory(Path root) {
   }
 
   /**
-   * Creates and initializes the directory if it is new, verifies that it is usable, and makes it private.
+   * Creates and initializes the directory if it is new, verifies that it is usable, and makes it
+   * private.
    *
    * @throws WeirException DATA_FOLDER_UNUSABLE if it is not writable, contains unrelated files, or
    *     has an unsupported format
@@ -141,10 +142,13 @@ public record DataDirectory(Path root) {
    */
   public List<String> makePrivate() {
     List<String> warnings = new ArrayList<>();
-    for (Path folder : List.of(root, meta(), objects(), database(), scratch(), resources(), logs())) {
+    for (Path folder :
+        List.of(root, meta(), objects(), database(), scratch(), resources(), logs())) {
       if (!PrivateFiles.restrict(folder)) {
         warnings.add(
-            "Other OS accounts can access " + folder + ", and Weir cannot change its permissions."
+            "Other OS accounts can access "
+                + folder
+                + ", and Weir cannot change its permissions."
                 + " Make your account its owner, or specify another directory with --data.");
       }
     }

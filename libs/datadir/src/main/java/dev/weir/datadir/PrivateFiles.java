@@ -9,14 +9,16 @@ import java.util.Set;
 
 /** Closes files to other OS accounts. A private directory protects everything below it. */
 public final class PrivateFiles {
-  private static final Set<PosixFilePermission> OWNER = PosixFilePermissions.fromString("rwx------");
+  private static final Set<PosixFilePermission> OWNER =
+      PosixFilePermissions.fromString("rwx------");
 
   private PrivateFiles() {}
 
   /**
    * Removes the permissions of the group and of others from a file or directory, if it exists.
    *
-   * @return false if they remain, because another account owns it or its file system has fixed permissions
+   * @return false if they remain, because another account owns it or its file system has fixed
+   *     permissions
    */
   public static boolean restrict(Path path) {
     try {

@@ -2,6 +2,7 @@ package dev.weir.datadir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.weir.datadir.backup.BackupLocation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,8 @@ class PrivateFilesTest {
   @TempDir Path temp;
 
   private Path open(String name) throws IOException {
-    return Files.setPosixFilePermissions(Files.createDirectories(temp.resolve(name)), PosixFilePermissions.fromString(OPEN));
+    return Files.setPosixFilePermissions(
+        Files.createDirectories(temp.resolve(name)), PosixFilePermissions.fromString(OPEN));
   }
 
   private String mode(String name) throws IOException {

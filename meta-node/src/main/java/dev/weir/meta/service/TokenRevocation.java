@@ -1,9 +1,9 @@
 package dev.weir.meta.service;
 
-import dev.weir.meta.state.v1.TokenRecord;
-import dev.weir.meta.state.StateView;
-import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.raft.ConditionalWrite;
+import dev.weir.meta.state.StateKeys;
+import dev.weir.meta.state.StateView;
+import dev.weir.meta.state.v1.TokenRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -55,7 +55,12 @@ final class TokenRevocation {
    * @param selected the tokens to revoke
    * @param exempt the tokens that are not revoked with their parent
    */
-  static void extend(ConditionalWrite write, StateView view, String tenant, Predicate<Token> selected, Predicate<Token> exempt) {
+  static void extend(
+      ConditionalWrite write,
+      StateView view,
+      String tenant,
+      Predicate<Token> selected,
+      Predicate<Token> exempt) {
     Map<String, Token> tokens = load(view, tenant);
     Map<String, List<Token>> children = new HashMap<>();
     Deque<Visit> pending = new ArrayDeque<>();
@@ -80,7 +85,8 @@ final class TokenRevocation {
         if (!visit.issuers().isEmpty()) {
           write.put(StateKeys.token(tenant, token.id()), retained(visit));
         }
-        issued.forEach(child -> pending.add(new Visit(child, token.id(), visit.issuers(), child.invited())));
+        issued.forEach(
+            child -> pending.add(new Visit(child, token.id(), visit.issuers(), child.invited())));
       }
     }
   }
@@ -89,7 +95,11 @@ final class TokenRevocation {
     String issuer = parent.token().record().getPrincipal();
     Set<String> issuers = new TreeSet<>(parent.issuers());
     issuers.add(issuer);
-    return new Visit(child, parent.parentId(), issuers, child.invited() || (parent.invited() && child.belongsTo(issuer)));
+    return new Visit(
+        child,
+        parent.parentId(),
+        issuers,
+        child.invited() || (parent.invited() && child.belongsTo(issuer)));
   }
 
   private static TokenRecord retained(Visit visit) {
@@ -107,7 +117,8 @@ final class TokenRevocation {
 
   private static Map<String, Token> load(StateView view, String tenant) {
     Map<String, Token> tokens = new HashMap<>();
-    for (StateView.Entry entry : view.scan(StateKeys.tokens(tenant), new byte[0], TokenStore.TOKENS_MAX)) {
+    for (StateView.Entry entry :
+        view.scan(StateKeys.tokens(tenant), new byte[0], TokenStore.TOKENS_MAX)) {
       String id = StateKeys.nameOf(entry.key());
       tokens.put(id, new Token(id, RecordParser.parse(entry, TokenRecord.parser())));
     }

@@ -16,14 +16,8 @@ import dev.weir.meta.state.v1.PrincipalRecord;
 import dev.weir.meta.state.v1.TokenPointer;
 import dev.weir.meta.state.v1.TokenRecord;
 import java.time.Clock;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /** Stores API tokens. Each change is one log entry. Thread-safe. */
 public final class TokenStore {
@@ -134,7 +128,8 @@ public final class TokenStore {
     long expires = token.getExpiresMillis();
     return token.toBuilder()
         .setParentId(request.getParentTokenId())
-.setInvited(request.getInvited()).addAllRevokedIssuers(parent.getRevokedIssuersList())
+        .setInvited(request.getInvited())
+        .addAllRevokedIssuers(parent.getRevokedIssuersList())
         .setExpiresMillis(limit != 0 && (expires == 0 || expires > limit) ? limit : expires)
         .build();
   }
@@ -242,20 +237,28 @@ public final class TokenStore {
                               WriteConflictException.requireUnchanged(
                                       ConditionalWrite.of(tenant), version, view.find(version))
                                   .changesAccess();
-                          TokenRevocation.extend(write, view, tenant, token -> token.id().equals(tokenId), token -> token.id().equals(callerTokenId));
-return write;
+                          TokenRevocation.extend(
+                              write,
+                              view,
+                              tenant,
+                              token -> token.id().equals(tokenId),
+                              token -> token.id().equals(callerTokenId));
+                          return write;
                         })
                     .commit(log));
   }
 
   /** Extends {@code write} to revoke a user's tokens and all tokens that were issued with them. */
   static void revokeAll(StateView view, String tenant, String principal, ConditionalWrite write) {
-    TokenRevocation.extend(write, view, tenant, token -> token.belongsTo(principal), token -> false);
+    TokenRevocation.extend(
+        write, view, tenant, token -> token.belongsTo(principal), token -> false);
   }
 
   /** Like {@link #revokeAll}, but the users whom this user invited keep their tokens. */
-  static void revokeExceptInvited(StateView view, String tenant, String principal, ConditionalWrite write) {
-    TokenRevocation.extend(write, view, tenant, token -> token.belongsTo(principal), TokenRevocation.Token::invited);
+  static void revokeExceptInvited(
+      StateView view, String tenant, String principal, ConditionalWrite write) {
+    TokenRevocation.extend(
+        write, view, tenant, token -> token.belongsTo(principal), TokenRevocation.Token::invited);
   }
 
   /** Lists the metadata of all tokens, sorted by ID. Secrets are not included. */
@@ -273,7 +276,7 @@ return write;
         .setLabel(token.getLabel())
         .setCreatedEpochMillis(token.getCreatedMillis())
         .setExpiresEpochMillis(token.getExpiresMillis())
-.addAllRevokedIssuers(token.getRevokedIssuersList())
+        .addAllRevokedIssuers(token.getRevokedIssuersList())
         .build();
   }
 }

@@ -71,7 +71,8 @@ class OperatorMetricsTest {
     report.setStatus(
         new ReportStatus(List.of(degraded), null, null, null, null, null, null, null, null));
     metrics.failedRuns().track("Report", () -> Stream.of(report));
-    assertThat(metrics.failedRuns().collect().getFirst().samples.getFirst().labelValues).containsExactly("Report", "default", "5f0c");
+    assertThat(metrics.failedRuns().collect().getFirst().samples.getFirst().labelValues)
+        .containsExactly("Report", "default", "5f0c");
     metrics.recordAdmission("Dashboard", "refused");
     Backup backup = GoldenYaml.in("backup", "scheduled", Backup.class);
     String time = "2026-05-01T03:00:00Z";

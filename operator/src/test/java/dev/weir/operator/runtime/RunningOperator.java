@@ -1,6 +1,5 @@
 package dev.weir.operator.runtime;
 
-import java.util.List;
 import dev.weir.operator.TestingConfig;
 import dev.weir.operator.component.ComponentAddresses;
 import dev.weir.operator.config.OperatorConfig;
@@ -10,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.prometheus.client.CollectorRegistry;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

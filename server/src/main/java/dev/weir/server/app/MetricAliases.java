@@ -1,8 +1,8 @@
 package dev.weir.server.app;
 
 import dev.weir.config.ServerSettings;
-import dev.weir.server.component.ProcessComponents;
 import dev.weir.contracts.component.ComponentToken;
+import dev.weir.server.component.ProcessComponents;
 import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import jakarta.inject.Singleton;
@@ -27,7 +27,17 @@ import javax.crypto.spec.SecretKeySpec;
 final class MetricAliases {
   /** The labels whose values are constants or name infrastructure. All others get aliases. */
   private static final Set<String> PUBLIC_LABELS =
-      Set.of("cluster", "end", "kind", "le", "log", "outcome", "quantile", "reason", "result", "state");
+      Set.of(
+          "cluster",
+          "end",
+          "kind",
+          "le",
+          "log",
+          "outcome",
+          "quantile",
+          "reason",
+          "result",
+          "state");
 
   private static final String PURPOSE = "aliases of the names in metric labels";
 
@@ -37,12 +47,16 @@ final class MetricAliases {
   private final ComponentToken secret;
 
   MetricAliases(ServerSettings settings, ProcessComponents components) {
-    this.secret = components instanceof StandaloneNode node ? ComponentToken.of(PURPOSE + node.adminToken()) : settings.componentToken();
+    this.secret =
+        components instanceof StandaloneNode node
+            ? ComponentToken.of(PURPOSE + node.adminToken())
+            : settings.componentToken();
   }
 
   /** Returns whether a label of the metric holds a name. */
   static boolean hasNames(MetricFamilySamples family) {
-    return family.samples.stream().anyMatch(sample -> !PUBLIC_LABELS.containsAll(sample.labelNames));
+    return family.samples.stream()
+        .anyMatch(sample -> !PUBLIC_LABELS.containsAll(sample.labelNames));
   }
 
   /** Returns the metric with aliases in place of names. */
@@ -51,7 +65,11 @@ final class MetricAliases {
       return family;
     }
     byte[] key = secret.deriveKeys(PURPOSE).getFirst();
-    return new MetricFamilySamples(family.name, family.unit, family.type, family.help,
+    return new MetricFamilySamples(
+        family.name,
+        family.unit,
+        family.type,
+        family.help,
         family.samples.stream().map(sample -> conceal(sample, key)).toList());
   }
 
@@ -67,14 +85,18 @@ final class MetricAliases {
 
   /** Returns the name behind an alias; empty if no current key created the alias. */
   Optional<String> findName(String alias) {
-    return secret.deriveKeys(PURPOSE).stream().flatMap(key -> decrypt(alias, key).stream()).findFirst();
+    return secret.deriveKeys(PURPOSE).stream()
+        .flatMap(key -> decrypt(alias, key).stream())
+        .findFirst();
   }
 
   private static String encrypt(String name, byte[] key) {
     byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
     byte[] padded = Arrays.copyOf(bytes, (bytes.length / PADDED_BYTES + 1) * PADDED_BYTES);
     try {
-      return Base64.getUrlEncoder().withoutPadding().encodeToString(cipher(Cipher.ENCRYPT_MODE, key).doFinal(padded));
+      return Base64.getUrlEncoder()
+          .withoutPadding()
+          .encodeToString(cipher(Cipher.ENCRYPT_MODE, key).doFinal(padded));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("AES Key Wrap is not available in this JVM", e);
     }

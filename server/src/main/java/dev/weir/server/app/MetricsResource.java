@@ -1,22 +1,22 @@
 package dev.weir.server.app;
 
-import io.prometheus.client.Collector.MetricFamilySamples;
-import org.jspecify.annotations.Nullable;
-import java.util.Collections;
-import java.util.List;
-import jakarta.enterprise.inject.Instance;
-import jakarta.ws.rs.HeaderParam;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Authenticator;
+import io.prometheus.client.Collector.MetricFamilySamples;
 import io.prometheus.client.CollectorRegistry;
 import io.prometheus.client.exporter.common.TextFormat;
+import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.util.Collections;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Prometheus endpoint for all components of this process. Requires no token, as scrapers
@@ -35,13 +35,15 @@ public final class MetricsResource {
     this.authenticator = authenticator;
   }
 
-
   /** Returns all metrics in the format that the scraper requests. */
   @GET
   @Operation(hidden = true)
-  public Response scrape(@HeaderParam(HttpHeaders.ACCEPT) String accept, @HeaderParam(HttpHeaders.AUTHORIZATION) @Nullable String authorization)
+  public Response scrape(
+      @HeaderParam(HttpHeaders.ACCEPT) String accept,
+      @HeaderParam(HttpHeaders.AUTHORIZATION) @Nullable String authorization)
       throws IOException {
-    List<MetricFamilySamples> families = Collections.list(CollectorRegistry.defaultRegistry.metricFamilySamples());
+    List<MetricFamilySamples> families =
+        Collections.list(CollectorRegistry.defaultRegistry.metricFamilySamples());
     if (families.stream().anyMatch(MetricAliases::hasNames) && !isAdministrator(authorization)) {
       families.replaceAll(aliases.get()::conceal);
     }
@@ -56,7 +58,10 @@ public final class MetricsResource {
     try {
       return authorization != null
           && authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-          && authenticator.get().authenticate(authorization.substring(SCHEME.length()).strip()).admin();
+          && authenticator
+              .get()
+              .authenticate(authorization.substring(SCHEME.length()).strip())
+              .admin();
     } catch (WeirException unverified) {
       return false;
     }

@@ -2,7 +2,6 @@ package dev.weir.server.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import dev.weir.client.testing.TestingApi;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -11,6 +10,7 @@ import jakarta.inject.Inject;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -56,15 +56,26 @@ class MetricsIT {
     admin.succeed("CREATE TABLE bids AS SELECT 1 AS id");
     admin.succeed("CREATE DYNAMIC TABLE takeover TARGET_LAG = '77 seconds' AS SELECT id FROM bids");
     Pattern series = Pattern.compile("target_lag_seconds\\{table=\"([^\"]+)\",} 77");
-    TestingAccess.await("the gauges", () -> admin.get("/metrics").body().contains("failing{table=\"default.takeover\""));
+    TestingAccess.await(
+        "the gauges",
+        () -> admin.get("/metrics").body().contains("failing{table=\"default.takeover\""));
 
-    String alias = series.matcher(anonymous.get("/metrics").body()).results().findFirst().orElseThrow().group(1);
+    String alias =
+        series
+            .matcher(anonymous.get("/metrics").body())
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
 
     for (TestingApi other : List.of(anonymous, user, new TestingApi(base, "weir_wrong"))) {
-      assertThat(other.get("/metrics").body()).contains("failing{table=\"" + alias).doesNotContain("takeover");
+      assertThat(other.get("/metrics").body())
+          .contains("failing{table=\"" + alias)
+          .doesNotContain("takeover");
     }
     String path = "/api/v1/metric-aliases/";
-    assertThat(TestingApi.json(admin.get(path + alias)).path("name").asText()).isEqualTo("default.takeover");
+    assertThat(TestingApi.json(admin.get(path + alias)).path("name").asText())
+        .isEqualTo("default.takeover");
     assertThat(user.get(path + alias).statusCode()).isEqualTo(403);
     for (String invalid : List.of("xx", "a.b", alias.substring(4), "A".repeat(alias.length()))) {
       assertThat(admin.get(path + invalid).statusCode()).isEqualTo(404);

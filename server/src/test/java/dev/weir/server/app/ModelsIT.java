@@ -3,7 +3,6 @@ package dev.weir.server.app;
 import static dev.weir.server.app.TestingAccess.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
@@ -14,6 +13,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.net.URI;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -239,7 +239,11 @@ class ModelsIT {
   void shouldRevealOnlyThePartOfAPrivateModelThatAChartUses() {
     String hidden = "\"visibility\": \"Private\", ";
     setUp("partial", hidden);
-    String spec = hidden + MODEL.replace("\"columns\": [", "\"columns\": [{\"name\": \"kickback\", \"expression\": \"amount * 4242\"}, ");
+    String spec =
+        hidden
+            + MODEL.replace(
+                "\"columns\": [",
+                "\"columns\": [{\"name\": \"kickback\", \"expression\": \"amount * 4242\"}, ");
     access.put(admin, "Model", "#", spec);
     TestingApi viewer = access.user;
 
@@ -247,15 +251,23 @@ class ModelsIT {
         .containsExactly("id", "customer_id", "amount", "ordered", "orders");
     for (String path : List.of("states/drill", "states/drill/data", "states/drill/csv")) {
       assertThat(post(admin, path, "{`rows`: true}").body()).contains("kickback");
-      assertThat(post(viewer, path, "{`rows`: true}").body()).contains("net").doesNotContain("kickback", "* 4242");
+      assertThat(post(viewer, path, "{`rows`: true}").body())
+          .contains("net")
+          .doesNotContain("kickback", "* 4242");
     }
     String by = "{`view`: %s, `steps`: [{`mark`: {}, `by`: {`field`: `%s`}}]}";
-    assertThat(post(viewer, "states/drill", by.formatted("{}", "kickback")).body()).doesNotContain("4242");
-    assertThat(message(post(viewer, "count/drill/data", by.formatted("{}", "customer.state")))).contains("lacks a column");
+    assertThat(post(viewer, "states/drill", by.formatted("{}", "kickback")).body())
+        .doesNotContain("4242");
+    assertThat(message(post(viewer, "count/drill/data", by.formatted("{}", "customer.state"))))
+        .contains("lacks a column");
     // A condition still applies through a join that the chart alone does not use.
-    for (String view : List.of("{`filters`: {`state`: {`values`: [`TX`]}}}",
-        "{`crossFilters`: [{`chart`: `states`, `mark`: {`values`: {`state`: `TX`}}}]}")) {
-      assertThat(ok(post(viewer, "count/drill/data", by.formatted(view, "customer_id"))).path("rows")).hasToString("[[0,19]]");
+    for (String view :
+        List.of(
+            "{`filters`: {`state`: {`values`: [`TX`]}}}",
+            "{`crossFilters`: [{`chart`: `states`, `mark`: {`values`: {`state`: `TX`}}}]}")) {
+      assertThat(
+              ok(post(viewer, "count/drill/data", by.formatted(view, "customer_id"))).path("rows"))
+          .hasToString("[[0,19]]");
     }
     String edited = access.resource("Dashboard", "#", CHARTS.replace("customer.state", "kickback"));
     ok(post(admin, "states/preview", edited));
@@ -265,7 +277,9 @@ class ModelsIT {
     access.put(admin, "Model", "#", spec.replace("order_value", "bribes"));
     assertThat(post(admin, "states/data", "{}").body()).contains("bribes");
     for (TestingApi api : List.of(viewer, guest)) {
-      assertThat(post(api, "states/data", "{}").body()).contains("no measure").doesNotContain("bribes");
+      assertThat(post(api, "states/data", "{}").body())
+          .contains("no measure")
+          .doesNotContain("bribes");
       assertThat(api.get(dashboard).body()).doesNotContain("bribes", "kickback");
     }
   }

@@ -4,9 +4,6 @@ import static dev.weir.server.app.TestingAccess.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.UserDirectory;
@@ -34,9 +31,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the management of users and their invitations. */
 @QuarkusTest
@@ -164,12 +164,23 @@ class UsersIT {
   }
 
   private JsonNode listed(String name) {
-    return admin.call("GET /users").valueStream().filter(user -> user.path("name").asText().equals(name)).findFirst().orElseThrow();
+    return admin
+        .call("GET /users")
+        .valueStream()
+        .filter(user -> user.path("name").asText().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
   private String firstTokenOf(String name) {
-    return admin.call("GET /tokens").valueStream().filter(token -> token.path("user").asText().equals(name))
-        .findFirst().orElseThrow().path("id").asText();
+    return admin
+        .call("GET /tokens")
+        .valueStream()
+        .filter(token -> token.path("user").asText().equals(name))
+        .findFirst()
+        .orElseThrow()
+        .path("id")
+        .asText();
   }
 
   @ParameterizedTest
@@ -181,7 +192,13 @@ class UsersIT {
     TestingCalls hire = newUser(inviter, hired);
     String unused = invite(inviter, hired);
     TestingCalls own = accept(invite(inviter, name));
-    TestingCalls issued = admin.as(inviter.call("POST /tokens", "{'user': '" + hired + "', 'label': 'Personal sign-in token'}").path("token").asText());
+    TestingCalls issued =
+        admin.as(
+            inviter
+                .call(
+                    "POST /tokens", "{'user': '" + hired + "', 'label': 'Personal sign-in token'}")
+                .path("token")
+                .asText());
 
     switch (name) {
       case "removed" -> admin.call("DELETE /users/removed");
@@ -195,7 +212,10 @@ class UsersIT {
     assertThat(refusal(unused)).contains("revoked");
     assertThat(listed(hired).hasNonNull("invitationExpiresEpochMillis")).isFalse();
     if (!name.equals("dropped")) {
-      assertThat(admin.audit("object=inviter%20" + name)).singleElement().asString().contains(hired);
+      assertThat(admin.audit("object=inviter%20" + name))
+          .singleElement()
+          .asString()
+          .contains(hired);
     }
     // Replacing the token sheds neither the mark nor the link to the remaining ancestor.
     String first = firstTokenOf(hired);
@@ -219,11 +239,20 @@ class UsersIT {
   @Test
   void shouldWarnAboutAShortenedLinkAndToken() {
     admin.call("POST /users", "{'name': 'wanda'}");
-    TestingCalls brief = admin.as(admin.call("POST /tokens", "{'lifetimeSeconds': 600}").path("token").asText());
+    TestingCalls brief =
+        admin.as(admin.call("POST /tokens", "{'lifetimeSeconds': 600}").path("token").asText());
 
-    assertThat(brief.call("POST /users/wanda/invitation", "{}").path("warnings").toString()).contains("earlier than requested");
-    assertThat(admin.call("POST /invitations/accept", body(invite(brief, "wanda"))).path("warnings").toString()).contains("expires earlier");
-    assertThat(admin.call("POST /invitations/accept", body(invite(admin, "wanda"))).path("warnings")).isEmpty();
+    assertThat(brief.call("POST /users/wanda/invitation", "{}").path("warnings").toString())
+        .contains("earlier than requested");
+    assertThat(
+            admin
+                .call("POST /invitations/accept", body(invite(brief, "wanda")))
+                .path("warnings")
+                .toString())
+        .contains("expires earlier");
+    assertThat(
+            admin.call("POST /invitations/accept", body(invite(admin, "wanda"))).path("warnings"))
+        .isEmpty();
   }
 
   @Test

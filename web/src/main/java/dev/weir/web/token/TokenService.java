@@ -170,7 +170,8 @@ public final class TokenService {
         token.getPrincipal(),
         token.getLabel(),
         token.getCreatedEpochMillis(),
-        token.getExpiresEpochMillis() == 0 ? null : token.getExpiresEpochMillis(), token.getRevokedIssuersList());
+        token.getExpiresEpochMillis() == 0 ? null : token.getExpiresEpochMillis(),
+        token.getRevokedIssuersList());
   }
 
   private static WeirException notFound(String id) {

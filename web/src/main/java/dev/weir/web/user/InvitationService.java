@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Issues and redeems invitation links. Accepting a link creates the user's personal token, as if
  * the inviting administrator had issued it: that administrator's token limits it. A short-lived
- * token thus cannot gain longer access by inviting. The personal token survives the removal of the administrator; an unused link does not. Thread-safe.
+ * token thus cannot gain longer access by inviting. The personal token survives the removal of the
+ * administrator; an unused link does not. Thread-safe.
  */
 public final class InvitationService {
   private static final String OPERATION = "manage invitations";
@@ -94,7 +95,7 @@ public final class InvitationService {
     long limit =
         parent.getExpiresEpochMillis() == 0 ? Long.MAX_VALUE : parent.getExpiresEpochMillis();
     long requested = now + lifetimeMillis(request);
- long expires = Math.min(requested, limit);
+    long expires = Math.min(requested, limit);
     byte[] random = new byte[SECRET_BYTES];
     RANDOM.nextBytes(random);
     String secret = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
@@ -119,7 +120,9 @@ public final class InvitationService {
     String access =
         "The access of %s ends when your own token is revoked or expires, at %s. Invitations of the built-in user 'admin' do not have this limit."
             .formatted(name, Instant.ofEpochSecond(limitMillis / 1000));
-    return linkShortened ? List.of(access, "The link expires at the same time, which is earlier than requested.") : List.of(access);
+    return linkShortened
+        ? List.of(access, "The link expires at the same time, which is earlier than requested.")
+        : List.of(access);
   }
 
   /**
@@ -171,8 +174,8 @@ public final class InvitationService {
                         .setLabel(TOKEN_LABEL)
                         .setLifetimeSeconds(TOKEN_LIFETIME.toSeconds())
                         .setParentTokenId(invitation.parentTokenId())
-// The built-in user has its own token, so it cannot be locked out.
-.setInvited(!name.equals(UserList.BUILT_IN_ADMIN))
+                        // The built-in user has its own token, so it cannot be locked out.
+                        .setInvited(!name.equals(UserList.BUILT_IN_ADMIN))
                         .build()));
     if (!invitations.accept(invitation.secretHash())) {
       meta.call(
@@ -193,8 +196,9 @@ public final class InvitationService {
         token.getCreatedEpochMillis(),
         token.getExpiresEpochMillis(),
         token.getExpiresEpochMillis() - token.getCreatedEpochMillis() < TOKEN_LIFETIME.toMillis()
-          ? List.of("The token expires earlier than the usual year, because it cannot outlive the token that created the invitation. Ask an administrator for a new link before it expires.")
-          : List.of());
+            ? List.of(
+                "The token expires earlier than the usual year, because it cannot outlive the token that created the invitation. Ask an administrator for a new link before it expires.")
+            : List.of());
   }
 
   private record Usable(Invitation invitation, Principal user, Principal inviter) {}

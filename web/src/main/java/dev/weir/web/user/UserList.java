@@ -1,6 +1,5 @@
 package dev.weir.web.user;
 
-import java.util.stream.Collectors;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.Role;
 import dev.weir.contracts.meta.v1.TokenInfo;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Combines users with their roles, tokens and invitations. Pure functions. */
@@ -27,7 +27,8 @@ final class UserList {
         memberships.computeIfAbsent(member, name -> new ArrayList<>()).add(role.getName());
       }
     }
-Map<String, List<TokenInfo>> tokensByUser = tokens.stream().collect(Collectors.groupingBy(TokenInfo::getPrincipal));
+    Map<String, List<TokenInfo>> tokensByUser =
+        tokens.stream().collect(Collectors.groupingBy(TokenInfo::getPrincipal));
     Map<String, Long> invited = new HashMap<>();
     pending.forEach(each -> invited.put(each.userId(), each.expiresEpochMillis()));
     return users.stream()
@@ -42,7 +43,10 @@ Map<String, List<TokenInfo>> tokensByUser = tokens.stream().collect(Collectors.g
   }
 
   private static UserResponse toResponse(
-      Principal user, List<String> roles, List<TokenInfo> tokens, @Nullable Long invitationExpires) {
+      Principal user,
+      List<String> roles,
+      List<TokenInfo> tokens,
+      @Nullable Long invitationExpires) {
     return new UserResponse(
         user.getName(),
         user.getDisplayName(),
@@ -54,8 +58,12 @@ Map<String, List<TokenInfo>> tokensByUser = tokens.stream().collect(Collectors.g
         user.getSingleSignOn(),
         roles,
         user.getRolesList().stream().filter(role -> !roles.contains(role)).toList(),
-tokens.size(),
-tokens.stream().flatMap(token -> token.getRevokedIssuersList().stream()).distinct().sorted().toList(),
+        tokens.size(),
+        tokens.stream()
+            .flatMap(token -> token.getRevokedIssuersList().stream())
+            .distinct()
+            .sorted()
+            .toList(),
         invitationExpires);
   }
 }

@@ -1,9 +1,5 @@
 package dev.weir.web.user;
 
-import dev.weir.database.Invitation;
-import java.util.stream.Collectors;
-import java.util.Set;
-import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.ChangePrincipalRequest;
@@ -12,7 +8,9 @@ import dev.weir.contracts.meta.v1.DeletePrincipalRequest;
 import dev.weir.contracts.meta.v1.Principal;
 import dev.weir.contracts.meta.v1.PutPrincipalRequest;
 import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.meta.v1.TokenInfo;
 import dev.weir.contracts.query.Caller;
+import dev.weir.database.Invitation;
 import dev.weir.database.InvitationRepository;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.SessionRepository;
@@ -27,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,7 +185,13 @@ public final class UserService {
         .filter(token -> token.getRevokedIssuersList().contains(inviter))
         .map(TokenInfo::getPrincipal)
         .distinct()
-        .forEach(user -> audit.record(caller, "update", "Tokens of " + user + ": retained without the inviter " + inviter, AuditLog.OK));
+        .forEach(
+            user ->
+                audit.record(
+                    caller,
+                    "update",
+                    "Tokens of " + user + ": retained without the inviter " + inviter,
+                    AuditLog.OK));
   }
 
   /**
@@ -254,7 +260,8 @@ public final class UserService {
     // An invitation is revoked with the token that created it.
     List<Invitation> pending =
         invitations.listPending(tenant).stream()
-            .filter(each -> each.expiresEpochMillis() <= now || valid.contains(each.parentTokenId()))
+            .filter(
+                each -> each.expiresEpochMillis() <= now || valid.contains(each.parentTokenId()))
             .toList();
     return UserList.of(users, records.listRoles(tenant), tokens, pending);
   }

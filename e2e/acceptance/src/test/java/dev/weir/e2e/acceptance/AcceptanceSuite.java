@@ -335,6 +335,12 @@ abstract class AcceptanceSuite {
   }
 
   @Test
+  @Order(86)
+  void shouldKeepInvitedUsersAndConcealPrivateNames() throws Exception {
+    InvitedViewer.run(this);
+  }
+
+  @Test
   @Order(90)
   void shouldApplyTheLimitsOfTheChosenComputeCluster() throws Exception {
     target.apply(resource("limited.yaml"));

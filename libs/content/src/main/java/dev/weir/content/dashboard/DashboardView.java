@@ -110,7 +110,9 @@ public final class DashboardView {
     QuerySource whole = wholeSource(name);
     StructuredQuery query = markedQuery(chart);
     // The dashboard's conditions may need further fields and joins of the model.
-    QuerySource source = disclosure.visiblePart(whole, filter(query, whole, conditions(chart, whole), output).query());
+    QuerySource source =
+        disclosure.visiblePart(
+            whole, filter(query, whole, conditions(chart, whole), output).query());
     List<DrillStep> steps = drill.steps() == null ? List.of() : drill.steps();
     requireAtMost(steps, STEPS_MAX, "steps");
     for (DrillStep step : steps) {
@@ -241,17 +243,26 @@ public final class DashboardView {
       Chart chart, StructuredQuery query, QuerySource source, Output output) {
     ChartConditions conditions = conditions(chart, source);
     TableFilters.Filtered filtered = filter(query, source, conditions, output);
-    CompiledQuery compiled = disclosure.compile(source, () ->
-        output == Output.FILE
-            ? QueryCompiler.compileForFile(filtered.query(), source, today)
-            : QueryCompiler.compile(filtered.query(), source, today));
+    CompiledQuery compiled =
+        disclosure.compile(
+            source,
+            () ->
+                output == Output.FILE
+                    ? QueryCompiler.compileForFile(filtered.query(), source, today)
+                    : QueryCompiler.compile(filtered.query(), source, today));
     return conditions.prepared(
         request(chart, compiled.sql(), filtered.filters()),
         new PreparedChart.Structured(filtered.query(), source, compiled));
   }
 
-  private TableFilters.Filtered filter(StructuredQuery query, QuerySource source, ChartConditions conditions, Output output) {
-    return TableFilters.apply(query.withFilters(conditions.fieldFilters()), source, conditions.tableFilters(), dashboard.spec().namespace(), output == Output.SELF_CONTAINED);
+  private TableFilters.Filtered filter(
+      StructuredQuery query, QuerySource source, ChartConditions conditions, Output output) {
+    return TableFilters.apply(
+        query.withFilters(conditions.fieldFilters()),
+        source,
+        conditions.tableFilters(),
+        dashboard.spec().namespace(),
+        output == Output.SELF_CONTAINED);
   }
 
   /** Collects all conditions of the dashboard on a chart. */

@@ -1,27 +1,39 @@
 package dev.weir.content.dashboard;
 
-import dev.weir.contracts.query.Caller;
-import dev.weir.contracts.error.WeirException;
-import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.QueryCompiler;
+import dev.weir.content.query.QuerySource;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
 import dev.weir.crds.query.StructuredQuery;
 import java.time.LocalDate;
 import java.util.function.Supplier;
 
-/** Limits the viewer of a chart to the part of its model that the chart uses, unless the viewer may open the model. */
+/**
+ * Limits the viewer of a chart to the part of its model that the chart uses, unless the viewer may
+ * open the model.
+ */
 record ModelDisclosure(SourceResolver sources, Caller viewer, LocalDate today) {
   /** Returns the part of the source that the viewer of a query may explore. */
   QuerySource visiblePart(QuerySource source, StructuredQuery query) {
-    return mayOpen(source) ? source : compile(source, () -> QueryCompiler.usedSource(query, source, today));
+    return mayOpen(source)
+        ? source
+        : compile(source, () -> QueryCompiler.usedSource(query, source, today));
   }
 
-  /** Runs a compilation, and withholds the hint of its failure, which may list names in the model. */
+  /**
+   * Runs a compilation, and withholds the hint of its failure, which may list names in the model.
+   */
   <T> T compile(QuerySource source, Supplier<T> compilation) {
     try {
       return compilation.get();
     } catch (WeirException e) {
-      throw mayOpen(source) ? e : new WeirException(e.code(), String.valueOf(e.getMessage()),
-          "Check the filters, or ask the dashboard's owner to correct the chart.", e);
+      throw mayOpen(source)
+          ? e
+          : new WeirException(
+              e.code(),
+              String.valueOf(e.getMessage()),
+              "Check the filters, or ask the dashboard's owner to correct the chart.",
+              e);
     }
   }
 
@@ -29,6 +41,10 @@ record ModelDisclosure(SourceResolver sources, Caller viewer, LocalDate today) {
     String slug = source.model();
     return slug == null
         || (!viewer.hasGuestName()
-            && sources.models().find(viewer.tenant(), slug).filter(model -> model.stored().summary().mayRead(viewer)).isPresent());
+            && sources
+                .models()
+                .find(viewer.tenant(), slug)
+                .filter(model -> model.stored().summary().mayRead(viewer))
+                .isPresent());
   }
 }

@@ -1,7 +1,5 @@
 package dev.weir.content.query;
 
-import java.util.TreeSet;
-import java.util.Set;
 import dev.weir.crds.model.JoinKey;
 import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.query.QueryFilter;
@@ -14,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -169,8 +169,16 @@ final class SourceSql {
   /** Returns the source with only the joins, calculated columns and measures that were used. */
   QuerySource usedSource() {
     return new QuerySource(
-        source.model(), source.table(), source.namespace(), usedJoins(),
-        calculated.keySet().stream().map(List::getFirst).distinct().sorted().map(source.columns()::get).toList(),
+        source.model(),
+        source.table(),
+        source.namespace(),
+        usedJoins(),
+        calculated.keySet().stream()
+            .map(List::getFirst)
+            .distinct()
+            .sorted()
+            .map(source.columns()::get)
+            .toList(),
         usedMeasures.stream().map(source.measures()::get).toList(),
         source.joinTables());
   }

@@ -1,8 +1,5 @@
 package dev.weir.datadir.backup;
 
-import dev.weir.storage.ObjectKeys;
-import dev.weir.datadir.PrivateFiles;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.backup.BackupEnvironment;
 import dev.weir.contracts.config.StorageConfig;
@@ -10,7 +7,9 @@ import dev.weir.contracts.config.StorageEncryption;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
+import dev.weir.datadir.PrivateFiles;
 import dev.weir.storage.ObjectInfo;
+import dev.weir.storage.ObjectKeys;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.config.ObjectStores;
@@ -32,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +109,9 @@ public final class BackupLocation implements AutoCloseable {
    */
   private static void makePrivate(Path folder) {
     List<Path> own =
-        Stream.of(FILES, BACKUPS, UNFINISHED, ObjectKeys.RESERVED_SEGMENT).map(folder::resolve).toList();
+        Stream.of(FILES, BACKUPS, UNFINISHED, ObjectKeys.RESERVED_SEGMENT)
+            .map(folder::resolve)
+            .toList();
     own.forEach(PrivateFiles::restrict);
     String[] names = folder.toFile().list();
     if (names != null && Stream.of(names).map(folder::resolve).allMatch(own::contains)) {
