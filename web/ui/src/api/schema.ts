@@ -136,6 +136,11 @@ export interface ChartValuesRequest {
   timeZone?: string | null;
 }
 
+export interface ClosedTableEntry {
+  table: string;
+  reason: string;
+}
+
 export interface ClusterNode {
   id: string;
   accepting: boolean;
@@ -774,6 +779,7 @@ export interface GuestEntry {
   createdBy: string;
   expiresEpochMillis: number;
   active: boolean;
+  allowHistory: boolean;
 }
 
 export interface GuestList {
@@ -785,6 +791,7 @@ export interface GuestRequest {
   role: string;
   sites: string[];
   lifetimeSeconds?: number | null;
+  allowHistory?: boolean | null;
 }
 
 export interface GuestResponse {
@@ -1564,6 +1571,7 @@ export interface RoleResponse {
   grants: GrantEntry[];
   version: number;
   managed: boolean;
+  closedTables?: ClosedTableEntry[] | null;
 }
 
 export interface RowReceipt {

@@ -11,16 +11,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Fits a grant's row filter and masks, which name columns, to the present columns of one relation.
  * A mask extends to every column that has had its name. A grant that does not fit closes the
  * relation to its role. Performs no I/O.
  */
-final class GrantFit {
+public final class GrantFit {
   private final ResolvedGrant grant;
   private final ColumnHistory columns;
   private final ColumnBaseline baseline;
+  private final ColumnNames predecessors;
   private final Map<String, String> masks = new TreeMap<>();
 
   /** The names that must be columns even if this relation never had them, as after a rebuild. */
@@ -29,18 +31,18 @@ final class GrantFit {
   /**
    * @param name the name under which the grant applies to the relation
    */
-  GrantFit(ResolvedGrant grant, List<String> name, ColumnHistory columns) {
+  public GrantFit(ResolvedGrant grant, List<String> name, ColumnHistory columns) {
     this.grant = grant;
     this.columns = columns;
     this.baseline =
         grant.baselines().getOrDefault(columns.uuid(), ColumnBaseline.getDefaultInstance());
     new TreeMap<>(grant.columnMasks())
         .forEach((column, mask) -> masks.putIfAbsent(ColumnReferences.fold(column), mask));
-    expected.addAll(
+    this.predecessors =
         grant
             .expectedColumns()
-            .getOrDefault(new ObjectName(name).text(), ColumnNames.getDefaultInstance())
-            .getNamesList());
+            .getOrDefault(new ObjectName(name).text(), ColumnNames.getDefaultInstance());
+    expected.addAll(predecessors.getNamesList());
     // A grant on a namespace also covers tables without the column, and a view with * can return
     // more columns than its schema lists.
     if (grant.object().levels().equals(name) && !columns.view()) {
@@ -60,8 +62,52 @@ final class GrantFit {
               .filter(input -> !input.equals(column) && columns.current().containsKey(column))
               .forEach(input -> problems.add(checkInput("the mask of " + column, input)));
         });
-    problems.add(checkRestored());
+    problems.add(
+        findRestored()
+            .map(
+                name ->
+                    "the dropped column " + name + " was restored after the masks were written"));
+    if (followsMovedColumn()) {
+      problems.add(
+          Optional.of(
+              "the column "
+                  + predecessors.getMoved()
+                  + " was renamed or replaced in an earlier table of this name"));
+    }
     return problems.stream().flatMap(Optional::stream).findFirst();
+  }
+
+  /**
+   * Returns what the next relation of this name must be checked against. It has no common history.
+   */
+  public ColumnNames forSuccessor() {
+    Set<String> used = new TreeSet<>(ColumnReferences.of(grant.rowFilter()));
+    used.addAll(masks.keySet());
+    masks.values().forEach(mask -> used.addAll(ColumnReferences.of(mask)));
+    used.removeIf(name -> baseline.getDroppedIdsList().containsAll(columns.holdersOf(name)));
+    ColumnNames.Builder next =
+        followsMovedColumn() ? predecessors.toBuilder().clearNames() : ColumnNames.newBuilder();
+    if (!followsMovedColumn()) {
+      used.stream()
+          .filter(this::hasMoved)
+          .findFirst()
+          .or(this::findRestored)
+          .ifPresent(name -> next.setMoved(name).setMovedIn(columns.uuid()));
+    }
+    used.addAll(predecessors.getNamesList());
+    return next.addAllNames(used).build();
+  }
+
+  private boolean followsMovedColumn() {
+    return !predecessors.getMoved().isEmpty() && !predecessors.getMovedIn().equals(columns.uuid());
+  }
+
+  private boolean hasMoved(String name) {
+    return hasPassedOn(name)
+        || (masks.containsKey(name)
+            && columns.holdersOf(name).stream()
+                .map(columns::nameOf)
+                .anyMatch(now -> now != null && !masks.containsKey(now)));
   }
 
   private Optional<String> checkInput(String user, String name) {
@@ -103,7 +149,7 @@ final class GrantFit {
   }
 
   /** A column's mask is removed after the column is dropped, but the column can be restored. */
-  private Optional<String> checkRestored() {
+  private Optional<String> findRestored() {
     if (masks.isEmpty() || columns.view()) {
       return Optional.empty();
     }
@@ -112,8 +158,7 @@ final class GrantFit {
             id -> masks.keySet().stream().noneMatch(name -> columns.holdersOf(name).contains(id)))
         .map(columns::nameOf)
         .filter(Objects::nonNull)
-        .findFirst()
-        .map(name -> "the dropped column " + name + " was restored after the masks were written");
+        .findFirst();
   }
 
   /**

@@ -3,8 +3,10 @@ package dev.weir.meta.catalog;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.meta.access.ColumnHistory;
+import dev.weir.meta.access.GrantFit;
 import dev.weir.meta.access.ObjectName;
 import dev.weir.meta.access.RelationPolicy;
+import dev.weir.meta.access.ResolvedGrant;
 import dev.weir.meta.access.Subject;
 import dev.weir.meta.state.StateKeys;
 import dev.weir.meta.state.Versioned;
@@ -13,7 +15,6 @@ import dev.weir.meta.state.v1.ColumnNames;
 import dev.weir.meta.state.v1.GrantRecord;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.meta.state.v1.RoleRecord;
-import dev.weir.sql.ColumnReferences;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
@@ -117,33 +117,17 @@ public record CatalogPolicies(CatalogContext context) {
     for (GrantRecord.Builder grant : after.getGrantsBuilderList()) {
       boolean restricted = !grant.getRowFilter().isEmpty() || grant.getColumnMasksCount() > 0;
       if (restricted && ObjectName.parse(grant.getObject()).covers(name)) {
-        find(name)
-            .flatMap(this::findColumns)
-            .ifPresent(columns -> expect(grant, new ObjectName(name).text(), columns));
+        find(name).flatMap(this::findColumns).ifPresent(columns -> expect(grant, name, columns));
       }
     }
     return after.build();
   }
 
-  private static void expect(GrantRecord.Builder grant, String name, ColumnHistory columns) {
-    Set<String> used = new TreeSet<>(ColumnReferences.of(grant.getRowFilter()));
-    grant
-        .getColumnMasksMap()
-        .forEach(
-            (column, mask) -> {
-              used.add(ColumnReferences.fold(column));
-              used.addAll(ColumnReferences.of(mask));
-            });
-    List<Integer> accepted =
-        grant
-            .getBaselinesOrDefault(columns.uuid(), ColumnBaseline.getDefaultInstance())
-            .getDroppedIdsList();
-    used.removeIf(
-        column -> accepted.containsAll(columns.holders().getOrDefault(column, List.of())));
-    used.addAll(
-        grant.getExpectedColumnsOrDefault(name, ColumnNames.getDefaultInstance()).getNamesList());
-    if (!used.isEmpty()) {
-      grant.putExpectedColumns(name, ColumnNames.newBuilder().addAllNames(used).build());
+  private static void expect(GrantRecord.Builder grant, List<String> name, ColumnHistory columns) {
+    ColumnNames next =
+        new GrantFit(ResolvedGrant.of("", grant.build()), name, columns).forSuccessor();
+    if (next.getNamesCount() > 0) {
+      grant.putExpectedColumns(new ObjectName(name).text(), next);
     }
     if (grant.getExpectedColumnsCount() > VACATED_NAMES_MAX) {
       grant.removeExpectedColumns(grant.getExpectedColumnsMap().keySet().iterator().next());

@@ -106,6 +106,11 @@ class ClosedPoliciesIT {
     assertThat(status()).isEmpty();
     assertThat(ok(access.user.get(access.named("/api/v1/catalog/default/#"))).toString())
         .doesNotContain(SECRET);
+
+    access.sql("DROP TABLE #", "UNDROP TABLE #");
+    assertThat(status()).isEmpty();
+    access.sql("CREATE TABLE #_tmp AS FROM #", "DROP TABLE #");
+    assertCloses("ALTER TABLE #_tmp RENAME TO #", "#", "in an earlier table");
   }
 
   @Test
@@ -213,6 +218,16 @@ class ClosedPoliciesIT {
         .isEqualTo(403);
     putRole("#", "{`object`: `default.#`, `privileges`: [`ALTER`]}", SANDBOX);
     assertDenied("ALTER TABLE # RENAME TO #_play.t", "gain the SELECT");
+  }
+
+  @Test
+  void shouldCloseATableWhoseDroppedColumnIsRestored() {
+    setUp("restored", select(MASK));
+    String first = snapshot();
+    access.sql("CREATE OR REPLACE TABLE # PRIMARY KEY (id) AS SELECT id, pay FROM #");
+    putRole("#", select(MASK.replace("person", "pay")));
+
+    assertCloses("RESTORE TABLE # TO VERSION " + first, "#", "person was restored");
   }
 
   @Test

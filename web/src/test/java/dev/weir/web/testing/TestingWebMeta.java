@@ -5,6 +5,8 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaErrors;
 import dev.weir.contracts.meta.v1.DeleteRoleRequest;
 import dev.weir.contracts.meta.v1.DeleteRoleResponse;
+import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
+import dev.weir.contracts.meta.v1.ListClosedTablesResponse;
 import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
 import dev.weir.contracts.meta.v1.ListPrincipalsResponse;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
@@ -139,6 +141,13 @@ public final class TestingWebMeta extends MetaServiceImplBase implements AutoClo
   public void deleteRole(DeleteRoleRequest request, StreamObserver<DeleteRoleResponse> observer) {
     roles.remove(request.getName());
     observer.onNext(DeleteRoleResponse.getDefaultInstance());
+    observer.onCompleted();
+  }
+
+  @Override
+  public void listClosedTables(
+      ListClosedTablesRequest request, StreamObserver<ListClosedTablesResponse> observer) {
+    observer.onNext(ListClosedTablesResponse.getDefaultInstance());
     observer.onCompleted();
   }
 
