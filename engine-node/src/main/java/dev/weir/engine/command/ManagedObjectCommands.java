@@ -20,6 +20,7 @@ import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -158,5 +159,12 @@ public final class ManagedObjectCommands implements CommandRunner {
   @Override
   public Activity enter(Caller caller) {
     return others.enter(caller);
+  }
+
+  @Override
+  public void applyBacklogs(
+      @Nullable Command command, QueryContext context, Consumer<String> warnings)
+      throws InterruptedException {
+    others.applyBacklogs(command, context, warnings);
   }
 }
