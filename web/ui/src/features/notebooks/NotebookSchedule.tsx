@@ -76,7 +76,7 @@ export function NotebookSchedule({
         )}
         <p className="sm t2">
           A run executes every SQL cell from top to bottom, including cells that modify data. It uses the
-          parameters’ defaults and the privileges of the user who last changed the SQL or the schedule.
+          parameters’ defaults and the privileges common to the last editors of the SQL and schedule.
         </p>
       </FormSection>
       <FormSection title="Runs">

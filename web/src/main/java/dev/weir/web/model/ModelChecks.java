@@ -4,6 +4,7 @@ import dev.weir.content.query.JsonRows;
 import dev.weir.content.query.ModelStatements;
 import dev.weir.content.query.QuerySource;
 import dev.weir.content.query.TableName;
+import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
@@ -148,11 +149,7 @@ final class ModelChecks {
       attempt(
               path,
               () ->
-                  findDuplicateKeys(
-                      gateway,
-                      request(caller, source, ModelStatements.duplicateKeys(source, join)),
-                      source,
-                      join))
+                  checkUnique(join))
           .flatMap(Function.identity())
           .ifPresent(
               message ->
@@ -161,6 +158,16 @@ final class ModelChecks {
                           path + ".keys",
                           message,
                           "join on columns that are unique in that table, or make it the base table")));
+    }
+  }
+
+  /** Reads rows, whose values must not reach the model's status. */
+  private Optional<String> checkUnique(ModelJoin join) {
+    String sql = ModelStatements.duplicateKeys(source, join);
+    try {
+      return findDuplicateKeys(gateway, request(caller, source, sql), source, join);
+    } catch (WeirException e) {
+      throw StatusText.mayQuoteRows(e.code()) ? StatusText.hide(e, "a query of the keys of " + source.tableOf(join).text()) : e;
     }
   }
 

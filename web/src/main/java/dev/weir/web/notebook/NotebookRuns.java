@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
@@ -135,7 +136,7 @@ final class NotebookRuns {
   }
 
   /** Adds the last and next run to a notebook's status. */
-  void addTo(Caller caller, ContentKey key, ObjectNode resource) {
+  void addTo( ContentKey key, ObjectNode resource) {
     ObjectNode status = resource.withObject("/status");
     Optional<NotebookRun> last = runs.findWithoutResults(key.tenant(), key.slug());
     last.ifPresent(
@@ -145,9 +146,7 @@ final class NotebookRuns {
           if (run.failure() != null) {
             status.put(
                 "lastError",
-                guard.forViewer(caller).allows(run.failureAccess())
-                    ? run.failure()
-                    : OutputGuard.HIDDEN_ERROR);
+                StatusText.ofStored(run.failure(), "the notebook's page and GET /api/v1/notebooks/" + key.slug() + "/run"));
           }
         });
     JsonNode schedule = resource.at("/spec/schedule");

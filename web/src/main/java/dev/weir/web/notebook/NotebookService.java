@@ -262,8 +262,7 @@ public final class NotebookService {
    * read from another store.
    */
   public void addRuns(Caller caller, Slug slug, ObjectNode resource) {
-    runs.addTo(
-        caller, new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()), resource);
+    runs.addTo(new ContentKey(caller.tenant(), ContentKind.NOTEBOOK, slug.text()), resource);
   }
 
   /**
@@ -279,7 +278,7 @@ public final class NotebookService {
   private NotebookResponse toResponse(Caller caller, StoredContent stored) {
     String slug = stored.key().slug();
     ObjectNode document = store.document(stored);
-    runs.addTo(caller, stored.key(), document);
+    runs.addTo(stored.key(), document);
     return new NotebookResponse(
         slug,
         document,

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ContentValidation;
 import dev.weir.content.Slug;
+import dev.weir.contracts.error.StatusText;
+import java.util.stream.Stream;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -73,7 +75,9 @@ final class NotebookValidator {
     status.put("cells", spec.cells().size());
     status.put("url", publicUrl + "/n/" + slug.text());
     if (!queries.problems().isEmpty()) {
-      status.put("lastError", queries.problems().getFirst().text());
+      Problem first = queries.problems().getFirst();
+      boolean pivots = Stream.concat(spec.cells().stream().map(Cell::sql), spec.parameters().stream().map(Parameter::optionsSql)).anyMatch(sql -> sql != null && StatusText.mayPivot(sql));
+      status.put("lastError", pivots ? first.path() + " is invalid: " + StatusText.omitted("running it") : first.text());
     }
     return new ContentValidation(
         spec.title(),

@@ -8,6 +8,7 @@ import dev.weir.content.ContentCache;
 import dev.weir.content.ContentWriter;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
@@ -249,7 +250,7 @@ public final class ReportService {
       status.put("alerting", run.alerting());
     }
     if (run.state() == ReportRun.State.FAILED) {
-      status.put("lastError", run.message());
+      status.put("lastError", StatusText.ofStored(run.message(), "the report's page and GET /api/v1/reports/" + key.slug()));
     }
   }
 

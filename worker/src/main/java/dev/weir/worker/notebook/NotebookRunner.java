@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
@@ -126,7 +127,7 @@ public final class NotebookRunner implements JobHandler {
               failure == null,
               started,
               clock.millis(),
-              failure == null ? null : failure.getMessage(),
+              failure == null ? null : StatusText.withCode(failure.code(), failure.getMessage()),
               access,
               document.finish()));
     }
@@ -155,7 +156,7 @@ public final class NotebookRunner implements JobHandler {
                 false,
                 now,
                 now,
-                e.getMessage() + " " + e.hint(),
+                StatusText.withCode(e.code(), e.getMessage() + " " + e.hint()),
                 OutputAccess.PUBLIC,
                 new RunDocument().finish()));
       }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.meta.OutputGuard;
@@ -272,7 +273,8 @@ public final class ReportRunner implements JobHandler {
             : "The report failed with an internal error: "
                 + failure.getClass().getSimpleName()
                 + ".";
-    recordRun(attempt, ReportRun.State.FAILED, message);
+    ErrorCode code = failure instanceof WeirException coded ? coded.code() : ErrorCode.INTERNAL;
+    recordRun(attempt, ReportRun.State.FAILED, StatusText.withCode(code, message));
     Job job = attempt.run.job();
     if (retried) {
       return;

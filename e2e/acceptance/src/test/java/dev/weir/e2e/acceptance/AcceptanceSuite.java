@@ -401,7 +401,8 @@ abstract class AcceptanceSuite {
     Eventually.holds(
         () -> {
           assertThat(target.get("report", "broken").at("/status/lastError").asText())
-              .contains("convert");
+              .contains("VALUE_ERROR", "/api/v1/reports/broken")
+              .doesNotContain("convert");
           assertThat(target.get("table", "orders").at("/status/rows").asLong()).isEqualTo(ORDERS);
         });
   }
@@ -445,6 +446,12 @@ abstract class AcceptanceSuite {
   @Order(130)
   void shouldStoreTheValuesThatWereSent() throws Exception {
     StoredValues.check(admin);
+  }
+
+  @Test
+  @Order(118)
+  void shouldBorrowNoPermissionsInUnattendedWork() throws Exception {
+    UnattendedWork.check(this);
   }
 
   @Test

@@ -93,10 +93,10 @@ class TableResourceIT {
     Outcome applied = weir.succeed("apply", "-f", file.toString());
 
     // Then
-    String warning = "prices.csv: line 2, column price: '2.125' is rounded";
+    String warning = "prices.csv: line 2: the message may quote rows";
     assertThat(applied.out()).contains(warning);
     assertThat(weir.succeed("get", "table", "parts", "-o", "yaml").out())
-        .contains("warnings:", "2.125");
+        .contains("warnings:", "/api/v1/queries/").doesNotContain("2.125");
   }
 
   @Test

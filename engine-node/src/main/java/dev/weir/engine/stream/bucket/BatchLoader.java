@@ -1,6 +1,7 @@
 package dev.weir.engine.stream.bucket;
 
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.load.LoadOptions;
 import dev.weir.engine.stream.source.BucketSettings;
@@ -143,7 +144,7 @@ final class BatchLoader {
     if (rejected > 0 && !notes.isEmpty()) {
       rejection = notes.getFirst() + (report == null ? "" : " All rejected rows are in " + report);
     } else if (!notes.isEmpty()) {
-      lastWarnings = List.of(notes.getFirst() + " See the table " + ledger.label() + ".");
+      lastWarnings = List.of("A file was loaded with a warning: " + StatusText.ofInput(notes.getFirst(), "the table " + ledger.label()));
     }
     listener.committed(copy.row().path(0).asLong(), rejected, rejection);
     return true;

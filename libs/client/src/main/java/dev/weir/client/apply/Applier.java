@@ -183,7 +183,7 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
           outcome.reason() == Reason.ALREADY_OWNED || outcome.reason() == Reason.TABLE_MISSING);
     } catch (WeirException e) {
       Reason reason = FailureClassifier.reason(e.code());
-      String message = FailureClassifier.message(e);
+      String message = FailureClassifier.message(StatusFailures.ofValidation(e, resource));
       recordFailure(conditions, reason, message);
       if (FailureClassifier.isRetryable(e.code())) {
         conditions.delayStall(STALL_DELAY);

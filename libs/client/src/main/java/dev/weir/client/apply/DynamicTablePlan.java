@@ -90,7 +90,7 @@ final class DynamicTablePlan {
       return outcome;
     }
     boolean suspended = dynamic.path("suspended").asBoolean();
-    String error = suspended ? null : dynamic.path("error").textValue();
+    String error = suspended ? null : StatusFailures.ofRefresh(dynamic.path("error").textValue());
     String message =
         outcome.message()
             + "; lag "

@@ -66,7 +66,7 @@ final class RestSqlRunner {
       status = api.get("/api/v1/queries/" + RestClient.encode(status.path("id").asText()));
     }
     if (!status.path("state").asText().equals("SUCCEEDED")) {
-      throw failure(status, sql);
+      throw StatusFailures.ofStatement(failure(status, sql), sql, status);
     }
     return status.path("id").asText();
   }

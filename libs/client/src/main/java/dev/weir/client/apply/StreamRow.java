@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.RestClient;
 import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.StatusText;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.condition.Reason;
@@ -89,7 +90,7 @@ record StreamRow(JsonNode row) {
   }
 
   private String error() {
-    return text(Column.ERROR) + (text(Column.HINT) == null ? "" : "; " + text(Column.HINT));
+    return StatusFailures.ofStream(text(Column.ERROR_CODE), text(Column.ERROR) + (text(Column.HINT) == null ? "" : "; " + text(Column.HINT)));
   }
 
   private static String summary(StreamStatus facts) {
@@ -107,6 +108,7 @@ record StreamRow(JsonNode row) {
     Map<String, String> offsets = new TreeMap<>();
     json(Column.OFFSETS).properties().forEach(e -> offsets.put(e.getKey(), e.getValue().asText()));
     String warnings = text(Column.WARNINGS);
+    String rejection = text(Column.LAST_REJECTION);
     return new StreamStatus(
         List.of(),
         null,
@@ -119,7 +121,7 @@ record StreamRow(JsonNode row) {
         offsets,
         number(Column.APPLIED_ROWS),
         number(Column.REJECTED_ROWS),
-        text(Column.LAST_REJECTION),
+        rejection == null ? null : StatusText.ofInput(rejection, "SHOW STREAMS"),
         text(Column.LAST_COMMIT_TIME),
         warnings == null ? List.of() : warnings.lines().toList(),
         null);

@@ -140,9 +140,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   }
 
   /**
-   * Returns the warnings of earlier loads. They are stored in the resource status and not in the
-   * table's properties, because they quote data values that some readers of the table are not
-   * allowed to see.
+   * Returns the warnings of earlier loads. They are stored only in the resource status.
    */
   private static List<String> warnings(Table resource, @Nullable JsonNode stored) {
     TableStatus before = resource.getStatus();

@@ -83,9 +83,9 @@ final class TableUpload {
       }
       JsonNode error = status.path("error");
       if (error.isObject()) {
-        throw ApiErrors.toException(error);
+        throw StatusFailures.ofLoad(ApiErrors.toException(error), status);
       }
-      return status.path("warnings").valueStream().map(JsonNode::asText).toList();
+      return StatusFailures.warningsOf(status);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new WeirException(
