@@ -255,7 +255,8 @@ public final class GuestService {
                 creator.admin()
                     || (creator.hasRole(token.role())
                         && dashboards.isOwnedBy(creator, token.slug())))
-        .flatMap(creator -> users.findGuest(token.tenant(), token.role()));
+        .flatMap(creator -> users.findGuest(token.tenant(), token.role()))
+        .map(guest -> dashboards.limitToAuthors(guest, token.slug()));
   }
 
   /**

@@ -125,7 +125,7 @@ public final class ReportRunner implements JobHandler {
     try {
       attempt.target.require();
       ContentSummary content = attempt.target.content().orElse(null);
-      Caller author = authors.load(run, stored.summary(), withModels(content));
+      Caller author = authors.load(run, stored.summary(), Stream.ofNullable(content).toList());
       attempt.access = OutputAccess.personal(author);
       attempt.audience = new Audience(authors, author);
       AlertCondition condition = report.getSpec().condition();
@@ -182,24 +182,7 @@ public final class ReportRunner implements JobHandler {
     return Alert.of(condition, ConditionRows.read(result));
   }
 
-  /** Lists a report's content together with the models whose expressions it runs. */
-  private List<ContentSummary> withModels(@Nullable ContentSummary content) {
-    if (content == null) {
-      return List.of();
-    }
-    ContentKey key = content.key();
-    List<String> slugs =
-        key.kind() == ContentKind.DASHBOARD
-            ? dependencies.reader().listModels(key.tenant(), key.slug())
-            : List.of();
-    Stream<ContentSummary> models =
-        slugs.stream()
-            .flatMap(
-                slug ->
-                    contents.find(new ContentKey(key.tenant(), ContentKind.MODEL, slug)).stream())
-            .map(StoredContent::summary);
-    return Stream.concat(Stream.of(content), models).toList();
-  }
+  
 
   /**
    * Returns whether the condition was met in the last completed run. Failed runs are skipped

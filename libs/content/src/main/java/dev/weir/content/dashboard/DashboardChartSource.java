@@ -51,13 +51,7 @@ public final class DashboardChartSource implements ChartSource {
     return load(caller, slug, filters, asOf, DashboardView::chartForFile);
   }
 
-  @Override
-  public List<String> listModels(String tenant, String slug) {
-    return loader.find(tenant, slug).stream()
-        .flatMap(dashboard -> compiler.sources().listModels(dashboard).stream())
-        .map(model -> model.key().slug())
-        .toList();
-  }
+  
 
   private ReportCharts load(
       Caller caller,

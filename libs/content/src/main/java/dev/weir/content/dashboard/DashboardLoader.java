@@ -44,9 +44,10 @@ public final class DashboardLoader {
         draft.getSpec());
   }
 
-  /** Finds a dashboard without checking access. */
-  Optional<LoadedDashboard> find(String tenant, String slug) {
-    return cache.find(tenant, slug).map(ContentCache.Entry::parsed);
+  /** Returns a guest who reads only what the dashboard's authors may read too. */
+  public Caller limitToAuthors(Caller guest, String slug) {
+    Caller unattended = guest.asUnattended();
+    return cache.find(guest.tenant(), slug).map(found -> found.stored().summary().authorship().limit(unattended)).orElse(unattended);
   }
 
   /** Finds a dashboard that the caller may edit. */

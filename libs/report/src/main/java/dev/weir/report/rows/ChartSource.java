@@ -28,8 +28,5 @@ public interface ChartSource {
     return load(caller, slug, values, asOf);
   }
 
-  /** Lists the slugs of the models that the charts use. Checks no privileges. */
-  default List<String> listModels(String tenant, String slug) {
-    return List.of();
-  }
+  
 }

@@ -104,10 +104,7 @@ public final class ReportReader {
         (request, result) -> ResultRows.forFile(gateway, request, result, jsonRowsMax));
   }
 
-  /** Lists the slugs of the models that a dashboard uses. Checks no privileges. */
-  public List<String> listModels(String tenant, String dashboard) {
-    return dashboards.listModels(tenant, dashboard);
-  }
+  
 
   /** Returns the time zone of the report's schedule, or UTC if it has no schedule. */
   public static ZoneId zone(ReportSpec spec) {
@@ -203,7 +200,9 @@ public final class ReportReader {
             .map(Ids::name)
             .distinct()
             .collect(Collectors.joining(" and "));
-    return users.isEmpty() ? "" : "only rows that " + users + " can also read · ";
+    // The authors of a model limit only its charts.
+    boolean uniform = charts.queries().values().stream().map(QueryRequest::caller).distinct().count() == 1;
+    return users.isEmpty() ? "" : (uniform ? "" : "in some charts, ") + "only rows that " + users + " can also read · ";
   }
 
   private ReportCharts charts(Report report, Caller caller, ZonedDateTime asOf) {
