@@ -360,7 +360,7 @@ spec:
                 description: Cause and next step of the current failure.
                 type: string
               lastRejection:
-                description: Position and reason of a recently rejected row or file.
+                description: Position of a recently rejected row. See SHOW STREAMS.
                 type: string
               observedGeneration:
                 description: The `metadata.generation` that this status describes.

@@ -35,7 +35,7 @@ public record StreamStatus(
         @Nullable Long appliedRows,
     @JsonPropertyDescription("Number of rejected rows since the creation or last resync.")
         @Nullable Long rejectedRows,
-    @JsonPropertyDescription("Position and reason of a recently rejected row or file.")
+    @JsonPropertyDescription("Position of a recently rejected row. See SHOW STREAMS.")
         @Nullable String lastRejection,
     @JsonPropertyDescription("Time of the last commit of rows, in RFC 3339 format.")
         @Nullable String lastCommitTime,

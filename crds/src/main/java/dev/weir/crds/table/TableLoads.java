@@ -71,8 +71,8 @@ public final class TableLoads {
   public static List<String> warningsOf(List<String> warnings, List<String> sources) {
     return warnings.stream()
         .filter(warning -> sources.stream().anyMatch(source -> warning.startsWith(prefix(source))))
-// Earlier releases stored warnings that quote values.
-.map(warning -> warning.replaceFirst("(?s)(: .*?)['\"].*", "$1…"))
+        // Earlier releases stored warnings that quote values.
+        .map(warning -> warning.replaceFirst("(?s)(: .*?)['\"].*", "$1…"))
         .toList();
   }
 

@@ -20,9 +20,9 @@ final class ExecutableSpec {
       List.of(
           "title", "description", "folder", "visibility", "grants", "layout", "tabs", "suspend");
 
-  /** The fields that determine only when and where the work runs. */
+  /** The fields that determine only when and where the work runs, and how it is delivered. */
   private static final List<String> SCHEDULE =
-      List.of("schedule", "after", "refresh", "computeClusterRef");
+      List.of("schedule", "after", "refresh", "computeClusterRef", "format", "failuresTo");
 
   private ExecutableSpec() {}
 

@@ -1,8 +1,8 @@
 package dev.weir.database;
 
-import java.util.List;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Ids;
+import java.util.List;
 
 /**
  * The authors and time of the last change to the parts of a dashboard, notebook or report that are
@@ -16,8 +16,13 @@ public record Authorship(List<String> userIds, long epochMillis) {
     userIds = List.copyOf(userIds);
   }
 
-/** Returns the caller for a query of the content: the authors limit unattended work. */
-public Caller limit(Caller caller) {
-return caller.unattended() ? caller.withLimits(userIds.stream().filter(id -> !id.equals(caller.id()) && !id.equals(Ids.BUILT_IN_ADMIN)).toList()) : caller;
-}
+  /** Returns the caller for a query of the content: the authors limit unattended work. */
+  public Caller limit(Caller caller) {
+    return caller.unattended()
+        ? caller.withLimits(
+            userIds.stream()
+                .filter(id -> !id.equals(caller.id()) && !id.equals(Ids.BUILT_IN_ADMIN))
+                .toList())
+        : caller;
+  }
 }

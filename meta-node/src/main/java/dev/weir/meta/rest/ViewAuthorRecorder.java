@@ -2,6 +2,7 @@ package dev.weir.meta.rest;
 
 import dev.weir.contracts.meta.ViewAuthors;
 import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
 import dev.weir.meta.catalog.WeirCatalog;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +51,8 @@ final class ViewAuthorRecorder {
     List<String> keys = request.updates().stream().flatMap(ViewAuthorRecorder::keysOf).toList();
     boolean setsAuthors =
         keys.contains(ViewAuthors.DEFINED_BY) || keys.contains(ViewAuthors.ALTERED_BY);
-    if (setsAuthors && caller.admin()) {
+    // A gateway also adds a version for a column comment, which must not remove the authors.
+    if (caller.admin() && (setsAuthors || caller.id().equals(Ids.BUILT_IN_ADMIN))) {
       return request;
     }
     Map<String, String> authors = Map.of();

@@ -285,7 +285,7 @@ class ModelsIT {
   }
 
   @Test
-  void shouldLimitAReportToTheEditorWhoChangedItsModelLater() {
+  void shouldLimitTheChartsOfAReportToTheEditorOfTheirModel() {
     String editors = "\"grants\": [{\"role\": \"#\", \"privileges\": [\"Update\"]}], ";
     setUp("modelled", editors);
     String spec =
@@ -297,6 +297,7 @@ class ModelsIT {
 
     access.sql("REVOKE SELECT ON #_orders FROM ROLE #");
 
-    assertThat(access.runReport(report).at("/error/code").asText()).isEqualTo("TABLE_NOT_FOUND");
+    access.runReport(report);
+    assertThat(ok(admin.get(report)).at("/runs/0/message").asText()).isEqualTo("Failed charts: 2.");
   }
 }

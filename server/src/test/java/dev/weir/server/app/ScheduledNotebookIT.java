@@ -80,7 +80,8 @@ class ScheduledNotebookIT {
     // Then the resource's status shows the last and next run, and any failure
     assertThat(notebook.path("nextRunTime").asText()).endsWith("-01-01T07:00:00Z");
     assertThat(notebook.path("lastRunState").asText()).isEqualTo("Failed");
-    assertThat(notebook.path("lastError").asText()).contains("COLUMN_NOT_FOUND", "/api/v1/notebooks/watcher/run");
+    assertThat(notebook.path("lastError").asText())
+        .contains("COLUMN_NOT_FOUND", "/api/v1/notebooks/watcher/run");
     assertThat(admin.get("/api/v1/resources/notebook").body())
         .containsPattern("3 cells; last run [^ ]+Z failed; next run [^ ]+; error: COLUMN_NOT_FOUND")
         .contains("RunFailed");

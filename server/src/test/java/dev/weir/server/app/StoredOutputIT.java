@@ -152,7 +152,7 @@ class StoredOutputIT {
     return List.of(
         Output.at("notebook run", true, scheduled + "/run"),
         Output.at("notebook run's error", true, failing + "/results"),
-        Output.at("notebook status", true, failing),
+        Output.at("notebook failure", true, failing + "/run"),
         Output.at("cell result", true, manual + "/results"),
         new Output(
             "notebook schedule",

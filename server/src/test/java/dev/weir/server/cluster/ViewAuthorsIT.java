@@ -132,6 +132,7 @@ class ViewAuthorsIT {
     gateway.rows(open, "COMMIT");
     gateway.run("ALTER VIEW lab.c5 RENAME TO lab.c6", "COMMENT ON VIEW lab.c6 IS 'moved'");
 
+    gateway.rows(ivy, "COMMENT ON COLUMN lab.c6.phone IS 'adds a version'");
     assertDenied("FROM lab.c3", "SELECT on default.vault");
     assertDenied("FROM lab.c4", "SELECT on default.vault");
     assertThat(gateway.rows(JOB, "FROM lab.c6")).isEqualTo("[[x]]");

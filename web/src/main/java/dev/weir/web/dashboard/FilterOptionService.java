@@ -67,7 +67,8 @@ public final class FilterOptionService {
                     .compile(dashboard, FilterOptionQuery.ofModel(found, text.strip(), limit))
                     .sql(),
                 List.of());
-    Caller reader = compiler.sources().reader(caller, dashboard, found.targets().getFirst().model());
+    Caller reader =
+        compiler.sources().reader(caller, dashboard, found.targets().getFirst().model());
     JsonNode rows = run(reader, dashboard, found, query);
     return switch (found.type()) {
       case VALUES -> values(rows, limit);

@@ -146,10 +146,7 @@ final class ModelChecks {
         && describe(path, () -> ModelStatements.join(source, join)).isPresent()
         && readData
         && !coversPrimaryKey(join)) {
-      attempt(
-              path,
-              () ->
-                  checkUnique(join))
+      attempt(path, () -> checkUnique(join))
           .flatMap(Function.identity())
           .ifPresent(
               message ->
@@ -167,7 +164,9 @@ final class ModelChecks {
     try {
       return findDuplicateKeys(gateway, request(caller, source, sql), source, join);
     } catch (WeirException e) {
-      throw StatusText.mayQuoteRows(e.code()) ? StatusText.hide(e, "a query of the keys of " + source.tableOf(join).text()) : e;
+      throw StatusText.mayQuoteRows(e.code())
+          ? StatusText.hide(e, "a query of the keys of " + source.tableOf(join).text())
+          : e;
     }
   }
 

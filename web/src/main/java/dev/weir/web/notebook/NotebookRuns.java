@@ -136,7 +136,7 @@ final class NotebookRuns {
   }
 
   /** Adds the last and next run to a notebook's status. */
-  void addTo( ContentKey key, ObjectNode resource) {
+  void addTo(ContentKey key, ObjectNode resource) {
     ObjectNode status = resource.withObject("/status");
     Optional<NotebookRun> last = runs.findWithoutResults(key.tenant(), key.slug());
     last.ifPresent(
@@ -146,7 +146,9 @@ final class NotebookRuns {
           if (run.failure() != null) {
             status.put(
                 "lastError",
-                StatusText.ofStored(run.failure(), "the notebook's page and GET /api/v1/notebooks/" + key.slug() + "/run"));
+                StatusText.ofStored(
+                    run.failure(),
+                    "the notebook's page and GET /api/v1/notebooks/" + key.slug() + "/run"));
           }
         });
     JsonNode schedule = resource.at("/spec/schedule");

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.content.ContentValidation;
 import dev.weir.content.Slug;
 import dev.weir.contracts.error.StatusText;
-import java.util.stream.Stream;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Validates a notebook. An invalid SQL statement is only reported in the notebook's status and does
@@ -76,8 +76,16 @@ final class NotebookValidator {
     status.put("url", publicUrl + "/n/" + slug.text());
     if (!queries.problems().isEmpty()) {
       Problem first = queries.problems().getFirst();
-      boolean pivots = Stream.concat(spec.cells().stream().map(Cell::sql), spec.parameters().stream().map(Parameter::optionsSql)).anyMatch(sql -> sql != null && StatusText.mayPivot(sql));
-      status.put("lastError", pivots ? first.path() + " is invalid: " + StatusText.omitted("running it") : first.text());
+      boolean pivots =
+          Stream.concat(
+                  spec.cells().stream().map(Cell::sql),
+                  spec.parameters().stream().map(Parameter::optionsSql))
+              .anyMatch(sql -> sql != null && StatusText.mayPivot(sql));
+      status.put(
+          "lastError",
+          pivots
+              ? first.path() + " is invalid: " + StatusText.omitted("running it")
+              : first.text());
     }
     return new ContentValidation(
         spec.title(),

@@ -250,7 +250,10 @@ public final class ReportService {
       status.put("alerting", run.alerting());
     }
     if (run.state() == ReportRun.State.FAILED) {
-      status.put("lastError", StatusText.ofStored(run.message(), "the report's page and GET /api/v1/reports/" + key.slug()));
+      status.put(
+          "lastError",
+          StatusText.ofStored(
+              run.message(), "the report's page and GET /api/v1/reports/" + key.slug()));
     }
   }
 

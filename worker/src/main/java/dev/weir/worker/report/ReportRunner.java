@@ -182,8 +182,6 @@ public final class ReportRunner implements JobHandler {
     return Alert.of(condition, ConditionRows.read(result));
   }
 
-  
-
   /**
    * Returns whether the condition was met in the last completed run. Failed runs are skipped
    * because they may not have notified the recipients.

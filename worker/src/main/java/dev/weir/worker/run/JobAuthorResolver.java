@@ -51,7 +51,8 @@ public final class JobAuthorResolver {
    * Returns the identity under which a notebook or report runs: its author, the user who last
    * changed it. With several authors, only the privileges that they all have apply.
    *
-   * @param referenced the dashboard or notebook that a report sends. If it was changed after the report, its authors count as authors of the report too
+   * @param referenced the dashboard or notebook that a report sends. If it was changed after the
+   *     report, its authors count as authors of the report too
    * @throws WeirException PERMISSION_DENIED if an author was dropped or may no longer edit the
    *     object
    */

@@ -36,7 +36,8 @@ final class BucketStreams {
     Eventually.holds(
         () ->
             assertThat(suite.target.get("stream", "arrivals").at("/status/lastRejection").asText())
-                .contains("SHOW STREAMS").doesNotContain("heavy"));
+                .contains("SHOW STREAMS")
+                .doesNotContain("heavy"));
     assertThat(admin.sql("SELECT count(*) FROM arrivals")).hasToString("[[2]]");
     assertThat(admin.send("DELETE", PATH, null).statusCode()).isEqualTo(204);
   }

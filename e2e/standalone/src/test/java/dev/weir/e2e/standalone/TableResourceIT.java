@@ -96,7 +96,8 @@ class TableResourceIT {
     String warning = "prices.csv: line 2: the message may quote rows";
     assertThat(applied.out()).contains(warning);
     assertThat(weir.succeed("get", "table", "parts", "-o", "yaml").out())
-        .contains("warnings:", "/api/v1/queries/").doesNotContain("2.125");
+        .contains("warnings:", "/api/v1/queries/")
+        .doesNotContain("2.125");
   }
 
   @Test

@@ -144,7 +144,10 @@ final class BatchLoader {
     if (rejected > 0 && !notes.isEmpty()) {
       rejection = notes.getFirst() + (report == null ? "" : " All rejected rows are in " + report);
     } else if (!notes.isEmpty()) {
-      lastWarnings = List.of("A file was loaded with a warning: " + StatusText.ofInput(notes.getFirst(), "the table " + ledger.label()));
+      lastWarnings =
+          List.of(
+              "A file was loaded with a warning: "
+                  + StatusText.ofInput(notes.getFirst(), "the table " + ledger.label()));
     }
     listener.committed(copy.row().path(0).asLong(), rejected, rejection);
     return true;

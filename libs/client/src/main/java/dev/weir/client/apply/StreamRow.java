@@ -90,7 +90,9 @@ record StreamRow(JsonNode row) {
   }
 
   private String error() {
-    return StatusFailures.ofStream(text(Column.ERROR_CODE), text(Column.ERROR) + (text(Column.HINT) == null ? "" : "; " + text(Column.HINT)));
+    return StatusFailures.ofStream(
+        text(Column.ERROR_CODE),
+        text(Column.ERROR) + (text(Column.HINT) == null ? "" : "; " + text(Column.HINT)));
   }
 
   private static String summary(StreamStatus facts) {

@@ -139,9 +139,7 @@ final class TableKind implements KindApplier<Table, TableStatus> {
         DynamicTablePlan.status(at));
   }
 
-  /**
-   * Returns the warnings of earlier loads. They are stored only in the resource status.
-   */
+  /** Returns the warnings of earlier loads. They are stored only in the resource status. */
   private static List<String> warnings(Table resource, @Nullable JsonNode stored) {
     TableStatus before = resource.getStatus();
     List<String> warnings = before == null ? List.of() : before.warnings();

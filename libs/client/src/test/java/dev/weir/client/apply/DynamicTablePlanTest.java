@@ -67,7 +67,10 @@ class DynamicTablePlanTest {
             ApplyOutcome.asSpecified(null, "1 row"), new ObjectMapper().readTree(STORED));
 
     assertThat(outcome.message())
-        .startsWith("1 row; lag 130 s of 120 s; the refresh fails: VALUE_ERROR: ").doesNotContain("overflow");
-    assertThat(outcome.lastRun().error()).contains("VALUE_ERROR", "SHOW DYNAMIC TABLES").doesNotContain("overflow");
+        .startsWith("1 row; lag 130 s of 120 s; the refresh fails: VALUE_ERROR: ")
+        .doesNotContain("overflow");
+    assertThat(outcome.lastRun().error())
+        .contains("VALUE_ERROR", "SHOW DYNAMIC TABLES")
+        .doesNotContain("overflow");
   }
 }

@@ -51,8 +51,6 @@ public final class DashboardChartSource implements ChartSource {
     return load(caller, slug, filters, asOf, DashboardView::chartForFile);
   }
 
-  
-
   private ReportCharts load(
       Caller caller,
       String slug,

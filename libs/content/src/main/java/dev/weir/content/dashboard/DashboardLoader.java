@@ -47,7 +47,10 @@ public final class DashboardLoader {
   /** Returns a guest who reads only what the dashboard's authors may read too. */
   public Caller limitToAuthors(Caller guest, String slug) {
     Caller unattended = guest.asUnattended();
-    return cache.find(guest.tenant(), slug).map(found -> found.stored().summary().authorship().limit(unattended)).orElse(unattended);
+    return cache
+        .find(guest.tenant(), slug)
+        .map(found -> found.stored().summary().authorship().limit(unattended))
+        .orElse(unattended);
   }
 
   /** Finds a dashboard that the caller may edit. */

@@ -283,7 +283,9 @@ public final class DashboardView {
 
   private QueryRequest request(Chart chart, String sql, List<TableFilter> filters) {
     String model = chart.structuredQuery() == null ? null : chart.structuredQuery().model();
-    QueryRequest query = ChartQuery.of(sources.reader(caller, dashboard, model), dashboard, chart, request, sql, filters);
+    QueryRequest query =
+        ChartQuery.of(
+            sources.reader(caller, dashboard, model), dashboard, chart, request, sql, filters);
     return zone.equals(query.timeZone()) ? query : query.withTimeZone(zone);
   }
 

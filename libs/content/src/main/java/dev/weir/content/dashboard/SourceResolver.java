@@ -86,9 +86,13 @@ public final class SourceResolver {
         .parsed();
   }
 
-  /** Returns the caller for a query on a dashboard's model; {@code model} is null for other queries. */
+  /**
+   * Returns the caller for a query on a dashboard's model; {@code model} is null for other queries.
+   */
   public Caller reader(Caller caller, LoadedDashboard dashboard, @Nullable String model) {
-    return model == null || !caller.unattended() ? caller : loadModel(dashboard, model).stored().summary().authorship().limit(caller);
+    return model == null || !caller.unattended()
+        ? caller
+        : loadModel(dashboard, model).stored().summary().authorship().limit(caller);
   }
 
   /** Lists the existing models that a dashboard's charts use. */

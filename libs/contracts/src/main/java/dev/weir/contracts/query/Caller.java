@@ -244,6 +244,8 @@ public record Caller(
                     Stream.concat(other.limitedBy.stream(), Stream.of(other.id))
                         .filter(limit -> !limit.equals(id))
                         .toList());
+    // An administrator can have limits too.
+    common = common.withLimits(limitedBy).withLimits(other.admin ? other.limitedBy : List.of());
     return unattended || other.unattended ? common.asUnattended() : common;
   }
 

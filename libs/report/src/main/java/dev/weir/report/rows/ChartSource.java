@@ -3,7 +3,6 @@ package dev.weir.report.rows;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import java.time.ZonedDateTime;
-import java.util.List;
 import java.util.Map;
 
 /** Loads the charts of a dashboard or notebook for a report. Thread-safe. */
@@ -27,6 +26,4 @@ public interface ChartSource {
       Caller caller, String slug, Map<String, String> values, ZonedDateTime asOf) {
     return load(caller, slug, values, asOf);
   }
-
-  
 }

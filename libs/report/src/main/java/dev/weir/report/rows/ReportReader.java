@@ -104,8 +104,6 @@ public final class ReportReader {
         (request, result) -> ResultRows.forFile(gateway, request, result, jsonRowsMax));
   }
 
-  
-
   /** Returns the time zone of the report's schedule, or UTC if it has no schedule. */
   public static ZoneId zone(ReportSpec spec) {
     return spec.schedule() == null
@@ -201,8 +199,11 @@ public final class ReportReader {
             .distinct()
             .collect(Collectors.joining(" and "));
     // The authors of a model limit only its charts.
-    boolean uniform = charts.queries().values().stream().map(QueryRequest::caller).distinct().count() == 1;
-    return users.isEmpty() ? "" : (uniform ? "" : "in some charts, ") + "only rows that " + users + " can also read · ";
+    boolean uniform =
+        charts.queries().values().stream().map(QueryRequest::caller).distinct().count() == 1;
+    return users.isEmpty()
+        ? ""
+        : (uniform ? "" : "in some charts, ") + "only rows that " + users + " can also read · ";
   }
 
   private ReportCharts charts(Report report, Caller caller, ZonedDateTime asOf) {
