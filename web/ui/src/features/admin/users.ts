@@ -93,6 +93,6 @@ export function confirmationsFor(user: User, isSelf: boolean): Confirmation[] {
   };
   return [
     ...(user.invitationExpiresEpochMillis == null ? [] : [invitation]),
-    ...(isSelf || user.builtIn ? [] : user.disabled ? [enable, remove] : [revoke, disable, remove]),
+    ...(isSelf || user.builtIn ? [] : user.disabled ? [enable, revoke, remove] : [revoke, disable, remove]),
   ];
 }

@@ -139,7 +139,7 @@ public final class PrincipalStore {
       UserRules.requireOtherAdmin(view, directory, tenant, name);
     }
     if (request.getRevokeTokens()) {
-      TokenStore.revokeAll(view, tenant, name, write);
+      TokenStore.revokeAll(view, tenant, name, before.getDisabled(), write);
     } else if (after.getDisabled() != before.getDisabled()) {
       // Enabling revokes too: a token may have been issued while the user was being disabled.
       TokenStore.revokeExceptInvited(view, tenant, name, write);

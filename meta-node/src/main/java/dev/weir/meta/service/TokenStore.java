@@ -248,10 +248,21 @@ public final class TokenStore {
                     .commit(log));
   }
 
-  /** Extends {@code write} to revoke a user's tokens and all tokens that were issued with them. */
-  static void revokeAll(StateView view, String tenant, String principal, ConditionalWrite write) {
+  /**
+   * Extends {@code write} to revoke a user's tokens and all tokens that were issued with them.
+   *
+   * @param disabled whether the user is disabled, which has detached the tokens of invited users
+   */
+  static void revokeAll(
+      StateView view, String tenant, String principal, boolean disabled, ConditionalWrite write) {
     TokenRevocation.extend(
-        write, view, tenant, token -> token.belongsTo(principal), token -> false);
+        write,
+        view,
+        tenant,
+        token ->
+            token.belongsTo(principal)
+                || (disabled && token.record().getRevokedIssuersList().contains(principal)),
+        token -> false);
   }
 
   /** Like {@link #revokeAll}, but the users whom this user invited keep their tokens. */
