@@ -105,9 +105,9 @@ final class LogApplier {
       attempted = 0;
       try {
         applySlice();
-      } catch (StaleOffsetsException overtaken) {
-        continue;
-      } catch (RuntimeException failure) {
+      } catch (StaleOffsetsException expected) {
+// Another applier has committed the records.
+} catch (RuntimeException failure) {
         ApplyFailure cause = ApplyFailure.of(failure);
         if (cause.code() == ErrorCode.TABLE_NOT_FOUND) {
           // The next read finds the table's new name, or fails.
