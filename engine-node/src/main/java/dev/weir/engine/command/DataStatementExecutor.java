@@ -379,7 +379,8 @@ public final class DataStatementExecutor implements AutoCloseable {
     try {
       OpenQuery query = StagedQuery.open(writer, sessions, bound, text, progress);
       InsertColumns.requireMatching(columns, query);
-      try (MappedSource source = query.mapTo(columns, Isolation.of(query.session().reads(name)))) {
+      try (MappedSource source =
+          query.mapTo(columns, Isolation.of(query.session().countReferences(name) > 0))) {
         query.reportLineage(progress, name, false, columns);
         return insert.orReplace()
             ? replacement.replace(table, source, LoadRecord.NONE, bound, progress)
@@ -429,7 +430,8 @@ public final class DataStatementExecutor implements AutoCloseable {
     QueryContext bound = text.bind(context);
     OpenQuery query = StagedQuery.open(writer, sessions, bound, text, progress);
     List<String> columns = query.columns().stream().map(Map.Entry::getKey).toList();
-    try (MappedSource source = query.mapTo(columns, Isolation.of(query.session().reads(name)))) {
+    try (MappedSource source =
+        query.mapTo(columns, Isolation.of(query.session().countReferences(name) > 0))) {
       query.reportLineage(progress, name, true, columns);
       TableDefinition definition = TableDefinition.derived(query.columns(), command.clauses());
       if (existing != null) {

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.LogStatus;
+import dev.weir.contracts.meta.v1.PreparedTransaction;
 import dev.weir.contracts.query.Caller;
 import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DataCommand;
@@ -14,11 +15,11 @@ import dev.weir.engine.write.MetaServiceCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -40,7 +41,7 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
   /** How much a statement depends on the backlog. */
   private enum Need {
     REQUIRED,
-    /** The statement may be the repair of a backlog that fails. */
+    /** The statement may repair a backlog that fails, or rescue the rows of its table. */
     UNLESS_FAILING,
     /** The rows can also be applied after the statement. */
     OPTIONAL,
@@ -57,10 +58,10 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
     if (logs.isEmpty()) {
       return;
     }
-    Set<String> used = findUsed(command, context, logs);
+    Map<String, Need> needs = findNeeds(command, need, context, logs);
     for (LogStatus log : logs) {
-      if (used.contains(log.getTable().getUuid())) {
-        apply(log, need, context, warnings);
+      if (needs.containsKey(log.getTable().getUuid())) {
+        apply(log, needs.get(log.getTable().getUuid()), context, warnings);
         if (command instanceof TableCommand.DropRelation && !context.caller().inTransaction()) {
           warnings.accept(
               nameOf(log)
@@ -91,38 +92,48 @@ record WriteOrder(Backlogs backlogs, StatementTables tables, MetaServiceCalls me
     };
   }
 
-  private Set<String> findUsed(
-      @Nullable Command command, QueryContext context, List<LogStatus> logs) {
+  /** Returns how much a statement depends on the backlog of each table, by UUID. */
+  private Map<String, Need> findNeeds(
+      @Nullable Command command, Need need, QueryContext context, List<LogStatus> logs) {
+    Map<String, Need> needs = new HashMap<>();
+    PreparedTransaction transaction = loadTransaction(context.caller());
     if (command == SessionCommand.COMMIT) {
-      return findChanged(context.caller());
+      transaction.getChangesList().forEach(change -> needs.put(change.getLive().getUuid(), need));
+      return needs;
     }
     if (command instanceof TableCommand.DropNamespace drop) {
-      return findVisible(
-          logs.stream().filter(log -> nameOf(log).toString().startsWith(drop.namespace() + ".")),
-          context);
+      findVisible(
+              logs.stream()
+                  .filter(log -> nameOf(log).toString().startsWith(drop.namespace() + ".")),
+              context)
+          .forEach(table -> needs.put(table, need));
     }
-    Set<String> used = new HashSet<>(tables.findNamed(command, context));
     try {
-      used.addAll(tables.findSources(command, context));
+      Need source = need == Need.REQUIRED ? Need.UNLESS_FAILING : need;
+      tables.findSources(command, context).forEach(table -> needs.put(table, source));
     } catch (WeirException unparsed) {
       // The query may be in Trino's dialect, and may read any table.
-      used.addAll(findVisible(logs.stream().filter(log -> !log.hasError()), context));
+      findVisible(logs.stream().filter(log -> !log.hasError()), context)
+          .forEach(table -> needs.put(table, Need.OPTIONAL));
     }
-    return used;
+    tables.findNamed(command, context).forEach(table -> needs.put(table, need));
+    // A transaction would not see the rows of a table whose version it has already fixed.
+    transaction.getUsedList().forEach(table -> needs.remove(table, Need.OPTIONAL));
+    return needs;
   }
 
   private Set<String> findVisible(Stream<LogStatus> logs, QueryContext context) {
     return tables.find(logs.map(WriteOrder::nameOf), context);
   }
 
-  private Set<String> findChanged(Caller caller) {
+  private PreparedTransaction loadTransaction(Caller caller) {
     try {
-      return meta.call(stub -> stub.prepareTransaction(Scopes.of(caller))).getChangesList().stream()
-          .map(change -> change.getLive().getUuid())
-          .collect(Collectors.toSet());
+      return caller.inTransaction()
+          ? meta.call(stub -> stub.prepareTransaction(Scopes.of(caller)))
+          : PreparedTransaction.getDefaultInstance();
     } catch (WeirException failure) {
       // COMMIT makes the same call, and ends the transaction if it fails.
-      return Set.of();
+      return PreparedTransaction.getDefaultInstance();
     }
   }
 

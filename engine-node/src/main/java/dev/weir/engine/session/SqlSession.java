@@ -33,7 +33,7 @@ public interface SqlSession extends AutoCloseable {
   /** Returns whether the statement reads the table or view, directly or through another view. */
   boolean reads(TableIdentifier relation);
 
-  /** Counts the references to a table in the statement and its views. */
+  /** Counts the references to a table's latest snapshot in the statement and its views. */
   default long countReferences(TableIdentifier table) {
     return reads(table) ? 1 : 0;
   }

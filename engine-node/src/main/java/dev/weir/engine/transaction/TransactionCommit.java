@@ -141,7 +141,7 @@ final class TransactionCommit {
         CommitTransactionRequest.newBuilder().setScope(scope).setRevision(prepared.getRevision());
     for (PreparedTransaction.Change change : prepared.getChangesList()) {
       Pointer pointer =
-          change.getBase().equals(change.getLive()) ? publishable(change) : merge(change);
+          change.getBase().equals(change.getLive()) ? publishable(change) : merge(change, prepared);
       CommitTransactionRequest.Change.Builder published =
           request.addChangesBuilder().setExpectedLocation(change.getLive().getMetadataLocation());
       if (change.hasStaged()) {
@@ -192,7 +192,8 @@ final class TransactionCommit {
   /**
    * Returns the version to publish for a relation that has also changed outside the transaction.
    */
-  private Pointer merge(PreparedTransaction.Change change) throws InterruptedException {
+  private Pointer merge(PreparedTransaction.Change change, PreparedTransaction prepared)
+      throws InterruptedException {
     String name = RelationName.of(change.getName()).toString();
     if (change.getLive().getView()) {
       throw conflict("another statement replaced the view " + name + " during the transaction");
@@ -224,11 +225,25 @@ final class TransactionCommit {
               + name
               + ", but another statement or a stream changed it");
     }
+    if (!sameRows && mayCopyDroppedColumn(base, staged, prepared)) {
+      throw conflict(
+          "the transaction fills a new table and drops a column of "
+              + name
+              + ", but another statement or a stream wrote to it");
+    }
     ScratchOperations target = new ScratchOperations(live, files.io());
     rebase.rebase(new BaseTable(target, name, report -> {}), base, staged, sameRows, context);
     return target.current() == live
         ? change.getLive()
         : files.write(target.current(), live.metadataFileLocation(), context.caller());
+  }
+
+  private static boolean mayCopyDroppedColumn(
+      TableMetadata base, TableMetadata staged, PreparedTransaction prepared) {
+    return base.schema().columns().stream()
+            .anyMatch(column -> staged.schema().findField(column.fieldId()) == null)
+        && prepared.getChangesList().stream()
+            .anyMatch(other -> !other.hasBase() && other.getStaged().hasSnapshotId());
   }
 
   private TableMetadata readBase(PreparedTransaction.Change change, String name) {

@@ -15,6 +15,7 @@ import dev.weir.sql.Token;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -84,7 +85,14 @@ final class MergeStatement implements RowChanges {
     Set<String> joined = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     joined.addAll(merge.using());
     List<Token> on = merge.on() == null ? List.of() : SqlLexer.tokenize(merge.on().text());
-    on.forEach(token -> joined.add(token.value()));
+    String qualifier = Objects.requireNonNullElse(merge.alias(), merge.table().name());
+    for (int i = 0; i < on.size(); i++) {
+      if (i < 2
+          || !on.get(i - 1).isSymbol('.')
+          || on.get(i - 2).value().equalsIgnoreCase(qualifier)) {
+        joined.add(on.get(i).value());
+      }
+    }
     boolean equalities =
         on.stream()
             .noneMatch(

@@ -110,8 +110,9 @@ public record PendingRows(
     }
     boolean blind = onNewKey == OnNewKey.REPLACE || removed.isEmpty();
     // A new column may have taken over the values of a dropped column, but not those of these rows.
-boolean replaced = hasOtherColumns(written, now) && hasOtherColumns(now, written);
-if (!blind || replaced
+    boolean replaced = hasOtherColumns(written, now) && hasOtherColumns(now, written);
+    if (!blind
+        || replaced
         || !now.identifierFieldIds().equals(written.identifierFieldIds())
         || !now.identifierFieldNames().equals(written.identifierFieldNames())
         || !now.columns().stream()
@@ -120,9 +121,11 @@ if (!blind || replaced
     }
   }
 
-  private static boolean hasOtherColumns(Schema schema, Schema other) { return schema.columns().stream().anyMatch(column -> other.findField(column.fieldId()) == null); }
+  private static boolean hasOtherColumns(Schema schema, Schema other) {
+    return schema.columns().stream().anyMatch(column -> other.findField(column.fieldId()) == null);
+  }
 
-/** Checks only the type; {@link ConstraintGuard} checks NOT NULL and defaults. */
+  /** Checks only the type; {@link ConstraintGuard} checks NOT NULL and defaults. */
   private static boolean accepts(Types.NestedField column, Types.@Nullable NestedField written) {
     return written == null
         || column.type().equals(written.type())

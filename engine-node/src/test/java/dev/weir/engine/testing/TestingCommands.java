@@ -8,6 +8,8 @@ import dev.weir.engine.session.QueryContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command runner that supports a single statement, {@code WAIT}, which blocks until it is
@@ -60,4 +62,8 @@ public final class TestingCommands implements CommandRunner {
         List.of(List.of(7L, "é"), java.util.Arrays.asList(8L, null)),
         7);
   }
+
+  @Override
+  public void applyBacklogs(
+      @Nullable Command command, QueryContext context, Consumer<String> warnings) {}
 }

@@ -149,12 +149,19 @@ class RowConflictsIT {
     assertThat(runOvertaken(sql, "OPTIMIZE TABLE t")).isEqualTo(1);
   }
 
-  @Test void shouldNotInsertIntoAColumnThatWasReplaced() throws Exception {
-create("", 2);
+  @Test
+  void shouldNotInsertIntoAColumnThatWasReplaced() throws Exception {
+    create("", 2);
 
-WeirExceptionAssert.by(() -> runOvertaken("INSERT INTO t VALUES (200, 1)", "CREATE OR REPLACE TABLE t AS SELECT id, n AS m FROM t")).has(ErrorCode.COMMIT_CONFLICT); }
+    WeirExceptionAssert.by(
+            () ->
+                runOvertaken(
+                    "INSERT INTO t VALUES (200, 1)",
+                    "CREATE OR REPLACE TABLE t AS SELECT id, n AS m FROM t"))
+        .has(ErrorCode.COMMIT_CONFLICT);
+  }
 
-@Test
+  @Test
   void shouldFollowTheIsolationLevelOfTheTable() throws Exception {
     create("PRIMARY KEY", 2);
     db.run("ALTER TABLE t SET ('write.update.isolation-level' = 'serializable')");

@@ -152,6 +152,7 @@ public final class SqlTransactionStore {
               .overlay()
               .changed()
               .forEach(each -> prepared.addChanges(change(state.overlay(), each)));
+          state.overlay().used().forEach(each -> prepared.addUsed(each.getStaged().getUuid()));
           return prepared.setRevision(state.revision()).build();
         });
   }

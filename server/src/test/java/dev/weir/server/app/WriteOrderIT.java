@@ -98,6 +98,8 @@ class WriteOrderIT {
         "CREATE OR REPLACE TABLE t AS FROM t",
         "INSERT INTO t SELECT 9, count(*) FROM through",
         "ALTER TABLE t ALTER v SET NOT NULL",
+        BUILD + "ALTER TABLE t DROP COLUMN v",
+        "MERGE INTO t USING (SELECT 7 AS id) s ON t.v = s.id WHEN NOT MATCHED THEN INSERT VALUES (9, s.id)",
         "ALTER TABLE t ADD COLUMN w INT; UPDATE t SET w = v WHERE v > 1; ALTER TABLE t DROP COLUMN v"
       })
   void shouldConflictWithRowsThatTheTransactionMissed(String statements) throws Exception {
@@ -136,6 +138,14 @@ class WriteOrderIT {
   }
 
   @Test
+  void shouldApplyABacklogOnlyForTheFirstQueryOfATransaction() throws Exception {
+    run("BEGIN; FROM t");
+    send("{'id':2}");
+
+    assertThat(run("FROM t; COMMIT; SHOW BACKLOG FROM t")).startsWith("[[1,");
+  }
+
+  @Test
   void shouldChangeATypeBesideACompaction() {
     run("INSERT INTO t VALUES (2, 7); BEGIN; " + RETYPE);
     local.run("OPTIMIZE TABLE t");
@@ -152,6 +162,7 @@ class WriteOrderIT {
 
     assertConflict();
     assertThatThrownBy(() -> run("TRUNCATE t")).hasMessageContaining("cannot be applied");
+    assertThat(run("CREATE TABLE u AS FROM t")).isEqualTo("[[1]]");
     run(
         "BEGIN; DROP TABLE t; COMMIT; UNDROP TABLE t; ALTER TABLE t SET (stream_cluster = ''); DELETE FROM t WHERE id = 1");
     assertThat(rows()).isEqualTo("[[2,7]]");
@@ -170,7 +181,11 @@ class WriteOrderIT {
             before,
             "TRUNCATE t",
             "BEGIN; TRUNCATE t; COMMIT",
-            "CREATE OR REPLACE TABLE t (id INT, v INT)")) {
+            "CREATE OR REPLACE TABLE t (id INT, v INT)",
+            before.replace(
+                    "RESTORE TABLE t TO VERSION",
+                    "CREATE OR REPLACE TABLE t AS FROM t AT (VERSION =>")
+                + ")")) {
       run(removal);
       assertThat(load.call()).as(removal).isEqualTo("[[1]]");
     }

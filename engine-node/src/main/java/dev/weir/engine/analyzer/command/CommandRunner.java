@@ -50,9 +50,8 @@ public interface CommandRunner {
    * @throws dev.weir.contracts.error.WeirException UNAVAILABLE or DEADLINE_EXCEEDED if the
    *     statement must not run
    */
-  default void applyBacklogs(
-      @Nullable Command command, QueryContext context, Consumer<String> warnings)
-      throws InterruptedException {}
+  void applyBacklogs(@Nullable Command command, QueryContext context, Consumer<String> warnings)
+      throws InterruptedException;
 
   /**
    * Runs the command atomically: it either commits or has no effect.

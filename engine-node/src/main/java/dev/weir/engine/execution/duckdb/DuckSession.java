@@ -10,6 +10,7 @@ import dev.weir.engine.analyzer.lineage.QuerySources;
 import dev.weir.engine.analyzer.parse.EditedText;
 import dev.weir.engine.analyzer.parse.ParsedStatement;
 import dev.weir.engine.analyzer.parse.SourceText;
+import dev.weir.engine.analyzer.resolve.Pin;
 import dev.weir.engine.analyzer.resolve.RelationKey;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.planner.OrderedColumns;
@@ -124,8 +125,15 @@ public final class DuckSession implements SqlSession {
                                 resolution.key(
                                     each, view.definition().defaultNamespace(), view.pin())));
     return Stream.concat(direct, inViews)
+        .filter(key -> selectsLatest(key.pin()))
         .filter(key -> key.name().toString().equalsIgnoreCase(table.toString()))
         .count();
+  }
+
+  private static boolean selectsLatest(Pin pin) {
+    return pin.equals(Pin.NOW)
+        || "main".equals(pin.ref())
+        || (pin.epochMillis() != null && pin.epochMillis() >= System.currentTimeMillis());
   }
 
   @Override

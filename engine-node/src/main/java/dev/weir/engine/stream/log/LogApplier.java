@@ -106,8 +106,8 @@ final class LogApplier {
       try {
         applySlice();
       } catch (StaleOffsetsException expected) {
-// Another applier has committed the records.
-} catch (RuntimeException failure) {
+        // Another applier has committed the records.
+      } catch (RuntimeException failure) {
         ApplyFailure cause = ApplyFailure.of(failure);
         if (cause.code() == ErrorCode.TABLE_NOT_FOUND) {
           // The next read finds the table's new name, or fails.

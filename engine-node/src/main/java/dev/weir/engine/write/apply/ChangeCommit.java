@@ -118,7 +118,14 @@ final class ChangeCommit {
     if (!assumptions(metadata(pinned)).equals(assumptions(base))) {
       throw new RowConflictException("changed the table's definition or its tombstones");
     }
+    if (addsTombstones() && metadata(pinned).lastSequenceNumber() != base.lastSequenceNumber()) {
+      throw new RowConflictException("took the sequence number of the new tombstones");
+    }
     return false;
+  }
+
+  private boolean addsTombstones() {
+    return !before.tombstones().containsAll(prepared.state().tombstones());
   }
 
   /** Returns everything apart from the stored rows that the prepared changes depend on. */
@@ -143,8 +150,7 @@ final class ChangeCommit {
       files = new FileChanges(changed.added(), List.of(), all, List.of());
     }
     // New tombstones need a snapshot, by which RESTORE TABLE can undo them.
-    if (files.equals(FileChanges.NONE)
-        && before.tombstones().containsAll(prepared.state().tombstones())) {
+    if (files.equals(FileChanges.NONE) && !addsTombstones()) {
       commitProperties(pinned, updates());
       return;
     }

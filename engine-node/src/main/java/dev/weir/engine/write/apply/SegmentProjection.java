@@ -1,6 +1,5 @@
 package dev.weir.engine.write.apply;
 
-import java.util.Set;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.write.TableLayout;
@@ -9,6 +8,7 @@ import dev.weir.engine.write.segment.SegmentFormat;
 import dev.weir.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type;
@@ -25,7 +25,14 @@ import org.apache.iceberg.types.Types.NestedField;
 record SegmentProjection(ApplyScope scope, Schema accepted) {
   private static final String UPSERT = "op = " + Operation.UPSERT.code();
   private static final String DELETE = "op = " + Operation.DELETE.code();
-  private static final String REJECTED = "op = " + Operation.REJECTED.code(); private static final Set<Type.TypeID> NUMBERS = Set.of(Type.TypeID.INTEGER, Type.TypeID.LONG, Type.TypeID.DECIMAL, Type.TypeID.FLOAT, Type.TypeID.DOUBLE);
+  private static final String REJECTED = "op = " + Operation.REJECTED.code();
+  private static final Set<Type.TypeID> NUMBERS =
+      Set.of(
+          Type.TypeID.INTEGER,
+          Type.TypeID.LONG,
+          Type.TypeID.DECIMAL,
+          Type.TypeID.FLOAT,
+          Type.TypeID.DOUBLE);
 
   /**
    * @param stream the relation with the segments' rows
@@ -77,12 +84,17 @@ record SegmentProjection(ApplyScope scope, Schema accepted) {
   }
 
   /** Converts a number to another numeric type or a string. Yields NULL if that would change it. */
-private static String castExactly(NestedField sent, Type to) {
-String type = SqlTypeNames.of(to);
-if (!NUMBERS.contains(sent.type().typeId()) || !(NUMBERS.contains(to.typeId()) || to.typeId() == Type.TypeID.STRING)) { return "CAST(NULL AS " + type + ")"; }
-return "CASE WHEN TRY_CAST(TRY_CAST(%1$s AS %2$s) AS %3$s) = %1$s THEN TRY_CAST(%1$s AS %2$s) END".formatted(SegmentFormat.columnName(sent.fieldId()), type, SqlTypeNames.of(sent.type())); }
+  private static String castExactly(NestedField sent, Type to) {
+    String type = SqlTypeNames.of(to);
+    if (!NUMBERS.contains(sent.type().typeId())
+        || !(NUMBERS.contains(to.typeId()) || to.typeId() == Type.TypeID.STRING)) {
+      return "CAST(NULL AS " + type + ")";
+    }
+    return "CASE WHEN TRY_CAST(TRY_CAST(%1$s AS %2$s) AS %3$s) = %1$s THEN TRY_CAST(%1$s AS %2$s) END"
+        .formatted(SegmentFormat.columnName(sent.fieldId()), type, SqlTypeNames.of(sent.type()));
+  }
 
-/** Returns whether every value of one type is a value of the other. */
+  /** Returns whether every value of one type is a value of the other. */
   private static boolean fits(Type from, Type to) {
     if (to.isPrimitiveType()) {
       return TypeUtil.isPromotionAllowed(from, to.asPrimitiveType());
@@ -200,7 +212,13 @@ return "CASE WHEN TRY_CAST(TRY_CAST(%1$s AS %2$s) AS %3$s) = %1$s THEN TRY_CAST(
     }
     boolean identifies = layout().isKey(column) || column.equals(scope.version());
     return when(
-        "(%s OR (%s AND %s)) AND %s IS NOT NULL AND %s IS NULL".formatted(UPSERT, DELETE, identifies, SegmentFormat.columnName(column.fieldId()), valueName(column)),
+        "(%s OR (%s AND %s)) AND %s IS NOT NULL AND %s IS NULL"
+            .formatted(
+                UPSERT,
+                DELETE,
+                identifies,
+                SegmentFormat.columnName(column.fieldId()),
+                valueName(column)),
         ErrorCode.TYPE_MISMATCH,
         "the column %s was changed from %s to %s after the row was accepted"
             .formatted(

@@ -184,15 +184,17 @@ class ChangeApplierIT {
     assertThat(reasons(applied)).singleElement().asString().contains("from VARCHAR to DATE");
   }
 
-  @Test void shouldConvertNumbersThatFitTheNewTypeOfTheirColumn() throws Exception {
-db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, v DOUBLE)");
-SegmentRef old = changes().upsert(1, 2.0).upsert(2, 2.5).put();
-db.run("CREATE OR REPLACE TABLE t (id VARCHAR PRIMARY KEY, v INTEGER)");
+  @Test
+  void shouldConvertNumbersThatFitTheNewTypeOfTheirColumn() throws Exception {
+    db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, v DOUBLE)");
+    SegmentRef old = changes().upsert(1, 2.0).upsert(2, 2.5).put();
+    db.run("CREATE OR REPLACE TABLE t (id VARCHAR PRIMARY KEY, v INTEGER)");
 
-assertThat(reasons(TestingChanges.apply(db, List.of(old)))).hasSize(1);
-assertThat(rows()).containsExactly("1,2"); }
+    assertThat(reasons(TestingChanges.apply(db, List.of(old)))).hasSize(1);
+    assertThat(rows()).containsExactly("1,2");
+  }
 
-@Test
+  @Test
   void shouldRejectRowsThatARebuildWouldDamage() throws Exception {
     db.run("CREATE TABLE t (id INTEGER PRIMARY KEY, v VARCHAR)");
     SegmentRef old = changes().upsert(1, "text").put();

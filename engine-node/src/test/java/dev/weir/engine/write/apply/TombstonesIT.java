@@ -1,17 +1,17 @@
 package dev.weir.engine.write.apply;
 
-import dev.weir.engine.write.RowLocator;
-import java.sql.Connection;
-import java.sql.Statement;
-import java.sql.DriverManager;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.engine.write.RowLocator;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.storage.ObjectInfo;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.iceberg.StreamStateFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -131,21 +131,33 @@ class TombstonesIT {
     assertThat(upsertAll()).isEmpty();
   }
 
-  @Test void shouldReadAndMergeTombstonesWithoutSequenceNumbers() throws Exception {
-changes().delete(1, 10).apply();
-Path file = store().localPath(store().keyOf(StreamStateFiles.locations(metadata()).getFirst())).orElseThrow();
-try (Connection duck = DriverManager.getConnection("jdbc:duckdb:"); Statement statement = duck.createStatement()) {
-statement.execute("CREATE TABLE old AS SELECT * EXCLUDE (weir_snapshot_sequence) FROM '" + file + "'");
-int id = StateFileSet.FIRST_FIELD_ID;
-statement.execute("COPY old TO '%s' (FIELD_IDS {%s: 1, weir_version: %s, weir_row_filter: %s, weir_expires: %s})".formatted(file, RowLocator.keyName(0), id, id + 1, id - 1)); }
+  @Test
+  void shouldReadAndMergeTombstonesWithoutSequenceNumbers() throws Exception {
+    changes().delete(1, 10).apply();
+    Path file =
+        store()
+            .localPath(store().keyOf(StreamStateFiles.locations(metadata()).getFirst()))
+            .orElseThrow();
+    try (Connection duck = DriverManager.getConnection("jdbc:duckdb:");
+        Statement statement = duck.createStatement()) {
+      statement.execute(
+          "CREATE TABLE old AS SELECT * EXCLUDE (weir_snapshot_sequence) FROM '" + file + "'");
+      int id = StateFileSet.FIRST_FIELD_ID;
+      statement.execute(
+          "COPY old TO '%s' (FIELD_IDS {%s: 1, weir_version: %s, weir_row_filter: %s, weir_expires: %s})"
+              .formatted(file, RowLocator.keyName(0), id, id + 1, id - 1));
+    }
 
-assertThat(upsertAll()).containsExactly("2,b", "3,b");
-for (int i = 0; i < 8; i++) { changes().delete(2, 10 + i).apply(); }
-assertThat(upsertAll()).containsExactly("3,b");
-db.run("TRUNCATE t");
-assertThat(upsertAll()).hasSize(3); }
+    assertThat(upsertAll()).containsExactly("2,b", "3,b");
+    for (int i = 0; i < 8; i++) {
+      changes().delete(2, 10 + i).apply();
+    }
+    assertThat(upsertAll()).containsExactly("3,b");
+    db.run("TRUNCATE t");
+    assertThat(upsertAll()).hasSize(3);
+  }
 
-@Test
+  @Test
   void shouldKeepTheVersionColumnAndTombstonesInARebuild() throws Exception {
     changes().upsert(1, 5, "a").delete(2, 50).apply();
 
