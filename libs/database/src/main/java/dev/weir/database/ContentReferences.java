@@ -12,8 +12,8 @@ import java.util.function.Function;
 /**
  * Resolves the references between reports, dashboards, notebooks and models. A name is bound to an
  * ID when it is first saved, and then stands for that object only. A declared resource also follows
- * the name, but only to declared content or to content of its own owner. Checks no privileges.
- * Thread-safe.
+ * the name, but only to declared content or to shared content of its own owner. Checks no
+ * privileges. Thread-safe.
  */
 public final class ContentReferences {
   private final ContentRepository contents;
@@ -39,9 +39,20 @@ public final class ContentReferences {
     for (ContentKey key : name.listKeys(referrer.key())) {
       Optional<T> holder = lookup.apply(key);
       if (holder.isPresent() && referrer.accepts(name, summary.apply(holder.get()))) {
-        return holder;
+        ContentSummary found = summary.apply(holder.get());
+        return found.identity().declared() || found.id().equals(referrer.references().get(name))
+            ? holder
+            : findBound(referrer, name, lookup, summary).or(() -> holder);
       }
     }
+    return findBound(referrer, name, lookup, summary);
+  }
+
+  private <T> Optional<T> findBound(
+      Referrer referrer,
+      ContentName name,
+      Function<ContentKey, Optional<T>> lookup,
+      Function<T, ContentSummary> summary) {
     String id = referrer.references().get(name);
     return id == null
         ? Optional.empty()

@@ -2,6 +2,7 @@ package dev.weir.database;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.contracts.query.Ids;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -129,9 +130,11 @@ final class IdentityMigration {
    * discloses nothing to a recipient.
    */
   private static boolean isReplacement(ObjectNode holder, ObjectNode referrer) {
+    boolean sameOwner = holder.path("owner").equals(referrer.path("owner"));
+    // Any user can write the annotation that marks content as declared.
     return identity(holder).declared()
-        || (key(holder).kind() == ContentKind.MODEL
-            && holder.path("owner").equals(referrer.path("owner")));
+        ? sameOwner || holder.path("owner").asText().equals(Ids.BUILT_IN_ADMIN)
+        : sameOwner && key(holder).kind() == ContentKind.MODEL;
   }
 
   private static Optional<ObjectNode> findTrashedHolder(

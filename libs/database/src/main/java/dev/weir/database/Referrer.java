@@ -36,7 +36,10 @@ public record Referrer(
     Optional<ContentSummary> old = stored.filter(summary -> summary.mayRead(caller));
     Optional<ContentIdentity> identity = old.map(ContentSummary::identity);
     // Any user can write the annotation, but only administrators apply resources.
-    boolean trusted = caller.admin() || identity.filter(ContentIdentity::declared).isPresent();
+    boolean trusted =
+        caller.admin()
+            || old.filter(summary -> summary.identity().declared() && summary.mayEdit(caller))
+                .isPresent();
     return new Referrer(
         key,
         old.map(ContentSummary::ownerId).orElse(caller.id()),
@@ -52,7 +55,11 @@ public record Referrer(
       return true;
     }
     if (declared) {
-      return holder.identity().declared() || holder.ownerId().equals(ownerId);
+      // The administrator who applies resources may also write private notes in the browser.
+      boolean privateSuccessor =
+          bound != null && holder.sharing().audience() == Sharing.Audience.PRIVATE;
+      return holder.identity().declared()
+          || (holder.ownerId().equals(ownerId) && !privateSuccessor);
     }
     return bound == null && holder.createdEpochMillis() <= savedEpochMillis;
   }

@@ -203,6 +203,11 @@ public final class TrashRepository {
           row.put("resource", rename.apply(row.path("resource").asText()));
         }
       }
+      if (row.has("declared")
+          && !ContentIdentity.isMarkedAsDeclared(RowJson.parse(row.path("resource").asText()))) {
+        // A pruned object that a user restores is no longer managed.
+        row.put("declared", 0);
+      }
       RowJson.insert(connection, stored.get().getKey(), row);
       if (ordinal == 0) {
         // The object's own row has claimed the slug. Work that was running when an earlier object

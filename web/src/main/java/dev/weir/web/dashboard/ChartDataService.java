@@ -77,6 +77,7 @@ public final class ChartDataService {
     Dashboard resource = ResourceParser.parseOne(Dashboard.class, "request", json);
     LoadedDashboard dashboard = dashboards.loadDraft(caller, Slug.parse(slug), resource);
     ModelAccess.require(compiler.sources(), dashboards, caller, dashboard, dashboard.chart(chart));
+    ModelAccess.requireForFilters(compiler.sources(), dashboards, caller, dashboard);
     return ChartRunner.run(
         gateway,
         compiler.view(caller, dashboard, null).chart(chart),

@@ -6,6 +6,7 @@ import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.dashboard.Chart;
 import dev.weir.database.ContentSummary;
+import org.jspecify.annotations.Nullable;
 
 /** Decides who may put a model on a dashboard. */
 final class ModelAccess {
@@ -23,7 +24,25 @@ final class ModelAccess {
       Caller caller,
       LoadedDashboard edited,
       Chart chart) {
-    String name = chart.structuredQuery() == null ? null : chart.structuredQuery().model();
+    if (chart.structuredQuery() != null) {
+      requireModel(sources, dashboards, caller, edited, chart.structuredQuery().model());
+    }
+  }
+
+  /** Like {@link #require}, for the models that the dashboard's filters target. */
+  static void requireForFilters(
+      SourceResolver sources, DashboardLoader dashboards, Caller caller, LoadedDashboard edited) {
+    edited.spec().filters().stream()
+        .flatMap(filter -> filter.targets().stream())
+        .forEach(target -> requireModel(sources, dashboards, caller, edited, target.model()));
+  }
+
+  private static void requireModel(
+      SourceResolver sources,
+      DashboardLoader dashboards,
+      Caller caller,
+      LoadedDashboard edited,
+      @Nullable String name) {
     if (name == null) {
       return;
     }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.query.Caller;
+import dev.weir.crds.sharing.Visibility;
 import dev.weir.database.ContentKind;
 import dev.weir.web.WebNode;
+import dev.weir.web.api.SharingRequest;
 import dev.weir.web.api.TrashItem;
 import dev.weir.web.api.TrashRequest;
 import dev.weir.web.testing.TestingWebWarehouse;
@@ -98,6 +100,9 @@ class ReferencesIT {
     node.notebooks().delete(bob, "plan");
     putNotebook(ada, "plan", false);
     assertThat(notebookOf("weekly")).isEqualTo("plan");
+
+    node.sharing().put(ada, "notebook", "plan", new SharingRequest(Visibility.PRIVATE, List.of()));
+    assertThat(notebookOf("weekly")).isNull();
   }
 
   @Test
@@ -105,7 +110,7 @@ class ReferencesIT {
     putNotebook(ada, "costs", false);
     putReport(ada, "monthly", "costs", true);
     TrashItem item = trash(ada, ContentKind.NOTEBOOK, "costs");
-    putNotebook(bob, "costs", false);
+    putNotebook(ada, "costs", false);
 
     node.trash().restore(ada, item.id());
     putReport(ada, "monthly", "costs", true);
@@ -153,6 +158,26 @@ class ReferencesIT {
         .containsExactly("trips-restored", "trips-restored");
     node.models().delete(ada, "trips-restored", true);
     assertThatThrownBy(chart::run).hasMessageContaining("was deleted");
+  }
+
+  @Test
+  void shouldNotPreviewAFilterOnAPrivateModel() {
+    node.models()
+        .put(
+            ada,
+            "hidden",
+            resource("Model", "hidden", false, "table: flights, visibility: Private"),
+            ANY);
+    String draft =
+        resource(
+            "Dashboard",
+            "draft",
+            false,
+            "charts: [{name: c, type: Table, sql: SELECT 1}],"
+                + " filters: [{name: f, type: Values, targets: [{model: hidden, column: origin}]}]");
+
+    assertThatThrownBy(() -> node.dashboards().charts().preview(bob, "draft", draft, "c"))
+        .hasMessageContaining("no model");
   }
 
   private @Nullable String notebookOf(String report) {
