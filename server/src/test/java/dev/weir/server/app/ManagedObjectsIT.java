@@ -145,6 +145,44 @@ class ManagedObjectsIT {
   }
 
   @Test
+  void shouldRecoverAManuallyDroppedTableForAnOutdatedSpec() {
+    apply("Table", "outdated", COLUMNS.replace("Delete", "Retain"), "AsSpecified");
+    admin.succeed("ALTER TABLE outdated ADD COLUMN extra BIGINT");
+    admin.succeed("INSERT INTO outdated VALUES (1, 2)");
+    admin.succeed("DROP TABLE outdated");
+    delete("Table", "outdated");
+
+    apply("Table", "outdated", COLUMNS, "IncompatibleChange");
+
+    assertThat(admin.rows("FROM outdated")).hasToString("[[1,2]]");
+  }
+
+  @Test
+  void shouldNeitherReplaceNorDeleteTheNamesakeOfPrunedContent() {
+    apply("Notebook", "reused", NOTEBOOK, "AsSpecified");
+    ObjectNode namesake = (ObjectNode) get("notebooks/reused").path("resource");
+    namesake.putObject("metadata").put("name", "reused");
+    delete("Notebook", "reused");
+    put("notebooks/reused", "application/json", namesake.toString());
+
+    apply("Notebook", "reused", NOTEBOOK, "is in the trash");
+
+    assertThat(delete("Notebook", "reused")).contains("was kept");
+    assertThat(admin.delete("/api/v1/notebooks/reused").statusCode()).isEqualTo(204);
+  }
+
+  @Test
+  void shouldKeepAStreamThatTheResourceNeverApplied() {
+    admin.succeed(
+        "CREATE STREAM handmade AS '{\"suspend\": true, \"bucket\": {\"prefix\": \"handmade\", \"table\": \"a.b\"}}'");
+    apply("Stream", "handmade", "bucket: {prefix: warehouse/x, table: a.b}", "InvalidSpec");
+
+    assertThat(delete("Stream", "handmade")).contains("never applied");
+
+    admin.succeed("DROP STREAM handmade");
+  }
+
+  @Test
   void shouldKeepATableThatTheResourceNeverApplied() {
     admin.succeed("CREATE TABLE handmade AS SELECT 'x' AS word");
     apply("Table", "handmade", COLUMNS, "IncompatibleChange");

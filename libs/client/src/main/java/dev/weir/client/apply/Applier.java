@@ -45,8 +45,9 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
       return alreadyOwned(resource, other.get());
     }
     claim.acquire();
+    ApplyOutcome<T> outcome = kind.apply(api, resource, claim);
     releaseFormerName(api, resource, lookup);
-    return kind.apply(api, resource, claim);
+    return outcome;
   }
 
   private ApplyOutcome<T> alreadyOwned(R resource, String ownership) {
@@ -61,8 +62,7 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
     String former = kind.findAppliedName(resource).orElse(null);
     if (former != null && !former.equalsIgnoreCase(Claimants.objectOf(resource))) {
       String unused =
-          new Claim(api, resource, lookup, former)
-              .release(() -> kind.deleteNamed(api, former), false);
+          new Claim(api, resource, lookup, former).release(() -> kind.deleteNamed(api, former));
     }
   }
 
@@ -230,6 +230,6 @@ final class Applier<R extends WeirResource<?, T>, T extends WeirStatus> {
   String delete(RestClient api, R resource, ResourceLookup lookup) {
     releaseFormerName(api, resource, lookup);
     Claim claim = new Claim(api, resource, lookup);
-    return claim.release(() -> kind.delete(api, resource, claim), kind.retainsRecord(resource));
+    return claim.release(() -> kind.delete(api, resource, claim));
   }
 }

@@ -27,6 +27,7 @@ final class Claim {
   private final ResourceLookup lookup;
   private final boolean storable;
   private Ownership record;
+  private boolean retainRecord;
 
   /** Reads the record of the object that the resource declares. */
   Claim(RestClient api, WeirResource<?, ?> resource, ResourceLookup lookup) {
@@ -73,6 +74,11 @@ final class Claim {
     update(stored -> stored.withObjectId(objectId));
   }
 
+  /** Makes the record outlive the resource, so that a later resource can recover the object. */
+  void retainRecord() {
+    retainRecord = true;
+  }
+
   /** Returns the ID of the object that this owner or an earlier one applied. */
   @Nullable String objectId() {
     return record.objectId();
@@ -88,10 +94,9 @@ final class Claim {
    * it.
    *
    * @param deletion deletes the object and describes the outcome
-   * @param retainRecord whether a later resource needs the record to recover the object
    * @return a description of the outcome for the user
    */
-  String release(Supplier<String> deletion, boolean retainRecord) {
+  String release(Supplier<String> deletion) {
     Optional<String> other = findOtherOwner();
     if (other.isPresent()) {
       return other.get() + " and was not changed";

@@ -27,6 +27,10 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
   @Override
   public ApplyOutcome<ConnectionStatus> apply(RestClient api, Connection resource, Claim claim) {
     String name = name(resource);
+    if (!wasApplied(resource, claim) && !exists(api, name)) {
+      // The statement stores a new connection even if its database is unreachable.
+      claim.bind(name);
+    }
     JsonNode found =
         RestSqlRunner.queryFirstRow(
             api,
@@ -98,7 +102,20 @@ final class ConnectionKind implements KindApplier<Connection, ConnectionStatus> 
 
   @Override
   public String delete(RestClient api, Connection resource, Claim claim) {
-    return deleteNamed(api, name(resource));
+    return wasApplied(resource, claim)
+        ? deleteNamed(api, name(resource))
+        : "connection " + name(resource) + " was not dropped: the resource never applied it";
+  }
+
+  private boolean wasApplied(Connection resource, Claim claim) {
+    return claim.objectId() != null
+        || findAppliedName(resource).equals(Optional.of(name(resource)));
+  }
+
+  private static boolean exists(RestClient api, String name) {
+    return api.find("/api/v1/connections").stream()
+        .flatMap(JsonNode::valueStream)
+        .anyMatch(connection -> connection.path("name").asText().equals(name));
   }
 
   @Override

@@ -47,11 +47,6 @@ interface KindApplier<R extends WeirResource<?, T>, T extends WeirStatus> {
    */
   String delete(RestClient api, R resource, Claim claim);
 
-  /** Returns whether the ownership record must outlive the resource, to recover its object. */
-  default boolean retainsRecord(R resource) {
-    return false;
-  }
-
   /** Returns the name of the object that the status describes, if the spec can change that name. */
   default Optional<String> findAppliedName(R resource) {
     return Optional.empty();

@@ -71,6 +71,10 @@ final class StreamKind implements KindApplier<Stream, StreamStatus> {
   @Override
   public String delete(RestClient api, Stream resource, Claim claim) {
     String name = name(resource);
+    if (claim.objectId() == null
+        && (resource.getStatus() == null || resource.getStatus().id() == null)) {
+      return "stream " + name + " was not dropped: the resource never applied it";
+    }
     List<String> warnings = List.of();
     if (StreamRow.find(api, name).filter(row -> !row.isDropping()).isPresent()) {
       warnings = RestSqlRunner.runForWarnings(api, "DROP STREAM IF EXISTS " + SqlText.name(name));
@@ -84,7 +88,9 @@ final class StreamKind implements KindApplier<Stream, StreamStatus> {
 
   /** Returns the state of a deleted Stream, or empty once it has released its source. */
   static Optional<ApplyOutcome<StreamStatus>> findRemaining(RestClient api, Stream resource) {
-    return StreamRow.find(api, name(resource)).map(StreamRow::outcome);
+    return StreamRow.find(api, name(resource))
+        .filter(StreamRow::isDropping)
+        .map(StreamRow::outcome);
   }
 
   private static String name(Stream resource) {

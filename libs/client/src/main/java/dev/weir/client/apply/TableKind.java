@@ -2,7 +2,6 @@ package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.client.RestClient;
-import dev.weir.crds.DeletionPolicy;
 import dev.weir.crds.condition.Condition;
 import dev.weir.crds.condition.Reason;
 import dev.weir.crds.kind.Kind;
@@ -185,10 +184,5 @@ final class TableKind implements KindApplier<Table, TableStatus> {
   @Override
   public String delete(RestClient api, Table resource, Claim claim) {
     return TableLifecycle.delete(api, resource, claim);
-  }
-
-  @Override
-  public boolean retainsRecord(Table resource) {
-    return resource.getSpec().deletionPolicy() == DeletionPolicy.DELETE;
   }
 }

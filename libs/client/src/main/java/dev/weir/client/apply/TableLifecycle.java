@@ -8,7 +8,10 @@ import dev.weir.crds.condition.Reason;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableStatus;
 import dev.weir.sql.SqlText;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Deletes the table of a Table resource, and handles a table that is gone. Stateless. */
 final class TableLifecycle {
@@ -28,11 +31,23 @@ final class TableLifecycle {
         api, "CREATE NAMESPACE IF NOT EXISTS " + SqlText.name(resource.getSpec().namespace()));
     RestSqlRunner.run(api, "UNDROP TABLE " + TablePlan.quotedName(resource));
     JsonNode stored = api.get(TableKind.path(resource));
-    if (TablePlan.of(resource, stored).problems().isEmpty()) {
+    if (TablePlan.of(resource, stored).problems().isEmpty() || omitsColumns(resource, stored)) {
+      claim.bind(uuid);
       return Optional.of(stored);
     }
     drop(api, resource);
     return Optional.empty();
+  }
+
+  /**
+   * A spec that has only some of the table's columns is outdated, and does not define a new table.
+   */
+  private static boolean omitsColumns(Table resource, JsonNode stored) {
+    Set<String> present = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    stored.path("columns").forEach(column -> present.add(column.path("name").asText()));
+    List<String> declared =
+        resource.getSpec().columns().stream().map(column -> column.name()).toList();
+    return !declared.isEmpty() && declared.size() < present.size() && present.containsAll(declared);
   }
 
   /** Explains why an absent table must not be created; empty if it may be. */
@@ -71,6 +86,7 @@ final class TableLifecycle {
     }
     JsonNode stored = api.find(TableKind.path(resource)).orElse(null);
     if (stored == null) {
+      claim.retainRecord();
       return "table " + name + " did not exist";
     }
     String uuid = stored.path("uuid").asText();
@@ -88,6 +104,7 @@ final class TableLifecycle {
     if (!applied) {
       return kept + "the resource never applied it";
     }
+    claim.retainRecord();
     drop(api, resource);
     return "table "
         + name

@@ -3,6 +3,8 @@ package dev.weir.client.apply;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.RestClient;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.crds.ApiGroup;
 import dev.weir.crds.WeirResource;
@@ -33,7 +35,16 @@ final class WebContent {
       RestClient api, String collection, WeirResource<?, ?> resource, Claim claim) {
     String path = path(collection, resource);
     JsonNode stored = find(api, path);
-    boolean restores = stored == null && claim.locate("").retained();
+    boolean bound = stored != null && uid(stored).equals(claim.objectId());
+    boolean restores = !bound && claim.locate("").retained();
+    if (restores && stored != null) {
+      throw new WeirException(
+          ErrorCode.ALREADY_EXISTS,
+          "the object of "
+              + resource.label()
+              + " is in the trash, and a user has saved another one under its name",
+          "delete that object, or delete the item in the trash permanently to replace that object");
+    }
     if (restores) {
       // A rejected spec must not put the old version back into service.
       check(api, collection, resource);
