@@ -10,6 +10,7 @@ import java.util.Set;
 
 /** Finds every setting that the role of a process needs and that is missing or invalid. */
 final class SettingsValidator {
+  private static final long SQL_MEMORY_MIN = 1_000;
   private static final Set<Role> PODS = EnumSet.complementOf(EnumSet.of(Role.ALL));
 
   private final ServerSettings settings;
@@ -76,8 +77,17 @@ final class SettingsValidator {
     if (config.backlogBytesMax().orElse(1) < 1) {
       problems.add("WEIR_BACKLOG_BYTES_MAX is not a positive number");
     }
-    if (config.sql().memory().orElse(1) < 1) {
-      problems.add("WEIR_SQL_MEMORY is not a positive size, such as 4GiB");
+    if (config.sql().memory().orElse(SQL_MEMORY_MIN) < SQL_MEMORY_MIN) {
+      problems.add("WEIR_SQL_MEMORY is too small; specify a size with its unit, such as 4GiB");
+    }
+    if (config.queries().runningMax().orElse(1) < 1) {
+      problems.add(PodEnvironment.QUERIES_RUNNING_MAX + " is not a positive number");
+    }
+    if (config.queries().queuedMax().orElse(0) < 0) {
+      problems.add(PodEnvironment.QUERIES_QUEUED_MAX + " is negative");
+    }
+    if (config.cache().bytes().orElse(0) < 0) {
+      problems.add(PodEnvironment.CACHE_BYTES + " is negative");
     }
     parse(settings::bucket);
     parse(() -> TracingSettings.of(settings));

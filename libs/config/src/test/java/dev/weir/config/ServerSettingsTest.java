@@ -64,7 +64,7 @@ class ServerSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"much", "1GiBs", "0", "-1G", "99999PiB"})
+  @ValueSource(strings = {"much", "1GiBs", "4", "-1G", "99999PiB"})
   void shouldNameTheVariableWithAnInvalidSize(String text) {
     variables.put("WEIR_SQL_MEMORY", text);
 
