@@ -27,7 +27,7 @@ public final class TrinoProblems {
     return spec.runsTrino() && TrinoSizing.spillBytes(spec) > 0
         ? List.of(
             "spec.limits.spill turns on spilling, with which Trino 476 can return wrong GROUP BY"
-                + " results; remove the field unless the image is Trino 477 or newer")
+                + " results; remove the field, and add workers or memory instead")
         : List.of();
   }
 
