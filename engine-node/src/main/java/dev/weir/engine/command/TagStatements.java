@@ -13,15 +13,16 @@ import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.IcebergCatalogCalls;
 import dev.weir.engine.write.TableAccess;
+import dev.weir.engine.write.VerifiedCommits;
 import dev.weir.storage.iceberg.SnapshotTags;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.Table;
-import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Creates and drops the Iceberg tags of a table. Thread-safe. */
 final class TagStatements {
@@ -93,6 +94,10 @@ final class TagStatements {
           "table " + name + " has no snapshot to tag",
           "Write to the table first.");
     }
+    if (!Objects.equals(table.currentSnapshot().schemaId(), table.schema().schemaId())) {
+      // A change of columns adds no snapshot, so the tag would show the earlier columns.
+      IcebergCatalogCalls.run("create a snapshot of " + name, table.newFastAppend()::commit);
+    }
     return table.currentSnapshot();
   }
 
@@ -136,8 +141,6 @@ final class TagStatements {
   }
 
   private Table load(Relation relation, QueryContext context) {
-    TableIdentifier name = TableAccess.identifier(relation);
-    return IcebergCatalogCalls.call(
-        "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
+    return VerifiedCommits.load(catalogs, TableAccess.identifier(relation), context);
   }
 }

@@ -293,6 +293,17 @@ class ReportIT {
     assertThat(GreenMailUtil.getBody(mail))
         .contains("origin: JFK", "/d/delays?asof=", "&f.origin", "The link shows this data until ");
     assertThat(admin.rows("SHOW TAGS FROM sent").toString()).contains("weir-report-");
+    apply(
+        admin,
+        HEAD.formatted("bars", "Bars")
+            + """
+                format: Csv
+                content: { dashboardRef: { name: delays }, chart: bars }
+                recipients: [{ mail: { to: [bars@example.com] } }]
+              """);
+    assertThat(run(admin, "bars").path("state").asText()).isEqualTo("SENT");
+    assertThat(GreenMailUtil.getBody(mails.mailsTo("bars@example.com").getFirst()))
+        .contains("The link shows this data until ");
     assertThat(admin.get("/api/v1/reports/delays/file").headers().firstValue("Content-Type"))
         .contains("application/pdf");
 

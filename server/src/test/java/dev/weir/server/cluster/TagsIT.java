@@ -3,7 +3,6 @@ package dev.weir.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.contracts.query.OutputAccess;
 import dev.weir.storage.iceberg.SnapshotTags;
 import dev.weir.worker.maintenance.ReportSnapshots;
 import java.io.IOException;
@@ -68,6 +67,18 @@ class TagsIT {
 
     admin.run("ALTER TABLE books DROP TAG q1", "ALTER TABLE books DROP TAG IF EXISTS q1");
     assertThat(admin.fails(all, ErrorCode.VALUE_ERROR)).contains("no tag or branch q1");
+  }
+
+  @Test
+  void shouldTagTheCurrentColumns() {
+    admin.run(
+        "CREATE TABLE staff AS SELECT 1 AS n, 'secret' AS ssn",
+        "ALTER TABLE staff DROP COLUMN ssn",
+        "ALTER TABLE staff CREATE TAG clean",
+        "DELETE FROM staff",
+        "RESTORE TABLE staff TO VERSION 'clean'");
+
+    assertThat(admin.rows("FROM staff")).isEqualTo("[[1]]");
   }
 
   @Test
@@ -150,7 +161,7 @@ class TagsIT {
   void shouldReadTheTimeOfAReportAfterItsNeighborsHaveExpired() {
     admin.run("CREATE TABLE meters WITH (snapshot_retention_days = 2) AS SELECT 1 AS n");
     Instant asOf = Instant.ofEpochMilli(System.currentTimeMillis());
-    List<OutputAccess.Source> read = admin.submit("FROM meters").status().access().sources();
+    List<String> read = List.of("default.meters");
     admin.run("UPDATE meters SET n = 2", "UPDATE meters SET n = 3");
     ReportSnapshots snapshots = new ReportSnapshots(warehouse.rest()::catalog);
 

@@ -13,6 +13,7 @@ import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.JobState;
 import dev.weir.queue.NewJob;
+import dev.weir.storage.iceberg.CommitBase;
 import dev.weir.storage.iceberg.KeyRanges;
 import dev.weir.storage.iceberg.LocationGuard;
 import dev.weir.storage.iceberg.RangeMerges;
@@ -35,6 +36,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
@@ -80,11 +82,11 @@ public final class MaintenancePlanner {
   /** The last job of each table, by the table's UUID. */
   private final Map<String, Submitted> submitted = new HashMap<>();
 
-  /** A submitted job and the metadata location of the table at that time. */
-  private record Submitted(String job, String metadata, Instant time) {}
+  /** A submitted job and the {@link #contents} of the table at that time. */
+  private record Submitted(String job, List<?> contents, Instant time) {}
 
   /** The amount of maintenance that a table needs, computed at one metadata location. */
-  private record Need(String metadata, long files, long epochMillis) {}
+  private record Need(String metadata, List<?> contents, long files, long epochMillis) {}
 
   public MaintenancePlanner(
       MetaServiceBlockingStub meta, Supplier<Catalog> catalog, JobQueue queue) {
@@ -121,7 +123,8 @@ public final class MaintenancePlanner {
       if (!job.state().isFinal()) {
         last = job.id();
         submitted.put(
-            relation.getUuid(), new Submitted(job.id(), relation.getMetadataLocation(), now));
+            relation.getUuid(),
+            new Submitted(job.id(), needsByTable.get(relation.getUuid()).contents(), now));
         return;
       }
     }
@@ -150,11 +153,19 @@ public final class MaintenancePlanner {
    * Returns whether the last maintenance job succeeded without changing the table. In that case its
    * files cannot be merged further, for example because they are in different partitions.
    */
-  private boolean isCompacted(Relation relation) {
+  private boolean isCompacted(Relation relation, List<?> contents) {
     Submitted before = submitted.get(relation.getUuid());
     return before != null
-        && before.metadata().equals(relation.getMetadataLocation())
+        && before.contents().equals(contents)
         && queue.find(before.job()).map(job -> job.state() == JobState.SUCCEEDED).orElse(false);
+  }
+
+  /** Returns the state on which compaction depends. A change to a tag is not part of it. */
+  private static List<?> contents(Table table) {
+    Map<String, String> properties = new HashMap<>(table.properties());
+    properties.remove(CommitBase.PROPERTY);
+    return Arrays.asList(
+        table.refs().get(SnapshotRef.MAIN_BRANCH), table.spec().specId(), properties);
   }
 
   private List<Relation> tables() {
@@ -182,18 +193,23 @@ public final class MaintenancePlanner {
       return before.files();
     }
     long files;
+    List<?> contents = List.of();
     try {
       Table table = catalog.get().loadTable(name(relation));
       // This needs no job, which would resume a ComputeCluster to compact the table.
       SnapshotTags.removeExpired(table, now);
-      files = Math.max(need(table, isCompacted(relation), now), rowsNeed(table, relation, now));
+      contents = contents(table);
+      files =
+          Math.max(
+              need(table, isCompacted(relation, contents), now), rowsNeed(table, relation, now));
     } catch (NoSuchTableException | NotFoundException droppedOrDamaged) {
       files = 0;
     } catch (CommitFailedException tagsChanged) {
       return 0;
     }
     needsByTable.put(
-        relation.getUuid(), new Need(relation.getMetadataLocation(), files, now.toEpochMilli()));
+        relation.getUuid(),
+        new Need(relation.getMetadataLocation(), contents, files, now.toEpochMilli()));
     return files;
   }
 

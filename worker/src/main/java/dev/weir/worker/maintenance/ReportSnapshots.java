@@ -1,12 +1,14 @@
 package dev.weir.worker.maintenance;
 
-import dev.weir.contracts.query.OutputAccess;
 import dev.weir.storage.iceberg.SnapshotTags;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.catalog.Catalog;
@@ -40,27 +42,34 @@ public final class ReportSnapshots {
   /**
    * Retains the tables' state at {@code asOf}. A repeated call writes nothing.
    *
+   * @param tables as {@code namespace.table}
    * @return the time until which all tables are retained; empty if a table could not be tagged
    */
-  public Optional<Instant> retain(List<OutputAccess.Source> tables, Instant asOf) {
-    Instant until = asOf.plus(RETENTION_MAX);
-    for (OutputAccess.Source table : tables) {
-      Optional<Instant> expiry = retain(table, asOf);
-      if (expiry.isEmpty()) {
-        return expiry;
-      }
-      until = expiry.filter(until::isAfter).orElse(until);
-    }
-    return Optional.of(until);
+  public Optional<Instant> retain(Collection<String> tables, Instant asOf) {
+    List<Instant> expiries =
+        tables.stream().flatMap(table -> retain(table, asOf).stream()).toList();
+    return expiries.size() < tables.size()
+        ? Optional.empty()
+        : Stream.concat(expiries.stream(), Stream.of(asOf.plus(RETENTION_MAX)))
+            .min(Comparator.naturalOrder());
   }
 
-  private Optional<Instant> retain(OutputAccess.Source source, Instant asOf) {
-    TableIdentifier name =
-        TableIdentifier.of(Namespace.of(source.namespace().toArray(String[]::new)), source.name());
+  /** Tries each dot as the end of the namespace, because a table's name can contain dots too. */
+  private Optional<Instant> retain(String table, Instant asOf) {
+    Optional<Instant> expiry = Optional.empty();
+    for (int dot = table.lastIndexOf('.', table.length() - 2);
+        dot > 0 && expiry.isEmpty();
+        dot = table.lastIndexOf('.', dot - 1)) {
+      Namespace namespace = Namespace.of(table.substring(0, dot).split("\\.", -1));
+      expiry = retain(TableIdentifier.of(namespace, table.substring(dot + 1)), asOf);
+    }
+    return expiry;
+  }
+
+  private Optional<Instant> retain(TableIdentifier name, Instant asOf) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       try {
-        Table table = catalog.get().loadTable(name);
-        return table.uuid().toString().equals(source.uuid()) ? tag(table, asOf) : Optional.empty();
+        return tag(catalog.get().loadTable(name), asOf);
       } catch (NoSuchTableException droppedOrExternal) {
         break;
       } catch (CommitFailedException expected) {
@@ -91,13 +100,21 @@ public final class ReportSnapshots {
     if (id == null || retained >= SnapshotTags.TAGS_MAX) {
       return Optional.empty();
     }
+    Instant expiry = asOf.plus(retention(table, retained));
+    SnapshotTags.set(table, tag, table.snapshot(id), expiry);
+    return Optional.of(expiry);
+  }
+
+  /** Shrinks as the table's tags accumulate, so that a frequent report leaves room for others. */
+  private static Duration retention(Table table, long tags) {
+    if (tags >= SnapshotTags.TAGS_MAX / 2) {
+      return tags < SnapshotTags.TAGS_MAX * 4 / 5 ? RETENTION_MIN : Duration.ofHours(1);
+    }
     // A reader's report must not retain deleted rows for longer than the table's owner allows.
     long allowed =
         PropertyUtil.propertyAsLong(
             table.properties(), TableProperties.MAX_SNAPSHOT_AGE_MS, Long.MAX_VALUE);
-    Instant expiry =
-        asOf.plusMillis(Math.clamp(allowed, RETENTION_MIN.toMillis(), RETENTION_MAX.toMillis()));
-    SnapshotTags.set(table, tag, table.snapshot(id), expiry);
-    return Optional.of(expiry);
+    return Duration.ofMillis(
+        Math.clamp(allowed, RETENTION_MIN.toMillis(), RETENTION_MAX.toMillis()));
   }
 }

@@ -30,6 +30,7 @@ final class ReportAttempt {
   OutputAccess access = OutputAccess.PUBLIC;
 
   @Nullable Audience audience;
+  String linkNote = "";
 
   ReportAttempt(
       JobRun run,
@@ -64,6 +65,7 @@ final class ReportAttempt {
         ReportReader.name(report),
         run.job().principal(),
         alertText,
-        delivered.asOf());
+        delivered.asOf(),
+        linkNote);
   }
 }

@@ -41,11 +41,13 @@ import dev.weir.worker.run.JobHandler;
 import dev.weir.worker.run.JobRun;
 import dev.weir.worker.run.RetryDecision;
 import dev.weir.worker.run.Worker;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +72,7 @@ public final class ReportRunner implements JobHandler {
   private final JobAuthorResolver authors;
   private final Dependencies dependencies;
   private final ReportSender sender;
+  private final ReportSnapshots snapshots;
   private final InstantSource clock;
 
   /**
@@ -96,7 +99,8 @@ public final class ReportRunner implements JobHandler {
     this.gateway = gateway;
     this.authors = authors;
     this.dependencies = dependencies;
-    this.sender = new ReportSender(dependencies.settings(), store, snapshots);
+    this.sender = new ReportSender(dependencies.settings(), store);
+    this.snapshots = snapshots;
     this.clock = clock;
   }
 
@@ -204,6 +208,15 @@ public final class ReportRunner implements JobHandler {
     ReportSpec spec = attempt.report.getSpec();
     List<Subscriber> users = subscribers.resolve(attempt.key, spec.subscriberNames(), content);
     users.forEach(attempt.skipped::addIfUnreachable);
+    if (spec.content().dashboardRef() != null
+        && spec.recipients().stream().anyMatch(recipient -> recipient.bucket() == null)) {
+      // Before the queries run, because thinning can remove a snapshot after two minutes.
+      Instant asOf = attempt.delivered.asOf();
+      Set<String> tables =
+          attempt.target.read(
+              report -> dependencies.reader().listTables(report, audience.author(), asOf));
+      attempt.linkNote = ReportLink.describe(snapshots.retain(tables, asOf));
+    }
     int failedCharts =
         new ReportDispatch(attempt, audience, dependencies, sender)
             .sendAll(Delivery.of(spec.recipients(), users), clock);

@@ -10,7 +10,6 @@ import dev.weir.report.rows.ReportRows;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.PutCondition;
 import dev.weir.storage.StorageFailures;
-import dev.weir.worker.maintenance.ReportSnapshots;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -30,12 +29,9 @@ final class ReportSender {
   private final WebhookClient webhooks;
   private final SecretFolder secrets;
   private final Supplier<ObjectStore> store;
-  private final ReportSnapshots snapshots;
   private final String publicUrl;
 
-  ReportSender(
-      ReportDeliveryConfig settings, Supplier<ObjectStore> store, ReportSnapshots snapshots) {
-    this.snapshots = snapshots;
+  ReportSender(ReportDeliveryConfig settings, Supplier<ObjectStore> store) {
     this.secrets = new SecretFolder(settings.secrets());
     this.mails = new MailSender(settings, secrets);
     this.webhooks = new WebhookClient(new WebhookAddressPolicy(settings.webhookAllow()));
@@ -51,8 +47,10 @@ final class ReportSender {
    * @param owner the report's owner
    * @param alert description of the alert condition; may be empty
    * @param asOf the timestamp of the data
+   * @param linkNote see {@link ReportLink#note}
    */
-  record Envelope(String id, String name, String owner, String alert, Instant asOf) {}
+  record Envelope(
+      String id, String name, String owner, String alert, Instant asOf, String linkNote) {}
 
   /**
    * Sends the report to one destination.
@@ -81,7 +79,7 @@ final class ReportSender {
           webhook.urlSecretRef() == null
               ? Objects.requireNonNull(webhook.url())
               : secrets.require(webhook.urlSecretRef().name(), webhook.urlSecretRef().key());
-      ReportLink link = ReportLink.create(publicUrl, rows, envelope.asOf(), snapshots);
+      ReportLink link = new ReportLink(publicUrl + rows.link(), envelope.linkNote());
       webhooks.post(
           url,
           id,
@@ -115,7 +113,7 @@ final class ReportSender {
   }
 
   private String text(Envelope envelope, ReportRows rows, Document file) {
-    ReportLink link = ReportLink.create(publicUrl, rows, envelope.asOf(), snapshots);
+    ReportLink link = new ReportLink(publicUrl + rows.link(), envelope.linkNote());
     String notices =
         file.notices().stream().map(notice -> "\n- " + notice).collect(Collectors.joining());
     return (envelope.alert().isEmpty() ? "" : envelope.alert() + "\n\n")

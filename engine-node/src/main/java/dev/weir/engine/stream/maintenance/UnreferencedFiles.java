@@ -1,6 +1,7 @@
 package dev.weir.engine.stream.maintenance;
 
 import dev.weir.storage.iceberg.LocationGuard;
+import dev.weir.storage.iceberg.SnapshotTags;
 import dev.weir.storage.iceberg.ThinnedHistory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,7 +75,10 @@ final class UnreferencedFiles {
     // A concurrent commit may have continued from a removed snapshot, and another engine may have
     // added a removed file again.
     neighbors.addAll(retained.tailMap(before.lastSequenceNumber(), false).values());
-    after.refs().values().forEach(ref -> neighbors.add(after.snapshot(ref.snapshotId())));
+    // The many tags of reports are on ordinary retained snapshots, which the neighbors cover.
+    after.refs().entrySet().stream()
+        .filter(ref -> !ref.getKey().startsWith(SnapshotTags.REPORT_PREFIX))
+        .forEach(ref -> neighbors.add(after.snapshot(ref.getValue().snapshotId())));
     return neighbors;
   }
 

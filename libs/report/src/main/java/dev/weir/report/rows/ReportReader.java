@@ -104,6 +104,25 @@ public final class ReportReader {
         (request, result) -> ResultRows.forFile(gateway, request, result, jsonRowsMax));
   }
 
+  /**
+   * Lists the tables of all valid charts of the report's dashboard or notebook, even if the report
+   * sends only one chart.
+   */
+  public Set<String> listTables(Report report, Caller caller, Instant asOf) {
+    Set<String> tables = new TreeSet<>();
+    for (QueryRequest query :
+        load(report, caller, asOf.atZone(zone(report.getSpec()))).queries().values()) {
+      try {
+        tables.addAll(gateway.describe(query).tables());
+      } catch (WeirException e) {
+        if (TRANSIENT_ERRORS.contains(e.code().name())) {
+          throw e;
+        }
+      }
+    }
+    return tables;
+  }
+
   /** Returns the time zone of the report's schedule, or UTC if it has no schedule. */
   public static ZoneId zone(ReportSpec spec) {
     return spec.schedule() == null

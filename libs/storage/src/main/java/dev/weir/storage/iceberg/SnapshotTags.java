@@ -2,6 +2,7 @@ package dev.weir.storage.iceberg;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.iceberg.HasTableOperations;
@@ -54,7 +55,11 @@ public final class SnapshotTags {
 
   /** Removes tags. The caller retries a {@code CommitFailedException}. */
   public static void remove(Table table, List<String> tags) {
-    commit(table, next -> tags.forEach(next::removeRef));
+    // A removal has no requirement in the REST protocol, and could remove a concurrent replacement.
+    String base = CommitBase.of(((HasTableOperations) table).operations().current());
+    commit(
+        table,
+        next -> tags.forEach(next.setProperties(Map.of(CommitBase.PROPERTY, base))::removeRef));
   }
 
   /** Iceberg's {@code ManageSnapshots} fails after any concurrent commit, even an unrelated one. */
