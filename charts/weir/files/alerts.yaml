@@ -33,11 +33,10 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The last run of the {{ $labels.kind }} with UID {{ $labels.name }} failed."
+          summary: "The last run of {{ $labels.kind }} {{ $labels.name }} failed."
           description: >-
             The alert resolves with the next successful run. The cause is in status.lastError:
-            kubectl -n {{ $labels.resource_namespace }} get {{ $labels.kind }}.weir.dev
-            -o custom-columns=NAME:.metadata.name,UID:.metadata.uid,ERROR:.status.lastError | grep {{ $labels.name }}
+            kubectl -n {{ $labels.resource_namespace }} describe {{ $labels.kind }}.weir.dev {{ $labels.name }}
   - name: weir-queries
     rules:
       - alert: WeirQueriesHaveNoNode

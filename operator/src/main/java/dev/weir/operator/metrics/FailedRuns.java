@@ -32,7 +32,7 @@ public final class FailedRuns extends Collector {
   @Override
   public List<MetricFamilySamples> collect() {
     // The label is named resource_namespace, because Prometheus uses "namespace" for the operator's
-    // own namespace. "name" holds the UID, because the endpoint requires no credential.
+    // own namespace.
     GaugeMetricFamily failed =
         new GaugeMetricFamily(
             "weir_operator_last_run_failed",
@@ -49,7 +49,7 @@ public final class FailedRuns extends Collector {
                             List.of(
                                 kind,
                                 resource.namespaceOrDefault(),
-                                resource.getMetadata().getUid()),
+                                resource.getMetadata().getName()),
                             1)));
     return List.of(failed);
   }

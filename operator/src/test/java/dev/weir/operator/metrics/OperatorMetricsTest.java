@@ -67,12 +67,9 @@ class OperatorMetricsTest {
     Condition degraded = new Condition("Degraded", "True", "RunFailed", "", "", null);
     Report report = new Report();
     report.getMetadata().setName("daily");
-    report.getMetadata().setUid("5f0c");
     report.setStatus(
         new ReportStatus(List.of(degraded), null, null, null, null, null, null, null, null));
     metrics.failedRuns().track("Report", () -> Stream.of(report));
-    assertThat(metrics.failedRuns().collect().getFirst().samples.getFirst().labelValues)
-        .containsExactly("Report", "default", "5f0c");
     metrics.recordAdmission("Dashboard", "refused");
     Backup backup = GoldenYaml.in("backup", "scheduled", Backup.class);
     String time = "2026-05-01T03:00:00Z";

@@ -81,7 +81,7 @@ class PolledStatusIT {
               assertThat(conditions(resource))
                   .contains("Ready=True RunFailed", "Degraded=True RunFailed"));
       String kind = resource.require().getKind();
-      Eventually.holds(() -> assertThat(operator.exportsFailedRun(kind, namespace)).isTrue());
+      Eventually.holds(() -> assertThat(operator.exportsFailedRun(kind, namespace, "it")).isTrue());
     }
     assertThat(report.require().getStatus().lastError()).isEqualTo("no such table");
     assertThat(report.require().getStatus().lastRunState()).isEqualTo("Failed");
@@ -97,8 +97,8 @@ class PolledStatusIT {
           assertThat(conditions(report))
               .contains("Ready=True AsSpecified", "Degraded=False AsSpecified");
           assertThat(report.require().getStatus().lastError()).isNull();
-          assertThat(operator.exportsFailedRun("Report", namespace)).isFalse();
-          assertThat(operator.exportsFailedRun("Notebook", namespace)).isFalse();
+          assertThat(operator.exportsFailedRun("Report", namespace, "it")).isFalse();
+          assertThat(operator.exportsFailedRun("Notebook", namespace, "it")).isFalse();
         });
   }
 

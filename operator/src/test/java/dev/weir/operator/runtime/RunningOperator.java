@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.prometheus.client.CollectorRegistry;
 import java.time.InstantSource;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -112,12 +111,13 @@ public final class RunningOperator implements AutoCloseable {
     return count == null ? 0 : count;
   }
 
-  /** Returns whether the operator exports a failed last run for a resource in the namespace. */
-  public boolean exportsFailedRun(String kind, String namespace) {
-    return Collections.list(registry.metricFamilySamples()).stream()
-        .filter(family -> family.name.equals("weir_operator_last_run_failed"))
-        .flatMap(family -> family.samples.stream())
-        .anyMatch(sample -> sample.labelValues.containsAll(List.of(kind, namespace)));
+  /** Returns whether the operator exports a failed last run for the resource. */
+  public boolean exportsFailedRun(String kind, String namespace, String name) {
+    return registry.getSampleValue(
+            "weir_operator_last_run_failed",
+            new String[] {"kind", "resource_namespace", "name"},
+            new String[] {kind, namespace, name})
+        != null;
   }
 
   /** Returns the number of objects applied or deleted. */
