@@ -98,7 +98,7 @@ public final class CommandDispatcher implements CommandRunner {
             queries,
             new DropStatements(catalogs, access, meta),
             dropped);
-    this.policies = new PolicyEffects(meta, access);
+    this.policies = new PolicyEffects(access);
     this.show =
         new ShowStatements(
             access,

@@ -3,13 +3,11 @@ package dev.weir.engine.command;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.contracts.meta.v1.ClosedTable;
-import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.Relation;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TableCreator;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -18,14 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Checks the effects of DDL on privileges, row filters and masks. Thread-safe. */
-final class PolicyEffects {
+public final class PolicyEffects {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyEffects.class);
 
-  private final MetaServiceCalls meta;
   private final TableAccess access;
 
-  PolicyEffects(MetaServiceCalls meta, TableAccess access) {
-    this.meta = meta;
+  public PolicyEffects(TableAccess access) {
+
     this.access = access;
   }
 
@@ -47,14 +44,21 @@ final class PolicyEffects {
             : targetOf(change, context);
     CommandResult result = execution.run();
     if (target != null) {
-      try {
-        access.find(target, context).ifPresent(table -> warn(table, context, progress));
-      } catch (WeirException failure) {
-        // The change has been made, so the statement must not fail.
-        LOG.warn("cannot check the policies of a changed table: table={}", target, failure);
-      }
+      warnIfClosed(target, context, progress);
     }
     return result;
+  }
+
+  /**
+   * Warns of each role to which a changed table is closed. Never fails, because the change has been
+   * made.
+   */
+  public void warnIfClosed(TableIdentifier name, QueryContext context, Progress progress) {
+    try {
+      access.find(name, context).ifPresent(table -> warn(table, context, progress));
+    } catch (WeirException failure) {
+      LOG.warn("cannot check the policies of a changed table: table={}", name, failure);
+    }
   }
 
   /** Returns the new name, or null if the relation does not exist. */
@@ -91,15 +95,10 @@ final class PolicyEffects {
     if (Scopes.isTemporary(table.getName().getNamespaceList())) {
       return;
     }
-    ListClosedTablesRequest request =
-        ListClosedTablesRequest.newBuilder()
-            .setTenant(context.caller().tenant())
-            .setName(table.getName())
-            .setScope(Scopes.of(context.caller()))
-            .build();
-    for (ClosedTable closed : meta.call(stub -> stub.listClosedTables(request)).getTablesList()) {
+
+    for (ClosedTable closed : access.listClosed(table, context.caller())) {
       progress.warn(
-          "%s is closed to the role %s: %s. Change the role's row filter or column masks to reopen it."
+          "%s is closed to the role %s: %s. Change the role's row filter or column masks to reopen it; if they are still right, add a SQL comment to them."
               .formatted(closed.getTable(), closed.getRole(), closed.getReason()));
     }
   }

@@ -4,6 +4,8 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.MetaStreamCalls;
 import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.meta.v1.ClosedTable;
+import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRelationsResponse;
 import dev.weir.contracts.meta.v1.Privilege;
@@ -258,5 +260,16 @@ public final class TableAccess {
   /** Returns the client of the service that stores table logs, on the same connection to meta. */
   public MetaStreamCalls streamService() {
     return meta.call(MetaStreamCalls::new);
+  }
+
+  /** Lists the roles to which a relation is closed, as the caller's transaction sees it. */
+  public List<ClosedTable> listClosed(Relation relation, Caller caller) {
+    ListClosedTablesRequest request =
+        ListClosedTablesRequest.newBuilder()
+            .setTenant(caller.tenant())
+            .setName(relation.getName())
+            .setScope(Scopes.of(caller))
+            .build();
+    return meta.call(stub -> stub.listClosedTables(request)).getTablesList();
   }
 }

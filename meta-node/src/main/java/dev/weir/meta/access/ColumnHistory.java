@@ -1,6 +1,7 @@
 package dev.weir.meta.access;
 
 import dev.weir.meta.state.v1.ColumnBaseline;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,11 +30,16 @@ public record ColumnHistory(
   public ColumnBaseline baseline() {
     ColumnBaseline.Builder baseline = ColumnBaseline.newBuilder();
     Set<Integer> dropped = new TreeSet<>();
-    holders.values().forEach(dropped::addAll);
+    Set<Integer> renamed = new HashSet<>();
+    for (int id : holders.values().stream().flatMap(List::stream).toList()) {
+      if (!dropped.add(id)) {
+        renamed.add(id);
+      }
+    }
     current.forEach(
         (name, id) -> {
           dropped.remove(id);
-          if (!holdersOf(name).getFirst().equals(id)) {
+          if (renamed.contains(id) || !holdersOf(name).getFirst().equals(id)) {
             baseline.putReusedNames(name, id);
           }
         });

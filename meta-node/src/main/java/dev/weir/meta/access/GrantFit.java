@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Fits a grant's row filter and masks, which name columns, to the present columns of one relation.
@@ -98,6 +99,12 @@ public final class GrantFit {
     return next.addAllNames(used).build();
   }
 
+  /** Returns whether another version of the grant has the same masks on this relation. */
+  public boolean hasSameMasks(GrantFit other) {
+    return Stream.concat(columns.holders().keySet().stream(), expected.stream())
+        .allMatch(name -> Objects.equals(masks.get(name), other.masks.get(name)));
+  }
+
   private boolean followsMovedColumn() {
     return !predecessors.getMoved().isEmpty() && !predecessors.getMovedIn().equals(columns.uuid());
   }
@@ -170,7 +177,9 @@ public final class GrantFit {
         (name, mask) -> {
           for (int id : columns.holdersOf(name)) {
             String now = columns.nameOf(id);
-            if (now != null && (!masks.containsKey(now) || hasPassedOn(now))) {
+            // A mask that was written for the new name after the rename takes precedence.
+            if (now != null
+                && (!masks.containsKey(now) || baseline.getReusedNamesOrDefault(now, -1) != id)) {
               fitted.merge(
                   now,
                   ColumnReferences.rename(mask, Map.of(name, now)),

@@ -15,6 +15,7 @@ import dev.weir.meta.state.v1.ColumnNames;
 import dev.weir.meta.state.v1.GrantRecord;
 import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.meta.state.v1.RoleRecord;
+import dev.weir.sql.ColumnReferences;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,7 +88,7 @@ public record CatalogPolicies(CatalogContext context) {
   }
 
   /** Records the present columns in grants whose row filter or masks are new. */
-  public void addBaselines(List<GrantRecord.Builder> grants) {
+  public void addBaselines(RoleRecord before, List<GrantRecord.Builder> grants) {
     if (grants.isEmpty()) {
       return;
     }
@@ -99,13 +100,47 @@ public record CatalogPolicies(CatalogContext context) {
             GrantRecord.Builder grant = grants.get(i);
             if (objects.get(i).covers(name)
                 || formerNames(relation).stream().anyMatch(objects.get(i)::covers)) {
-              findColumns(relation)
-                  .map(ColumnHistory::baseline)
-                  .filter(baseline -> !baseline.equals(ColumnBaseline.getDefaultInstance()))
-                  .ifPresent(baseline -> grant.putBaselines(relation.getUuid(), baseline));
+              findColumns(relation).ifPresent(columns -> addBaseline(before, grant, name, columns));
             }
           }
         });
+  }
+
+  /** The change of a grant on a namespace confirms only the parts that it changes for a table. */
+  private static void addBaseline(
+      RoleRecord before, GrantRecord.Builder grant, List<String> name, ColumnHistory columns) {
+    ColumnBaseline baseline = columns.baseline();
+    GrantRecord old =
+        before.getGrantsList().stream()
+            .filter(each -> each.getObject().equals(grant.getObject()))
+            .findFirst()
+            .orElse(null);
+    if (old != null
+        && !ObjectName.parse(old.getObject()).levels().equals(name)
+        && fit(old, name, columns).hasSameMasks(fit(grant.build(), name, columns))) {
+      ColumnBaseline earlier =
+          old.getBaselinesOrDefault(columns.uuid(), ColumnBaseline.getDefaultInstance());
+      boolean sameFilter = old.getRowFilter().equals(grant.getRowFilter());
+      baseline =
+          sameFilter
+              ? earlier
+              : earlier.toBuilder().putAllReusedNames(baseline.getReusedNamesMap()).build();
+      String key = new ObjectName(name).text();
+      ColumnNames expected = old.getExpectedColumnsMap().get(key);
+      if (expected != null) {
+        boolean confirmed =
+            !sameFilter && ColumnReferences.of(old.getRowFilter()).contains(expected.getMoved());
+        grant.putExpectedColumns(
+            key, confirmed ? expected.toBuilder().clearMoved().build() : expected);
+      }
+    }
+    if (!baseline.equals(ColumnBaseline.getDefaultInstance())) {
+      grant.putBaselines(columns.uuid(), baseline);
+    }
+  }
+
+  private static GrantFit fit(GrantRecord grant, List<String> name, ColumnHistory columns) {
+    return new GrantFit(ResolvedGrant.of("", grant), name, columns);
   }
 
   /**
@@ -124,8 +159,7 @@ public record CatalogPolicies(CatalogContext context) {
   }
 
   private static void expect(GrantRecord.Builder grant, List<String> name, ColumnHistory columns) {
-    ColumnNames next =
-        new GrantFit(ResolvedGrant.of("", grant.build()), name, columns).forSuccessor();
+    ColumnNames next = fit(grant.build(), name, columns).forSuccessor();
     if (next.getNamesCount() > 0) {
       grant.putExpectedColumns(new ObjectName(name).text(), next);
     }

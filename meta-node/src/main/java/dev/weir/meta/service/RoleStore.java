@@ -96,6 +96,7 @@ public final class RoleStore {
     RoleRecord before =
         policies.loadRoles().getOrDefault(role.getName(), RoleRecord.getDefaultInstance());
     policies.addBaselines(
+        before,
         desired.getGrantsBuilderList().stream()
             .filter(grant -> !grant.getRowFilter().isEmpty() || grant.getColumnMasksCount() > 0)
             .filter(grant -> findSamePolicy(before, grant).isEmpty())

@@ -175,6 +175,14 @@ class ClosedPoliciesIT {
     assertCloses("ALTER TABLE #_tmp RENAME TO #", "#", "the column pay");
     assertCloses(
         "CREATE TABLE #_play.t AS SELECT 'x' AS name", "#_play.t", "person does not exist");
+    String masks =
+        "{`object`: `#_play`, `privileges`: [`SELECT`], `columnMasks`: {`person`: `'*'`, `%s`: `'?'`}}";
+    putRole("#", masks.formatted("n"));
+    assertDenied("FROM #_play.t", "person does not exist");
+    putRole("#", masks.formatted("name"));
+    assertThat(read("FROM #_play.t")).isEqualTo("[[?]]");
+    access.sql("ALTER TABLE #_play.t RENAME COLUMN name TO person");
+    assertThat(read("FROM #_play.t")).isEqualTo("[[null]]");
   }
 
   @Test
@@ -228,6 +236,17 @@ class ClosedPoliciesIT {
     putRole("#", select(MASK.replace("person", "pay")));
 
     assertCloses("RESTORE TABLE # TO VERSION " + first, "#", "person was restored");
+  }
+
+  @Test
+  void shouldWarnOfAClosedDynamicTable() {
+    setUp("dynamic", select(MASK).replace("#", "#_d"));
+
+    assertCloses(
+        "CREATE DYNAMIC TABLE #_d TARGET_LAG = '1 day' AS SELECT person AS name FROM #",
+        "#_d",
+        "person does not exist");
+    access.sql("DROP DYNAMIC TABLE #_d");
   }
 
   @Test

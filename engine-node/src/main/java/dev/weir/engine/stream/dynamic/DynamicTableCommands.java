@@ -15,6 +15,7 @@ import dev.weir.engine.analyzer.command.ShowCommand;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.analyzer.resolve.Resolution;
 import dev.weir.engine.command.CommandResults;
+import dev.weir.engine.command.PolicyEffects;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.DynamicTableGuard;
 import dev.weir.engine.write.TableAccess;
@@ -78,7 +79,10 @@ final class DynamicTableCommands implements CommandRunner {
     return switch (command) {
       case DynamicTableCommand.Create create -> {
         progress.usage().auditAs("Table " + TableAccess.qualified(create.table(), context));
-        yield CommandResults.status(statements.create(create, context, progress));
+        String status = statements.create(create, context, progress);
+        new PolicyEffects(access)
+            .warnIfClosed(TableAccess.qualified(create.table(), context), context, progress);
+        yield CommandResults.status(status);
       }
       case DynamicTableCommand.Alter alter -> {
         progress.usage().auditAs(context.request().sql());

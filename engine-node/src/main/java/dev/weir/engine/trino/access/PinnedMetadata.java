@@ -1,7 +1,5 @@
 package dev.weir.engine.trino.access;
 
-import java.util.Objects;
-import java.util.HashMap;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,8 +9,10 @@ import dev.weir.engine.analyzer.resolve.SnapshotPolicy;
 import dev.weir.storage.iceberg.LocationGuard;
 import java.io.UncheckedIOException;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.SchemaParser;
@@ -43,8 +43,10 @@ final class PinnedMetadata {
     if (table.hidesDropped()) {
       hideDroppedColumns(stored, metadata);
     }
-    if (table.current() == null && !metadata.path("snapshots").isEmpty()) { useSnapshotNames(stored, metadata); }
-for (String list : List.of("statistics", "partition-statistics")) {
+    if (table.current() == null && !metadata.path("snapshots").isEmpty()) {
+      useSnapshotNames(stored, metadata);
+    }
+    for (String list : List.of("statistics", "partition-statistics")) {
       metadata
           .withArrayProperty(list)
           .removeIf(
@@ -79,25 +81,38 @@ for (String list : List.of("statistics", "partition-statistics")) {
   }
 
   /**
- * Gives the current columns their names in the snapshot, for a query that reads only history. Trino prunes files by binding the snapshot's names to the current schema, so a filter on a renamed column would fail or apply to another column.
- */
-private static void useSnapshotNames(TableMetadata stored, ObjectNode metadata) {
-Map<Integer, JsonNode> schemas = new HashMap<>();
-metadata.path("schemas").forEach(schema -> schemas.put(schema.path("schema-id").asInt(), schema));
-JsonNode read = schemas.get(metadata.at("/snapshots/0/schema-id").asInt(stored.currentSchemaId()));
-if (read == null) { return; }
-Types.StructType then = SchemaParser.fromJson(read).asStruct();
-ObjectNode renamed = Objects.requireNonNull(schemas.get(stored.currentSchemaId())).deepCopy();
-for (JsonNode column : renamed.path("fields")) {
-int id = column.path("id").asInt();
-if (then.field(id) != null) { ((ObjectNode) column).put("name", then.field(id).name()); }
-else if (then.caseInsensitiveField(column.path("name").asText()) != null) { ((ObjectNode) column).put("name", "weir_later_" + id); }
-}
-int schemaId = Collections.max(schemas.keySet()) + 1;
-metadata.put("current-schema-id", schemaId).withArrayProperty("schemas").add(renamed.put("schema-id", schemaId));
-}
+   * Gives the current columns their names in the snapshot, for a query that reads only history.
+   * Trino prunes files by binding the snapshot's names to the current schema, so a filter on a
+   * renamed column would fail or apply to another column.
+   */
+  private static void useSnapshotNames(TableMetadata stored, ObjectNode metadata) {
+    Map<Integer, JsonNode> schemas = new HashMap<>();
+    metadata
+        .path("schemas")
+        .forEach(schema -> schemas.put(schema.path("schema-id").asInt(), schema));
+    JsonNode read =
+        schemas.get(metadata.at("/snapshots/0/schema-id").asInt(stored.currentSchemaId()));
+    if (read == null) {
+      return;
+    }
+    Types.StructType then = SchemaParser.fromJson(read).asStruct();
+    ObjectNode renamed = Objects.requireNonNull(schemas.get(stored.currentSchemaId())).deepCopy();
+    for (JsonNode column : renamed.path("fields")) {
+      int id = column.path("id").asInt();
+      if (then.field(id) != null) {
+        ((ObjectNode) column).put("name", then.field(id).name());
+      } else if (then.caseInsensitiveField(column.path("name").asText()) != null) {
+        ((ObjectNode) column).put("name", "weir_later_" + id);
+      }
+    }
+    int schemaId = Collections.max(schemas.keySet()) + 1;
+    metadata
+        .put("current-schema-id", schemaId)
+        .withArrayProperty("schemas")
+        .add(renamed.put("schema-id", schemaId));
+  }
 
-private static boolean isResolved(CatalogGrant.Table table, JsonNode entry) {
+  private static boolean isResolved(CatalogGrant.Table table, JsonNode entry) {
     return table.snapshots().contains(entry.path("snapshot-id").asLong());
   }
 
