@@ -21,11 +21,11 @@ import java.util.concurrent.TimeUnit;
  * Runs this checkout's launcher with its own data directory and port, as a user would. Closing it
  * stops any process that it started.
  */
-final class RunningWeir implements AutoCloseable {
+public final class RunningWeir implements AutoCloseable {
   private static final int COMMAND_SECONDS_MAX = 900;
 
   /** The output and exit code of a command. */
-  record Outcome(int exitCode, String out, String err) {}
+  public record Outcome(int exitCode, String out, String err) {}
 
   private final Path root = repositoryRoot();
   private final Path data;
@@ -36,7 +36,7 @@ final class RunningWeir implements AutoCloseable {
    * Creates the fixture. The Weir process uses the JVM startup cache if one exists, but does not
    * create one.
    */
-  RunningWeir(Path data) {
+  public RunningWeir(Path data) {
     this.data = data;
   }
 
@@ -50,7 +50,7 @@ final class RunningWeir implements AutoCloseable {
   }
 
   /** Adds environment variables to all later commands. */
-  RunningWeir with(Map<String, String> more) {
+  public RunningWeir with(Map<String, String> more) {
     variables.putAll(more);
     return this;
   }
@@ -59,7 +59,7 @@ final class RunningWeir implements AutoCloseable {
     return data;
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + port;
   }
 
@@ -71,7 +71,7 @@ final class RunningWeir implements AutoCloseable {
     return port + TestingPorts.FLIGHT_PORT_DISTANCE;
   }
 
-  String token() {
+  public String token() {
     return DataDirectory.at(data).adminToken().orElseThrow();
   }
 
@@ -85,14 +85,14 @@ final class RunningWeir implements AutoCloseable {
   }
 
   /** Starts Weir in the background and waits until it and the applied resources are ready. */
-  Outcome up(String... args) {
+  public Outcome up(String... args) {
     List<String> all = new ArrayList<>(List.of("up", "--detach"));
     all.addAll(Arrays.asList(args));
     return succeed(all.toArray(String[]::new));
   }
 
   /** Runs a command that must succeed. */
-  Outcome succeed(String... args) {
+  public Outcome succeed(String... args) {
     Outcome outcome = run(args);
     assertThat(outcome.exitCode())
         .as(
@@ -103,7 +103,7 @@ final class RunningWeir implements AutoCloseable {
   }
 
   /** Runs a command. */
-  Outcome run(String... args) {
+  public Outcome run(String... args) {
     List<String> command = new ArrayList<>(List.of(root.resolve("weir").toString()));
     command.addAll(Arrays.asList(args));
     return execute(command);
@@ -151,7 +151,7 @@ final class RunningWeir implements AutoCloseable {
   }
 
   /** Kills the process without warning, as a power failure would, and waits for it to exit. */
-  void killHard() {
+  public void killHard() {
     ProcessHandle process = ProcessHandle.of(process().pid()).orElseThrow();
     process.destroyForcibly();
     process.onExit().join();
