@@ -177,6 +177,7 @@ public final class CommandDispatcher implements CommandRunner {
       return execute(command, context, progress);
     }
     CommandResult result = execute(command, context, progress);
+    transactions.recordSearch(command, result, context);
     transactions.deferLineage(context, progress);
     return result;
   }

@@ -231,11 +231,20 @@ final class TransactionCommit {
               + name
               + ", but another statement or a stream wrote to it");
     }
+    if (!sameRows && mayMigrateValues(base, staged)) {
+      throw conflict("the transaction updates or deletes rows and adds or drops a column of " + name + ", but another statement or a stream wrote to it");
+    }
     ScratchOperations target = new ScratchOperations(live, files.io());
     rebase.rebase(new BaseTable(target, name, report -> {}), base, staged, sameRows, context);
     return target.current() == live
         ? change.getLive()
         : files.write(target.current(), live.metadataFileLocation(), context.caller());
+  }
+
+  /** Covers the statements without matching rows; {@link TransactionRebase} checks the others. */
+  private boolean mayMigrateValues(TableMetadata base, TableMetadata staged) {
+    return !base.schema().idToName().keySet().equals(staged.schema().idToName().keySet())
+        && notes.stream().anyMatch(note -> note.getSearchedTable().equals(base.uuid()));
   }
 
   private static boolean mayCopyDroppedColumn(

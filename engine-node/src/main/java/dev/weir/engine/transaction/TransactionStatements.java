@@ -1,5 +1,8 @@
 package dev.weir.engine.transaction;
 
+import dev.weir.engine.write.TableAccess;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.Command;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.Scopes;
@@ -166,6 +169,18 @@ public final class TransactionStatements {
   private static void audit(boolean audited, Caller caller, Progress progress) {
     if (audited) {
       progress.usage().auditAs("Transaction " + caller.transaction());
+    }
+  }
+
+  /**
+   * Records an UPDATE, DELETE or MERGE without matching rows, which stages no change. It may be meant to migrate the values of a column, so COMMIT must not accept rows that it did not see.
+   */
+  public void recordSearch(Command command, CommandResult result, QueryContext context) {
+    boolean searches = command instanceof DataCommand.Update || command instanceof DataCommand.Delete || command instanceof DataCommand.Merge;
+    if (searches && result.affectedRows() == 0) {
+      new TableAccess(meta).find(((DataCommand) command).table(), context)
+          .map(table -> AddTransactionNoteRequest.newBuilder().setScope(Scopes.of(context.caller())).setNote(TransactionNote.newBuilder().setSearchedTable(table.getUuid())).build())
+          .ifPresent(request -> meta.call(stub -> stub.addTransactionNote(request)));
     }
   }
 

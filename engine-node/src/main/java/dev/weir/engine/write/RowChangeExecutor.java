@@ -14,7 +14,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DeleteFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
@@ -251,7 +250,6 @@ public final class RowChangeExecutor {
         }
       }
       if (rows.isEmpty()) {
-        recordRead(table, context);
         return WriteResult.EMPTY;
       }
       return apply(
@@ -262,21 +260,6 @@ public final class RowChangeExecutor {
           new StagedChanges(layout, staged, rows),
           check,
           isolation);
-    }
-  }
-
-  /**
-   * Records a statement without matching rows that follows a change of columns in its transaction.
-   * It may be meant to fill a new column, so COMMIT must not accept rows that it did not see.
-   */
-  private static void recordRead(Table table, QueryContext context) {
-    if (context.caller().inTransaction()
-        && StagedAlterations.of(table.properties())
-            .filter(StagedAlterations::columns)
-            .isPresent()) {
-      AppendFiles empty = table.newFastAppend();
-      Isolation.SERIALIZABLE.recordIn(empty, context);
-      empty.commit();
     }
   }
 

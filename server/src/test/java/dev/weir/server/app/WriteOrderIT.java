@@ -98,6 +98,8 @@ class WriteOrderIT {
         "CREATE OR REPLACE TABLE t AS FROM t",
         "INSERT INTO t SELECT 9, count(*) FROM through",
         "ALTER TABLE t ALTER v SET NOT NULL",
+        "UPDATE t SET id = v WHERE v > 1; ALTER TABLE t DROP COLUMN v",
+        "DELETE FROM t WHERE v > 1; ALTER TABLE t DROP COLUMN v",
         BUILD + "ALTER TABLE t DROP COLUMN v",
         "MERGE INTO t USING (SELECT 7 AS id) s ON t.v = s.id WHEN NOT MATCHED THEN INSERT VALUES (9, s.id)",
         "ALTER TABLE t ADD COLUMN w INT; UPDATE t SET w = v WHERE v > 1; ALTER TABLE t DROP COLUMN v"
@@ -114,6 +116,8 @@ class WriteOrderIT {
   @CsvSource(
       delimiter = '|',
       value = {
+        "UPDATE t SET v = 2 WHERE v < 0 | [[1,1],[2,7]]",
+        "CREATE TABLE u (n INT); UPDATE u SET n = 1; ALTER TABLE t DROP COLUMN v | [[1],[2]]",
         "COMMENT ON COLUMN t.v IS 'c'; UPDATE t SET v = 2 | [[1,2],[2,7]]",
         "ALTER TABLE t ADD COLUMN w INT; INSERT INTO t VALUES (3, 3, 3) | [[1,1,null],[2,7,null],[3,3,3]]",
         "ALTER TABLE t ALTER v TYPE BIGINT; ALTER TABLE t ALTER v SET NOT NULL; ALTER TABLE t RENAME v TO w | [[1,1],[2,7]]",
