@@ -1,5 +1,6 @@
 package dev.weir.engine.trino.access;
 
+import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -97,19 +98,41 @@ final class PinnedMetadata {
     }
     Types.StructType then = SchemaParser.fromJson(read).asStruct();
     ObjectNode renamed = Objects.requireNonNull(schemas.get(stored.currentSchemaId())).deepCopy();
-    for (JsonNode column : renamed.path("fields")) {
-      int id = column.path("id").asInt();
-      if (then.field(id) != null) {
-        ((ObjectNode) column).put("name", then.field(id).name());
-      } else if (then.caseInsensitiveField(column.path("name").asText()) != null) {
-        ((ObjectNode) column).put("name", "weir_later_" + id);
-      }
-    }
+    renameFields(renamed, then);
     int schemaId = Collections.max(schemas.keySet()) + 1;
     metadata
         .put("current-schema-id", schemaId)
         .withArrayProperty("schemas")
         .add(renamed.put("schema-id", schemaId));
+  }
+
+  private static void renameFields(JsonNode struct, Types.StructType then) {
+    for (JsonNode field : struct.path("fields")) {
+      int id = field.path("id").asInt();
+      Types.NestedField former = then.field(id);
+      if (former != null) {
+        ((ObjectNode) field).put("name", former.name());
+        if (former.type().isStructType()) { renameFields(field.path("type"), former.type().asStructType()); }
+      } else if (then.caseInsensitiveField(field.path("name").asText()) != null) {
+        ((ObjectNode) field).put("name", "weir_later_" + id);
+      }
+    }
+  }
+
+  /**
+   * Finds a name for which Trino could prune files by another column. {@link #useSnapshotNames} prevents that only if the query reads the table with a single schema.
+   */
+  static Optional<String> findAmbiguousName(Schema current, List<Schema> read) {
+    if (read.stream().map(Schema::idToName).distinct().count() == 1) { return Optional.empty(); }
+    Map<String, Integer> ids = new HashMap<>();
+    current.idToName().forEach((id, name) -> ids.put(name, id));
+    for (Schema schema : read) {
+      for (Map.Entry<Integer, String> field : schema.idToName().entrySet()) {
+        Integer other = ids.putIfAbsent(field.getValue(), field.getKey());
+        if (other != null && !other.equals(field.getKey())) { return Optional.of(field.getValue()); }
+      }
+    }
+    return Optional.empty();
   }
 
   private static boolean isResolved(CatalogGrant.Table table, JsonNode entry) {

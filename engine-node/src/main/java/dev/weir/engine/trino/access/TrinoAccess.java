@@ -1,5 +1,6 @@
 package dev.weir.engine.trino.access;
 
+import java.util.Optional;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -93,6 +94,7 @@ public final class TrinoAccess {
     versionsByName.forEach(
         (name, versions) -> {
           requireReadable(versions);
+requireUnambiguousColumns(versions);
           policies.add(new QueryGrant.Table(name, translator.translate(versions)));
           versions.forEach(foreignFiles::require);
           tables.add(pin(name, versions));
@@ -146,6 +148,14 @@ public final class TrinoAccess {
               + ", which has Iceberg format version "
               + first.metadata().formatVersion(),
           "Copy the rows into a table of format version " + FORMAT_VERSION_MAX);
+    }
+  }
+
+  private static void requireUnambiguousColumns(List<ResolvedTable> versions) {
+    ResolvedTable first = versions.getFirst();
+    Optional<String> name = PinnedMetadata.findAmbiguousName(first.metadata().schema(), versions.stream().map(ResolvedTable::schema).toList());
+    if (name.isPresent()) {
+      throw unsupported("Trino cannot read these snapshots of " + first.name() + " in one query, because the name " + name.get() + " has passed to another column", "Read each snapshot in a separate query");
     }
   }
 
