@@ -232,7 +232,10 @@ final class TransactionCommit {
               + ", but another statement or a stream wrote to it");
     }
     if (!sameRows && mayMigrateValues(base, staged)) {
-      throw conflict("the transaction updates or deletes rows and adds or drops a column of " + name + ", but another statement or a stream wrote to it");
+      throw conflict(
+          "the transaction updates or deletes rows and adds or drops a column of "
+              + name
+              + ", but another statement or a stream wrote to it");
     }
     ScratchOperations target = new ScratchOperations(live, files.io());
     rebase.rebase(new BaseTable(target, name, report -> {}), base, staged, sameRows, context);

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Finds and renames the identifiers of a SQL expression that can refer to columns. Stateless. */
@@ -34,6 +35,14 @@ public final class ColumnReferences {
       }
     }
     return renamed.toString();
+  }
+
+  /** Returns whether a name occurs as a word, even in a string, which can select a struct field. */
+  public static boolean mentions(String expression, String name) {
+    String word = Pattern.quote(fold(name).replaceAll("['\" ]+", " ").strip());
+    return Pattern.compile("(?<!\\w)" + word + "(?!\\w)")
+        .matcher(fold(expression).replaceAll("['\" ]+", " "))
+        .find();
   }
 
   /** Returns the form in which column names are compared. */

@@ -14,9 +14,22 @@ import org.jspecify.annotations.Nullable;
  * @param uuid identifies the relation
  * @param current the field ID of each present column
  * @param holders the field IDs that have had each name, earliest first
+ * @param fields the present struct fields whose names have a history
  */
 public record ColumnHistory(
-    String uuid, boolean view, Map<String, Integer> current, Map<String, List<Integer>> holders) {
+    String uuid,
+    boolean view,
+    Map<String, Integer> current,
+    Map<String, List<Integer>> holders,
+    List<StructField> fields) {
+  /**
+   * A field at any depth of a column.
+   *
+   * @param names its present and former names
+   * @param moved whether its name is not its first, or was first that of another field
+   */
+  public record StructField(String column, int id, String name, Set<String> names, boolean moved) {}
+
   /** Returns the present name of a column, or null if it was dropped. */
   @Nullable String nameOf(int id) {
     return current.keySet().stream().filter(name -> current.get(name) == id).findAny().orElse(null);
@@ -43,6 +56,9 @@ public record ColumnHistory(
             baseline.putReusedNames(name, id);
           }
         });
+    fields.stream()
+        .filter(StructField::moved)
+        .forEach(field -> baseline.putMovedFields(field.id(), field.name()));
     return baseline.addAllDroppedIds(dropped).build();
   }
 }

@@ -1,5 +1,6 @@
 package dev.weir.meta.access;
 
+import dev.weir.meta.access.ColumnHistory.StructField;
 import dev.weir.meta.state.v1.ColumnBaseline;
 import dev.weir.meta.state.v1.ColumnNames;
 import dev.weir.sql.ColumnReferences;
@@ -68,6 +69,15 @@ public final class GrantFit {
             .map(
                 name ->
                     "the dropped column " + name + " was restored after the masks were written"));
+    problems.add(
+        findMovedField()
+            .map(
+                field ->
+                    "the row filter or a mask uses the field "
+                        + field.name()
+                        + " of "
+                        + field.column()
+                        + ", which was renamed or replaced"));
     if (followsMovedColumn()) {
       problems.add(
           Optional.of(
@@ -93,6 +103,7 @@ public final class GrantFit {
           .filter(this::hasMoved)
           .findFirst()
           .or(this::findRestored)
+          .or(() -> findMovedField().map(StructField::column))
           .ifPresent(name -> next.setMoved(name).setMovedIn(columns.uuid()));
     }
     used.addAll(predecessors.getNamesList());
@@ -153,6 +164,28 @@ public final class GrantFit {
     return !found && expected.contains(name)
         ? Optional.of(subject + " does not exist")
         : Optional.empty();
+  }
+
+  /**
+   * Finds a struct field that the policy names, and whose name has changed since it was written.
+   */
+  private Optional<StructField> findMovedField() {
+    return columns.fields().stream()
+        .filter(
+            field ->
+                !baseline
+                    .getMovedFieldsOrDefault(field.id(), "")
+                    .equals(field.moved() ? field.name() : ""))
+        .filter(
+            field ->
+                uses(grant.rowFilter(), field)
+                    || fitted().columnMasks().values().stream().anyMatch(mask -> uses(mask, field)))
+        .findFirst();
+  }
+
+  private static boolean uses(String expression, StructField field) {
+    return ColumnReferences.of(expression).contains(field.column())
+        && field.names().stream().anyMatch(name -> ColumnReferences.mentions(expression, name));
   }
 
   /** A column's mask is removed after the column is dropped, but the column can be restored. */

@@ -29,11 +29,6 @@ public final class RenameRule {
       throw refused(from, to, "a row filter or column mask on it applies to you");
     }
     List<Privilege> held = before.getPrivilegesList();
-    boolean sameNamespace = from.subList(0, from.size() - 1).equals(to.subList(0, to.size() - 1));
-    if (sameNamespace && held.containsAll(List.of(Privilege.SELECT, Privilege.DROP))) {
-      // A rebuild: the user could as well copy the rows to the new name and drop the original.
-      return;
-    }
     Map<List<String>, List<String>> move = Map.of(from, to);
     for (Privilege privilege : user.after(move).policy(to).getPrivilegesList()) {
       if (privilege != Privilege.CREATE && !held.contains(privilege)) {

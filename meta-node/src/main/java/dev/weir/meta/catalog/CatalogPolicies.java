@@ -124,7 +124,11 @@ public record CatalogPolicies(CatalogContext context) {
       baseline =
           sameFilter
               ? earlier
-              : earlier.toBuilder().putAllReusedNames(baseline.getReusedNamesMap()).build();
+              : earlier.toBuilder()
+                  .putAllReusedNames(baseline.getReusedNamesMap())
+                  .clearMovedFields()
+                  .putAllMovedFields(baseline.getMovedFieldsMap())
+                  .build();
       String key = new ObjectName(name).text();
       ColumnNames expected = old.getExpectedColumnsMap().get(key);
       if (expected != null) {

@@ -1,17 +1,22 @@
 package dev.weir.meta.catalog;
 
 import dev.weir.meta.access.ColumnHistory;
+import dev.weir.meta.access.ColumnHistory.StructField;
 import dev.weir.sql.ColumnReferences;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.view.ViewMetadata;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +31,8 @@ final class ColumnHistories {
         .schema()
         .columns()
         .forEach(column -> current.put(ColumnReferences.fold(column.name()), column.fieldId()));
-    return new ColumnHistory(table.uuid(), false, current, holders(table.schemas()));
+    return new ColumnHistory(
+        table.uuid(), false, current, holders(table.schemas()), structFields(table));
   }
 
   /** The field IDs of a view are only positions, so its columns are identified by name. */
@@ -37,7 +43,7 @@ final class ColumnHistories {
     holders(List.of(view.schema()))
         .keySet()
         .forEach(name -> current.put(name, holders.get(name).getFirst()));
-    return new ColumnHistory(view.uuid(), true, current, holders);
+    return new ColumnHistory(view.uuid(), true, current, holders, List.of());
   }
 
   /** Limits an expiry of schemas to those that the history of column names does not depend on. */
@@ -46,17 +52,52 @@ final class ColumnHistories {
       return update;
     }
     Set<Integer> removable = new HashSet<>();
-    Set<Map.Entry<String, Integer>> seen = new HashSet<>();
+    Set<Map.Entry<Integer, String>> seen = new HashSet<>();
     for (Schema schema : base.schemas()) {
-      if (!seen.addAll(
-          schema.columns().stream()
-              .map(column -> Map.entry(column.name(), column.fieldId()))
-              .toList())) {
+      if (!seen.addAll(schema.idToName().entrySet())) {
         removable.add(schema.schemaId());
       }
     }
     removable.retainAll(remove.schemaIds());
     return new MetadataUpdate.RemoveSchemas(removable);
+  }
+
+  private static List<StructField> structFields(TableMetadata table) {
+    Map<Integer, SequencedSet<String>> names = new HashMap<>();
+    Map<Map.Entry<Integer, String>, Integer> firstHolders = new HashMap<>();
+    for (Schema schema : table.schemas()) {
+      TypeUtil.indexParents(schema.asStruct())
+          .forEach(
+              (id, parent) -> {
+                String name = nameOf(schema, id);
+                names.computeIfAbsent(id, _ -> new LinkedHashSet<>()).add(name);
+                firstHolders.putIfAbsent(Map.entry(parent, name), id);
+              });
+    }
+    List<StructField> fields = new ArrayList<>();
+    Map<Integer, Integer> parents = TypeUtil.indexParents(table.schema().asStruct());
+    parents.forEach(
+        (id, parent) -> {
+          String name = nameOf(table.schema(), id);
+          SequencedSet<String> own = Objects.requireNonNull(names.get(id));
+          boolean moved =
+              !name.equals(own.getFirst()) || !id.equals(firstHolders.get(Map.entry(parent, name)));
+          if (moved || own.size() > 1) {
+            fields.add(
+                new StructField(
+                    nameOf(table.schema(), columnOf(id, parents)), id, name, own, moved));
+          }
+        });
+    return fields;
+  }
+
+  private static int columnOf(int id, Map<Integer, Integer> parents) {
+    Integer parent = parents.get(id);
+    return parent == null ? id : columnOf(parent, parents);
+  }
+
+  private static String nameOf(Schema schema, int id) {
+    return ColumnReferences.fold(schema.findField(id).name());
   }
 
   private static Map<String, List<Integer>> holders(List<Schema> schemas) {

@@ -104,7 +104,9 @@ public final class SqlTransactionStore {
           Versioned<byte[]> stored = log.read(view -> view.find(key));
           PreparedTransaction notes = notes(stored);
           TransactionNote note = request.getNote();
-          boolean full = note.getSearchedTable().isEmpty() && notes.getSerializedSize() + note.getSerializedSize() > NOTES_BYTES_MAX;
+          boolean full =
+              note.getSearchedTable().isEmpty()
+                  && notes.getSerializedSize() + note.getSerializedSize() > NOTES_BYTES_MAX;
           boolean repeated = isRepeated(note, notes.getNotesList());
           boolean firstAudited = note.getAudited() && !isAudited(notes);
           if (full || repeated) {
@@ -122,7 +124,9 @@ public final class SqlTransactionStore {
   }
 
   private static boolean isRepeated(TransactionNote note, List<TransactionNote> earlier) {
-    if (!note.getSearchedTable().isEmpty()) { return earlier.contains(note); }
+    if (!note.getSearchedTable().isEmpty()) {
+      return earlier.contains(note);
+    }
     if (note.getBarrier()) {
       return false;
     }

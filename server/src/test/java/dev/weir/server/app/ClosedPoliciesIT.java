@@ -5,6 +5,7 @@ import static dev.weir.server.app.TestingAccess.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.client.testing.TestingApi;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.queue.Coordination;
@@ -15,6 +16,7 @@ import jakarta.inject.Inject;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -226,6 +228,59 @@ class ClosedPoliciesIT {
         .isEqualTo(403);
     putRole("#", "{`object`: `default.#`, `privileges`: [`ALTER`]}", SANDBOX);
     assertDenied("ALTER TABLE # RENAME TO #_play.t", "gain the SELECT");
+  }
+
+  @Test
+  void shouldRebuildByRenamingOnlyWithoutGainingAPrivilege() {
+    String insert = "{`object`: `#_play.t`, `privileges`: [`INSERT`]}";
+    setUp("sibling", SANDBOX, insert);
+    access.sql("CREATE TABLE #_play.t AS SELECT 1 AS n", "CREATE TABLE #_play.u AS SELECT 2 AS n");
+    access.user.succeed(access.named("ALTER TABLE #_play.t RENAME TO backup"));
+    assertDenied("ALTER TABLE #_play.u RENAME TO t", "gain the INSERT");
+
+    putRole("#", SANDBOX.replace("`SELECT`", "`SELECT`, `INSERT`"), insert);
+    access.user.succeed(access.named("ALTER TABLE #_play.u RENAME TO t"));
+    access.user.succeed(access.named("DROP TABLE #_play.backup"));
+
+    assertThat(read("FROM #_play.t")).isEqualTo("[[2]]");
+  }
+
+  @Test
+  void shouldCloseWhenTheStructFieldsOfAPolicyAreSwapped() {
+    setUp("nested");
+    access.sql(
+        "DROP TABLE #", "CREATE TABLE # AS SELECT {'src': 1, 'dst': 2, 'via': 3} AS trip, 0 AS n");
+    String old = "SELECT n FROM # AT (VERSION => " + snapshot() + ")";
+    putRole("#", select("`rowFilter`: `trip['src'] = 2`"));
+    renameFields("src", "dst", "stop");
+    assertThat(read("SELECT n FROM #")).isEqualTo("[]");
+
+    renameFields("dst", "src", "stop");
+    assertDenied("FROM #", "of trip, which was renamed");
+
+    putRole("#", select("`columnMasks`: {`n`: `trip.dst`}"));
+    assertThat(read("SELECT n FROM #")).isEqualTo("[[1]]");
+    assertDenied(old, "dst, which was added or renamed later");
+    renameFields("src", "dst", "stop");
+    assertDenied("FROM #", "of trip, which was renamed");
+  }
+
+  /** Renames the fields of the first column as an Iceberg client, and expires the first schema. */
+  private void renameFields(String... names) {
+    String path = access.named(TABLES + "/#");
+    JsonNode schema = ok(access.admin.get(path)).at("/metadata/schemas/0");
+    for (int i = 0; i < names.length; i++) {
+      ((ObjectNode) schema.at("/fields/0/type/fields/" + i)).put("name", names[i]);
+    }
+    // The schema ID -1 is valid only for a schema that differs from all earlier ones.
+    ((ObjectNode) schema.at("/fields/0")).put("doc", UUID.randomUUID().toString());
+    ok(
+        access.admin.post(
+            path,
+            json(
+                "{`requirements`: [], `updates`: [{`action`: `add-schema`, `schema`: "
+                    + schema
+                    + "}, {`action`: `set-current-schema`, `schema-id`: -1}, {`action`: `remove-schemas`, `schema-ids`: [0]}]}")));
   }
 
   @Test

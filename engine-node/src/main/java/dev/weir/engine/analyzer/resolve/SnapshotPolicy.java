@@ -125,6 +125,9 @@ public final class SnapshotPolicy {
       NestedField then = schema.asStruct().field(column.fieldId());
       if (then != null) {
         names.put(name, then.name());
+        if (inputs.contains(name)) {
+          requireSameFields(table, expression, column, schema);
+        }
       } else if (inputs.contains(name)) {
         throw denied(
             table,
@@ -132,6 +135,26 @@ public final class SnapshotPolicy {
       }
     }
     return ColumnReferences.rename(expression, names);
+  }
+
+  /** Struct fields cannot be renamed in an expression, because strings can also select them. */
+  private static void requireSameFields(
+      ResolvedTable table, String expression, NestedField parent, Schema schema) {
+    if (!parent.type().isNestedType()) {
+      return;
+    }
+    for (NestedField field : parent.type().asNestedType().fields()) {
+      NestedField then = schema.findField(field.fieldId());
+      boolean same = then != null && then.name().equalsIgnoreCase(field.name());
+      if (!same && ColumnReferences.mentions(expression, field.name())) {
+        throw denied(
+            table,
+            "your row filter or mask uses the field "
+                + field.name()
+                + ", which was added or renamed later");
+      }
+      requireSameFields(table, expression, field, schema);
+    }
   }
 
   private static WeirException denied(ResolvedTable table, String reason) {

@@ -1,6 +1,5 @@
 package dev.weir.engine.trino.access;
 
-import java.util.Optional;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.SchemaParser;
@@ -112,7 +112,9 @@ final class PinnedMetadata {
       Types.NestedField former = then.field(id);
       if (former != null) {
         ((ObjectNode) field).put("name", former.name());
-        if (former.type().isStructType()) { renameFields(field.path("type"), former.type().asStructType()); }
+        if (former.type().isStructType()) {
+          renameFields(field.path("type"), former.type().asStructType());
+        }
       } else if (then.caseInsensitiveField(field.path("name").asText()) != null) {
         ((ObjectNode) field).put("name", "weir_later_" + id);
       }
@@ -120,16 +122,21 @@ final class PinnedMetadata {
   }
 
   /**
-   * Finds a name for which Trino could prune files by another column. {@link #useSnapshotNames} prevents that only if the query reads the table with a single schema.
+   * Finds a name for which Trino could prune files by another column. {@link #useSnapshotNames}
+   * prevents that only if the query reads the table with a single schema.
    */
   static Optional<String> findAmbiguousName(Schema current, List<Schema> read) {
-    if (read.stream().map(Schema::idToName).distinct().count() == 1) { return Optional.empty(); }
+    if (read.stream().map(Schema::idToName).distinct().count() == 1) {
+      return Optional.empty();
+    }
     Map<String, Integer> ids = new HashMap<>();
     current.idToName().forEach((id, name) -> ids.put(name, id));
     for (Schema schema : read) {
       for (Map.Entry<Integer, String> field : schema.idToName().entrySet()) {
         Integer other = ids.putIfAbsent(field.getValue(), field.getKey());
-        if (other != null && !other.equals(field.getKey())) { return Optional.of(field.getValue()); }
+        if (other != null && !other.equals(field.getKey())) {
+          return Optional.of(field.getValue());
+        }
       }
     }
     return Optional.empty();

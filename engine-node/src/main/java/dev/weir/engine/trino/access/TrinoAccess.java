@@ -1,6 +1,5 @@
 package dev.weir.engine.trino.access;
 
-import java.util.Optional;
 import dev.weir.contracts.component.ComponentToken;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
@@ -24,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -94,7 +94,7 @@ public final class TrinoAccess {
     versionsByName.forEach(
         (name, versions) -> {
           requireReadable(versions);
-requireUnambiguousColumns(versions);
+          requireUnambiguousColumns(versions);
           policies.add(new QueryGrant.Table(name, translator.translate(versions)));
           versions.forEach(foreignFiles::require);
           tables.add(pin(name, versions));
@@ -153,9 +153,17 @@ requireUnambiguousColumns(versions);
 
   private static void requireUnambiguousColumns(List<ResolvedTable> versions) {
     ResolvedTable first = versions.getFirst();
-    Optional<String> name = PinnedMetadata.findAmbiguousName(first.metadata().schema(), versions.stream().map(ResolvedTable::schema).toList());
+    Optional<String> name =
+        PinnedMetadata.findAmbiguousName(
+            first.metadata().schema(), versions.stream().map(ResolvedTable::schema).toList());
     if (name.isPresent()) {
-      throw unsupported("Trino cannot read these snapshots of " + first.name() + " in one query, because the name " + name.get() + " has passed to another column", "Read each snapshot in a separate query");
+      throw unsupported(
+          "Trino cannot read these snapshots of "
+              + first.name()
+              + " in one query, because the name "
+              + name.get()
+              + " has passed to another column",
+          "Read each snapshot in a separate query");
     }
   }
 
