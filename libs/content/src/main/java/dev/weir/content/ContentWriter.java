@@ -221,6 +221,8 @@ public final class ContentWriter {
         && old.get().summary().relations().equals(validation.relations())) {
       return old;
     }
+    Sharing sharing = bind(key, validation, old);
+    Authorship editors = new Authorship(change.authorIds(), now.toEpochMilli());
     ContentSummary summary =
         new ContentSummary(
             key,
@@ -232,14 +234,8 @@ public final class ContentWriter {
             old.map(stored -> stored.summary().ownerId()).orElse(caller.id()),
             old.map(stored -> stored.summary().createdEpochMillis()).orElse(now.toEpochMilli()),
             now.toEpochMilli(),
-            bind(key, validation, old),
-            before != null
-                ? ExecutableSpec.authorship(
-                    before,
-                    next,
-                    old.get().summary().authorship(),
-                    new Authorship(change.authorIds(), now.toEpochMilli()))
-                : new Authorship(change.authorIds(), now.toEpochMilli()),
+            sharing,
+            before == null ? editors : new AuthorRule(users, old.get().summary(), before).apply(caller, next, sharing, editors),
             identity);
     StoredContent content = new StoredContent(summary, next.toString());
     String savedBy = caller.principal();

@@ -8,7 +8,7 @@ import java.util.List;
  * The authors and time of the last change to the parts of a dashboard, notebook or report that are
  * executed, such as its queries.
  *
- * @param userIds the users who made the change; several if concurrent edits were saved together
+ * @param userIds the users who made the change, and the earlier authors whose work may remain
  * @param epochMillis when the change was saved
  */
 public record Authorship(List<String> userIds, long epochMillis) {

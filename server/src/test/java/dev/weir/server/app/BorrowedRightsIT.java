@@ -172,6 +172,43 @@ class BorrowedRightsIT {
   }
 
   @Test
+  void shouldNotWidenPermissionsWithAnOptionOrARecipient() {
+    setUp("restyled");
+    String charts = SHARED + chart("SELECT person FROM #");
+    String dashboard = access.put(editor, "Dashboard", "#", charts);
+    String spec = report("\"sql\": \"SELECT person::INT AS n FROM #\"", BUCKET);
+    access.put(editor, "Report", "#", spec);
+
+    access.put(access.admin, "Dashboard", "#", charts.replace("\"type\"", "\"subtitle\": \"S\", \"type\""));
+
+    assertThat(value(access.guest(access.admin, dashboard), dashboard, "c")).isEqualTo(MASK);
+    assertSent(access.put(access.admin, "Report", "#", spec.replace("reports/#", "reports/#2")));
+  }
+
+  @Test
+  void shouldRetainTheAuthorOfAnotherCellUntilATakeover() {
+    setUp("coauthored");
+    String cells = SHARED + """
+    "cells": [{"name": "a", "type": "Query", "sql": "SELECT person FROM #"},
+              {"name": "b", "type": "Query", "sql": "SELECT 0"}]""";
+    String path = access.put(editor, "Notebook", "#", cells);
+    access.put(access.admin, "Notebook", "#", cells.replace('0', '1'));
+    assertThat(runNotebook()).isEqualTo(MASK);
+
+    String declared = access.resource("Notebook", "#", cells)
+        .replace("\"metadata\": {", "\"metadata\": {\"annotations\": {\"weir.dev/managed-by\": \"resource\"}, ");
+    ok(access.tryPut(access.admin, path, declared));
+    assertThat(runNotebook()).isEqualTo(SECRET);
+
+    access.put(editor, "Notebook", "#", cells.replace('0', '2'));
+    assertThat(runNotebook()).isEqualTo(MASK);
+
+    access.sql("DROP USER #editor");
+    access.put(access.admin, "Notebook", "#", cells.replace('0', '3'));
+    assertThat(runNotebook()).isEqualTo(SECRET);
+  }
+
+  @Test
   void shouldRecordTheAuthorOfAViewFromAnIcebergClient() throws IOException {
     setUp("restful");
     access.put(access.admin, "Notebook", "#", cell("FROM #_lab.v"));

@@ -16,7 +16,7 @@ import java.util.List;
 
 /**
  * Resolves the user as whom a job runs, with that user's current privileges. A query or export runs
- * as its submitter, and a notebook or report as the users who last changed it. Thread-safe.
+ * as its submitter, and a notebook or report as the users who defined it. Thread-safe.
  */
 public final class JobAuthorResolver {
   private final UserDirectory users;
@@ -48,8 +48,7 @@ public final class JobAuthorResolver {
   }
 
   /**
-   * Returns the identity under which a notebook or report runs: its author, the user who last
-   * changed it. With several authors, only the privileges that they all have apply.
+   * Returns the identity under which a notebook or report runs: its author. With several authors, only the privileges that they all have apply.
    *
    * @param referenced the dashboard or notebook that a report sends. If it was changed after the
    *     report, its authors count as authors of the report too
@@ -99,7 +98,7 @@ public final class JobAuthorResolver {
             + changed.key().kind().label()
             + " '"
             + changed.key().slug()
-            + "' was last changed by "
+            + "' was changed by "
             + Ids.name(authorId)
             + ", who "
             + reason

@@ -1,0 +1,73 @@
+package dev.weir.content;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.content.ExecutableSpec.Difference;
+import dev.weir.contracts.meta.UserDirectory;
+import dev.weir.contracts.query.Caller;
+import dev.weir.crds.ApiGroup;
+import dev.weir.database.Authorship;
+import dev.weir.database.ContentKind;
+import dev.weir.database.ContentSummary;
+import dev.weir.database.Sharing;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Determines the authors of a changed object. Unattended work has the permissions common to its
+ * authors, so adding an author is always safe, and removing one needs a new definition.
+ *
+ * @param old the stored object
+ * @param before its resource
+ */
+record AuthorRule(UserDirectory users, ContentSummary old, ObjectNode before) {
+  /**
+   * Returns the authorship of the resource {@code after}.
+   *
+   * @param sharing the sharing after the change
+   * @param change the users who made the change, and its time
+   */
+  Authorship apply(Caller caller, ObjectNode after, Sharing sharing, Authorship change) {
+    Authorship stored = old.authorship();
+    boolean byAdmin = caller.admin() && change.userIds().equals(List.of(caller.id()));
+    // Any user can write the annotation, and an administrator's edit would carry it along.
+    boolean declared = byAdmin && isMarked(after) && (old.identity().declared() || !isMarked(before));
+    Difference difference = ExecutableSpec.compare(before, after);
+    return switch (difference) {
+      case NONE -> stored;
+      case OPTIONS -> {
+        if (byAdmin) {
+          boolean reverts = declared && stored.userIds().contains(caller.id());
+          yield reverts ? new Authorship(change.userIds(), stored.epochMillis()) : stored;
+        }
+        // An option such as a chart's columns can reveal more of a result, so its editor joins.
+        // A later time would release a report from the limits of its dashboard's authors.
+        yield new Authorship(
+            union(stored.userIds(), change.userIds()),
+            old.key().kind() == ContentKind.REPORT ? stored.epochMillis() : change.epochMillis());
+      }
+      case PARTIAL ->
+          declared
+              ? change
+              : new Authorship(union(change.userIds(), listOtherEditors(change, sharing)), change.epochMillis());
+      case COMPLETE -> change;
+    };
+  }
+
+  /** Returns the other authors who are still enabled users and may still edit the object. */
+  private List<String> listOtherEditors(Authorship change, Sharing sharing) {
+    return old.authorship().userIds().stream()
+        .filter(id -> !change.userIds().contains(id))
+        .flatMap(id -> users.find(old.key().tenant(), id).stream())
+        .filter(user -> old.isOwnedBy(user) || sharing.allowsEditing(user))
+        .map(Caller::id)
+        .toList();
+  }
+
+  private static boolean isMarked(ObjectNode resource) {
+    return resource.at("/metadata/annotations").has(ApiGroup.MANAGED_BY);
+  }
+
+  private static List<String> union(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+  }
+}
