@@ -30,7 +30,8 @@ record AuthorRule(UserDirectory users, ContentSummary old, ObjectNode before) {
     Authorship stored = old.authorship();
     boolean byAdmin = caller.admin() && change.userIds().equals(List.of(caller.id()));
     // Any user can write the annotation, and an administrator's edit would carry it along.
-    boolean declared = byAdmin && isMarked(after) && (old.identity().declared() || !isMarked(before));
+    boolean declared =
+        byAdmin && isMarked(after) && (old.identity().declared() || !isMarked(before));
     Difference difference = ExecutableSpec.compare(before, after);
     return switch (difference) {
       case NONE -> stored;
@@ -48,7 +49,8 @@ record AuthorRule(UserDirectory users, ContentSummary old, ObjectNode before) {
       case PARTIAL ->
           declared
               ? change
-              : new Authorship(union(change.userIds(), listOtherEditors(change, sharing)), change.epochMillis());
+              : new Authorship(
+                  union(change.userIds(), listOtherEditors(change, sharing)), change.epochMillis());
       case COMPLETE -> change;
     };
   }

@@ -235,7 +235,10 @@ public final class ContentWriter {
             old.map(stored -> stored.summary().createdEpochMillis()).orElse(now.toEpochMilli()),
             now.toEpochMilli(),
             sharing,
-            before == null ? editors : new AuthorRule(users, old.get().summary(), before).apply(caller, next, sharing, editors),
+            before == null
+                ? editors
+                : new AuthorRule(users, old.get().summary(), before)
+                    .apply(caller, next, sharing, editors),
             identity);
     StoredContent content = new StoredContent(summary, next.toString());
     String savedBy = caller.principal();

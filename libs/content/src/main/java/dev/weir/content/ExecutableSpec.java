@@ -33,17 +33,38 @@ final class ExecutableSpec {
   /** The paths of the sources and destinations of rows. A path covers every element of a list. */
   private static final List<String> ENDPOINTS =
       List.of(
-          "cells/sql", "queries/sql", "charts/sql", "charts/structuredQuery/table",
-          "charts/structuredQuery/model", "filters/targets", "table", "joins/table", "columns/expression",
-          "measures/expression", "content/sql", "content/dashboardRef", "content/notebookRef",
-          "condition/sql", "recipients/mail/to", "recipients/mail/users", "recipients/bucket",
-          "recipients/webhook/url", "recipients/webhook/urlSecretRef");
+          "cells/sql",
+          "queries/sql",
+          "charts/sql",
+          "charts/structuredQuery/table",
+          "charts/structuredQuery/model",
+          "filters/targets",
+          "table",
+          "joins/table",
+          "columns/expression",
+          "measures/expression",
+          "content/sql",
+          "content/dashboardRef",
+          "content/notebookRef",
+          "condition/sql",
+          "recipients/mail/to",
+          "recipients/mail/users",
+          "recipients/bucket",
+          "recipients/webhook/url",
+          "recipients/webhook/urlSecretRef");
 
   /** The rest of the definition: the fields that select among the rows of the sources. */
   private static final List<String> SELECTORS =
       List.of(
-          "namespace", "parameters/default", "charts/structuredQuery", "joins/keys",
-          "measures/field", "measures/aggregate", "measures/filters", "content/chart", "content/filters");
+          "namespace",
+          "parameters/default",
+          "charts/structuredQuery",
+          "joins/keys",
+          "measures/field",
+          "measures/aggregate",
+          "measures/filters",
+          "content/chart",
+          "content/filters");
 
   private ExecutableSpec() {}
 
@@ -76,7 +97,11 @@ final class ExecutableSpec {
           nodes
               .filter(node -> node.hasNonNull(field))
               .map(node -> node.get(field))
-              .flatMap(node -> node.isArray() ? StreamSupport.stream(node.spliterator(), false) : Stream.of(node));
+              .flatMap(
+                  node ->
+                      node.isArray()
+                          ? StreamSupport.stream(node.spliterator(), false)
+                          : Stream.of(node));
     }
     return nodes;
   }

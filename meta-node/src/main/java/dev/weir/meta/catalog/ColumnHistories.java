@@ -4,6 +4,7 @@ import dev.weir.meta.access.ColumnHistory;
 import dev.weir.meta.access.ColumnHistory.StructField;
 import dev.weir.sql.ColumnReferences;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
@@ -23,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives the {@link ColumnHistory} of a relation from its Iceberg schemas. Stateless. */
 final class ColumnHistories {
+  /** Bounds the list for registered metadata, whose schema IDs can be arbitrarily high. */
+  private static final int NARROWED_MAX = 100_000;
+
   private ColumnHistories() {}
 
   static ColumnHistory of(TableMetadata table) {
@@ -44,6 +50,29 @@ final class ColumnHistories {
         .keySet()
         .forEach(name -> current.put(name, holders.get(name).getFirst()));
     return new ColumnHistory(view.uuid(), true, current, holders, List.of());
+  }
+
+  static List<Integer> narrowed(TableMetadata table) {
+    return narrowed(table.schemasById(), table.schema(), schema -> schema.idToName().keySet());
+  }
+
+  static List<Integer> narrowed(ViewMetadata view) {
+    return narrowed(
+        view.schemasById(),
+        view.schema(),
+        schema -> TypeUtil.indexByLowerCaseName(schema.asStruct()).keySet());
+  }
+
+  /** IDs above the highest one belong to open transactions, whose users must see their results. */
+  private static <T> List<Integer> narrowed(
+      Map<Integer, Schema> schemas, Schema current, Function<Schema, Set<T>> fields) {
+    Set<T> present = fields.apply(current);
+    return IntStream.rangeClosed(0, Collections.max(schemas.keySet()))
+        .filter(
+            id -> !schemas.containsKey(id) || !present.containsAll(fields.apply(schemas.get(id))))
+        .limit(NARROWED_MAX)
+        .boxed()
+        .toList();
   }
 
   /** Limits an expiry of schemas to those that the history of column names does not depend on. */

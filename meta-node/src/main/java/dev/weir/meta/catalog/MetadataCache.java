@@ -7,6 +7,7 @@ import dev.weir.meta.state.v1.RelationRecord;
 import dev.weir.storage.StorageFailures;
 import dev.weir.storage.iceberg.MetadataFiles;
 import dev.weir.storage.iceberg.RecentVersions;
+import java.util.List;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.view.ViewMetadataParser;
@@ -84,6 +85,21 @@ public final class MetadataCache {
       histories.put(location, columns);
     }
     return columns;
+  }
+
+  /**
+   * Returns the IDs of the earlier schemas that have lost a column or have expired.
+   *
+   * @throws WeirException if the file cannot be read
+   */
+  public List<Integer> listNarrowedSchemas(String location, boolean view) {
+    try {
+      return view
+          ? ColumnHistories.narrowed(ViewMetadataParser.read(io.newInputFile(location)))
+          : ColumnHistories.narrowed(load(location));
+    } catch (RuntimeException failure) {
+      throw StorageFailures.ofUnreadable("the metadata file of a table or view", failure);
+    }
   }
 
   /** Caches metadata that was just written. */

@@ -60,8 +60,23 @@ public final class RelationLookup {
 
   /** Resolves each name to its current metadata and the principal's policy. */
   public ResolveResponse resolve(ResolveRequest request) {
-    PendingPolicies pending = new PendingPolicies(tenants.apply(request.getTenant()));
-    return pending.complete(resolve(request, pending));
+    CatalogContext context = tenants.apply(request.getTenant());
+    PendingPolicies pending = new PendingPolicies(context);
+    ResolveResponse response = pending.complete(resolve(request, pending));
+    if (!request.getWithNarrowedSchemas()) {
+      return response;
+    }
+    ResolveResponse.Builder extended = response.toBuilder();
+    for (Relation.Builder relation : extended.getRelationsBuilderList()) {
+      if (relation.getKind() != RelationKind.RELATION_KIND_UNSPECIFIED) {
+        relation.addAllNarrowedSchemaIds(
+            context
+                .metadata()
+                .listNarrowedSchemas(
+                    relation.getMetadataLocation(), relation.getKind() == RelationKind.VIEW));
+      }
+    }
+    return extended.build();
   }
 
   private ResolveResponse resolve(ResolveRequest request, PendingPolicies pending) {

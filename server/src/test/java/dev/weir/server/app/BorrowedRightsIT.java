@@ -179,7 +179,11 @@ class BorrowedRightsIT {
     String spec = report("\"sql\": \"SELECT person::INT AS n FROM #\"", BUCKET);
     access.put(editor, "Report", "#", spec);
 
-    access.put(access.admin, "Dashboard", "#", charts.replace("\"type\"", "\"subtitle\": \"S\", \"type\""));
+    access.put(
+        access.admin,
+        "Dashboard",
+        "#",
+        charts.replace("\"type\"", "\"subtitle\": \"S\", \"type\""));
 
     assertThat(value(access.guest(access.admin, dashboard), dashboard, "c")).isEqualTo(MASK);
     assertSent(access.put(access.admin, "Report", "#", spec.replace("reports/#", "reports/#2")));
@@ -188,15 +192,21 @@ class BorrowedRightsIT {
   @Test
   void shouldRetainTheAuthorOfAnotherCellUntilATakeover() {
     setUp("coauthored");
-    String cells = SHARED + """
+    String cells =
+        SHARED
+            + """
     "cells": [{"name": "a", "type": "Query", "sql": "SELECT person FROM #"},
               {"name": "b", "type": "Query", "sql": "SELECT 0"}]""";
     String path = access.put(editor, "Notebook", "#", cells);
     access.put(access.admin, "Notebook", "#", cells.replace('0', '1'));
     assertThat(runNotebook()).isEqualTo(MASK);
 
-    String declared = access.resource("Notebook", "#", cells)
-        .replace("\"metadata\": {", "\"metadata\": {\"annotations\": {\"weir.dev/managed-by\": \"resource\"}, ");
+    String declared =
+        access
+            .resource("Notebook", "#", cells)
+            .replace(
+                "\"metadata\": {",
+                "\"metadata\": {\"annotations\": {\"weir.dev/managed-by\": \"resource\"}, ");
     ok(access.tryPut(access.admin, path, declared));
     assertThat(runNotebook()).isEqualTo(SECRET);
 

@@ -7,20 +7,30 @@ import static dev.weir.server.app.TestingAccess.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.client.testing.TestingApi;
+import dev.weir.contracts.meta.OutputGuard;
+import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.ResolveRequest;
+import dev.weir.contracts.meta.v1.TableName;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.OutputAccess;
 import dev.weir.queue.Coordination;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that a user who loses access to a table can no longer read its data from stored outputs or
@@ -107,6 +117,64 @@ class StoredOutputIT {
                 .filter(output -> loss == Loss.IDENTITY && output.shared())
                 .map(Output::kind)
                 .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ALTER TABLE # DROP COLUMN person; ALTER TABLE # ADD COLUMN person VARCHAR",
+        "CREATE OR REPLACE TABLE # AS SELECT id, pay FROM #",
+        "CREATE OR REPLACE VIEW #_v AS SELECT 1 AS id"
+      })
+  void shouldHideOutputOnceASourceLosesAColumn(String removal) {
+    TestingAccess access = setUp("narrowed" + removal.length());
+    access.sql("CREATE VIEW #_v AS " + ROWS, "GRANT SELECT ON #_v TO ROLE #");
+    String notebook = access.put(access.admin, "Notebook", "#", cell("FROM #_v"));
+    access.runNotebook("#");
+    List<String> paths =
+        List.of(
+            notebook + "/run",
+            "/api/v1/queries/"
+                + access.user.succeed(access.named("FROM #_v")).path("id").asText()
+                + "/rows",
+            "/api/v1/exports/"
+                + job(access, "exports", "FROM #_v", "\"format\": \"CSV\"")
+                + "/file");
+
+    access.sql(
+        "ALTER TABLE # ADD COLUMN note VARCHAR",
+        "ALTER TABLE # DROP COLUMN note",
+        "CREATE OR REPLACE TABLE # AS SELECT pay, person, id, 1 AS added FROM #",
+        "CREATE OR REPLACE VIEW #_v AS SELECT id, person FROM #");
+    assertThat(paths).allMatch(path -> access.user.get(path).body().contains(SECRET));
+
+    access.sql(removal.split("; ", -1));
+    assertThat(paths).noneMatch(path -> access.user.get(path).body().contains(SECRET));
+  }
+
+  @Test
+  void shouldShowOutputThatRecordsNoVersion() throws IOException {
+    TestingAccess access = setUp("unversioned");
+    Relation table =
+        meta.resolve(
+                ResolveRequest.newBuilder()
+                    .setTenant("default")
+                    .setPrincipal(access.name)
+                    .addNames(TableName.newBuilder().addNamespace("default").setName(access.name))
+                    .build())
+            .getRelations(0);
+    String stored =
+        """
+        {"sources": [{"namespace": ["default"], "name": "unversioned", "uuid": "%s", "restriction": ""}]}"""
+            .formatted(table.getUuid());
+    access.sql("ALTER TABLE # DROP COLUMN pay");
+
+    Caller user = new UserDirectory(meta).findByName("default", access.name).orElseThrow();
+    assertThat(
+            new OutputGuard(meta)
+                .forViewer(user)
+                .allows(TestingApi.JSON.readValue(stored, OutputAccess.class)))
+        .isTrue();
   }
 
   private static List<Output> queries(TestingAccess access) {

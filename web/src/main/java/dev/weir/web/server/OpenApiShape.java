@@ -89,7 +89,7 @@ public class OpenApiShape implements OASFilter {
     if (status != null) {
       status.removeProperty("access");
     }
-    List.of("OutputAccess", "Source", "Producer").forEach(components::removeSchema);
+    List.of("OutputAccess", "Source", "Version", "Producer").forEach(components::removeSchema);
   }
 
   private static void removeForeignPaths(OpenAPI document) {

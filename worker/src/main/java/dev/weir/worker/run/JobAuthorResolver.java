@@ -48,7 +48,8 @@ public final class JobAuthorResolver {
   }
 
   /**
-   * Returns the identity under which a notebook or report runs: its author. With several authors, only the privileges that they all have apply.
+   * Returns the identity under which a notebook or report runs: its author. With several authors,
+   * only the privileges that they all have apply.
    *
    * @param referenced the dashboard or notebook that a report sends. If it was changed after the
    *     report, its authors count as authors of the report too

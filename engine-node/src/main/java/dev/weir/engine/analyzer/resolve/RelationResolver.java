@@ -225,15 +225,15 @@ public final class RelationResolver {
       if (reference.atUnit() != null) {
         caller.requireHistory();
       }
-      if (relation.getScoped()) {
-        scoped = true;
-      } else {
-        sources.add(OutputAccess.Source.of(relation));
-      }
       RelationName name = RelationName.of(relation.getName());
       names.put(written, name);
       used.add(written);
       add(new RelationKey(name, pin, scope.authors()), relation, reference, scope, pending);
+      if (relation.getScoped()) {
+        scoped = true;
+      } else {
+        sources.add(OutputAccess.Source.of(relation, schemaId(relation)));
+      }
     }
 
     private void add(
@@ -338,6 +338,12 @@ public final class RelationResolver {
     ResolvedTable chosen = SnapshotResolver.choose(name, relation.getPolicy(), table, pin);
     DistinctColumns.require(name.toString(), chosen.schema());
     return SnapshotPolicy.apply(chosen);
+  }
+
+  private int schemaId(Relation relation) {
+    return relation.getKind() == RelationKind.TABLE
+        ? metadata.table(relation.getMetadataLocation()).currentSchemaId()
+        : metadata.view(relation.getMetadataLocation()).currentSchemaId();
   }
 
   private boolean isExternal(Relation relation) {

@@ -6,6 +6,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
@@ -15,6 +16,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,10 +46,11 @@ public final class OutputGuard {
     return new Check(viewer);
   }
 
-  /** Checks access during one request, resolving each relation at most once. Not thread-safe. */
+  /** Checks access during one request, caching the resolved relations. Not thread-safe. */
   public final class Check {
     private final Caller viewer;
     private final Map<TableName, Relation> resolved = new HashMap<>();
+    private final Map<TableName, Optional<Relation>> withSchemas = new HashMap<>();
 
     private Check(Caller viewer) {
       this.viewer = viewer;
@@ -102,9 +105,43 @@ public final class OutputGuard {
       if (relation == null || !isSelectable(relation)) {
         return false;
       }
-      OutputAccess.Source now = OutputAccess.Source.of(relation);
-      return now.uuid().equals(source.uuid())
-          && (now.restriction().isEmpty() || now.restriction().equals(source.restriction()));
+      String restriction = OutputAccess.Source.restrictionOf(relation.getPolicy());
+      return relation.getUuid().equals(source.uuid())
+          && (restriction.isEmpty() || restriction.equals(source.restriction()))
+          && mayReadColumns(relation, source.version());
+    }
+
+    private boolean mayReadColumns(Relation relation, OutputAccess.@Nullable Version version) {
+      if (version == null || version.matches(relation) || showsDroppedColumns(relation)) {
+        return true;
+      }
+      return withSchemas
+          .computeIfAbsent(relation.getName(), this::findWithSchemas)
+          .filter(now -> now.getUuid().equals(relation.getUuid()))
+          .filter(now -> !now.getNarrowedSchemaIdsList().contains(version.schemaId()))
+          .isPresent();
+    }
+
+    /** Unreadable metadata hides the relation's output, instead of failing a whole listing. */
+    private Optional<Relation> findWithSchemas(TableName name) {
+      try {
+        return Optional.of(
+            meta.resolve(request().addNames(name).setWithNarrowedSchemas(true).build())
+                .getRelations(0));
+      } catch (StatusRuntimeException e) {
+        WeirException failure = MetaErrors.fromStatus(e);
+        if (failure.code() == ErrorCode.UNAVAILABLE) {
+          throw failure;
+        }
+        return Optional.empty();
+      }
+    }
+
+    private ResolveRequest.Builder request() {
+      return ResolveRequest.newBuilder()
+          .setTenant(viewer.tenant())
+          .setPrincipal(viewer.principal())
+          .addAllLimitedBy(viewer.limitedBy());
     }
 
     private void resolve(List<TableName> names) {
@@ -112,10 +149,7 @@ public final class OutputGuard {
           names.stream().filter(name -> !resolved.containsKey(name)).distinct().toList();
       for (int from = 0; from < missing.size(); from += NAMES_MAX) {
         ResolveRequest request =
-            ResolveRequest.newBuilder()
-                .setTenant(viewer.tenant())
-                .setPrincipal(viewer.principal())
-                .addAllLimitedBy(viewer.limitedBy())
+            request()
                 .addAllNames(missing.subList(from, Math.min(missing.size(), from + NAMES_MAX)))
                 .build();
         try {
@@ -143,8 +177,15 @@ public final class OutputGuard {
     return new WeirException(
         ErrorCode.PERMISSION_DENIED,
         "You may no longer read this result: your permissions have changed, or a table "
-            + "was dropped or renamed.",
+            + "was dropped, was renamed or lost a column.",
         HINT);
+  }
+
+  /** Returns whether time travel shows the viewer the table's dropped columns. */
+  private static boolean showsDroppedColumns(Relation relation) {
+    return relation.getKind() == RelationKind.TABLE
+        && relation.getPolicy().getPrivilegesList().contains(Privilege.ALTER)
+        && relation.getPolicy().getColumnMasksCount() == 0;
   }
 
   private static boolean isSelectable(@Nullable Relation relation) {

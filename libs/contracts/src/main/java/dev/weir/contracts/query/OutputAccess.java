@@ -23,17 +23,47 @@ public record OutputAccess(List<Source> sources, @Nullable Producer producer) {
    * @param uuid distinguishes it from a later table or view of the same name
    * @param restriction hash of the access policy under which it was read; empty if the policy had
    *     no row filter and no column mask
+   * @param version null in an output that an earlier release stored
    */
-  public record Source(List<String> namespace, String name, String uuid, String restriction) {
+  public record Source(
+      List<String> namespace,
+      String name,
+      String uuid,
+      String restriction,
+      @Nullable Version version) {
     /** Converts a table or view that the meta service returned. */
-    public static Source of(Relation relation) {
-      Policy policy = relation.getPolicy();
-      boolean unrestricted = policy.getRowFiltersCount() == 0 && policy.getColumnMasksCount() == 0;
+    public static Source of(Relation relation, int schemaId) {
       return new Source(
           List.copyOf(relation.getName().getNamespaceList()),
           relation.getName().getName(),
           relation.getUuid(),
-          unrestricted ? "" : policy.getHash());
+          restrictionOf(relation.getPolicy()),
+          new Version(Version.fileOf(relation), schemaId));
+    }
+
+    /** Returns the {@link #restriction} of a read under this policy. */
+    public static String restrictionOf(Policy policy) {
+      return policy.getRowFiltersCount() + policy.getColumnMasksCount() == 0
+          ? ""
+          : policy.getHash();
+    }
+  }
+
+  /**
+   * The state of a source when it was read.
+   *
+   * @param metadataFile the name of its Iceberg metadata file
+   * @param schemaId the current schema in that file
+   */
+  public record Version(String metadataFile, int schemaId) {
+    /** Returns whether the relation has had no commit since. */
+    public boolean matches(Relation relation) {
+      return metadataFile.equals(fileOf(relation));
+    }
+
+    private static String fileOf(Relation relation) {
+      String location = relation.getMetadataLocation();
+      return location.substring(location.lastIndexOf('/') + 1);
     }
   }
 
