@@ -54,6 +54,8 @@ final class SnapshotOperations {
     Choices.assume(
         world.policies.masks(table.name).containsAll(earlier.secretNames())
             || earlier.columns.stream().allMatch(column -> state.find(column).isPresent()));
+    // The values of a column that was dropped then, and is back now, depend on the files.
+    Choices.assume(state.columns.stream().noneMatch(earlier::hasDroppedValues));
     if (!columnsOf(world, table, snapshot).equals(earlier.names())) {
       // The model first saw this snapshot after a change of columns.
       world.conclusive = false;

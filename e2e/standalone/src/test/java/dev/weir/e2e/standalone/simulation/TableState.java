@@ -57,6 +57,11 @@ final class TableState {
     return columns.stream().filter(present -> present.id() == column.id()).findFirst();
   }
 
+  boolean hasDroppedValues(Column column) {
+    return find(column).isEmpty()
+        && rows.values().stream().anyMatch(row -> row.containsKey(column.id()));
+  }
+
   List<String> names() {
     return columns.stream().map(Column::name).toList();
   }
