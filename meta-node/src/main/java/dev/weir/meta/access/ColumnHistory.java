@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param current the field ID of each present column
  * @param holders the field IDs that have had each name, earliest first
  * @param fields the present struct fields whose names have a history
+ * @param drops by field ID, the schema that last dropped a column, even if it was restored since
  */
 public record ColumnHistory(
     String uuid,
     boolean view,
     Map<String, Integer> current,
     Map<String, List<Integer>> holders,
-    List<StructField> fields) {
+    List<StructField> fields,
+    Map<Integer, Integer> drops) {
   /**
    * A field at any depth of a column.
    *
@@ -59,6 +61,6 @@ public record ColumnHistory(
     fields.stream()
         .filter(StructField::moved)
         .forEach(field -> baseline.putMovedFields(field.id(), field.name()));
-    return baseline.addAllDroppedIds(dropped).build();
+    return baseline.addAllDroppedIds(dropped).putAllDroppingSchemas(drops).build();
   }
 }

@@ -122,6 +122,7 @@ public final class GrantFit {
 
   private boolean hasMoved(String name) {
     return hasPassedOn(name)
+        || (masks.containsKey(name) && columns.holdersOf(name).stream().anyMatch(this::isRestored))
         || (masks.containsKey(name)
             && columns.holdersOf(name).stream()
                 .map(columns::nameOf)
@@ -147,6 +148,12 @@ public final class GrantFit {
         && id != baseline.getReusedNamesOrDefault(name, columns.holdersOf(name).getFirst());
   }
 
+  /** Returns whether a present column was absent at some time after the policy was written. */
+  private boolean isRestored(int id) {
+    return columns.nameOf(id) != null
+        && columns.drops().getOrDefault(id, -1) != baseline.getDroppingSchemasOrDefault(id, -1);
+  }
+
   private Optional<String> checkMasked(String name) {
     String subject = "the masked column " + name;
     boolean found = false;
@@ -155,6 +162,9 @@ public final class GrantFit {
       if (now == null && !baseline.getDroppedIdsList().contains(id)) {
         // Its values may have been copied to another column.
         return Optional.of(subject + " was dropped or replaced");
+      }
+      if (isRestored(id)) {
+        return Optional.of(subject + " was dropped and restored");
       }
       if (now != null && !columns.current().containsKey(name) && !masks.containsKey(now)) {
         return Optional.of(subject + " is now named " + now);

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.Schema;
@@ -38,7 +39,7 @@ final class ColumnHistories {
         .columns()
         .forEach(column -> current.put(ColumnReferences.fold(column.name()), column.fieldId()));
     return new ColumnHistory(
-        table.uuid(), false, current, holders(table.schemas()), structFields(table));
+        table.uuid(), false, current, holders(table.schemas()), structFields(table), drops(table));
   }
 
   /** The field IDs of a view are only positions, so its columns are identified by name. */
@@ -49,7 +50,7 @@ final class ColumnHistories {
     holders(List.of(view.schema()))
         .keySet()
         .forEach(name -> current.put(name, holders.get(name).getFirst()));
-    return new ColumnHistory(view.uuid(), true, current, holders, List.of());
+    return new ColumnHistory(view.uuid(), true, current, holders, List.of(), Map.of());
   }
 
   static List<Integer> narrowed(TableMetadata table) {
@@ -82,13 +83,32 @@ final class ColumnHistories {
     }
     Set<Integer> removable = new HashSet<>();
     Set<Map.Entry<Integer, String>> seen = new HashSet<>();
+    Set<Integer> previous = Set.of();
     for (Schema schema : base.schemas()) {
-      if (!seen.addAll(schema.idToName().entrySet())) {
+      if (!seen.addAll(schema.idToName().entrySet()) && previous.equals(columnIds(schema))) {
         removable.add(schema.schemaId());
       }
+      previous = columnIds(schema);
     }
     removable.retainAll(remove.schemaIds());
     return new MetadataUpdate.RemoveSchemas(removable);
+  }
+
+  private static Map<Integer, Integer> drops(TableMetadata table) {
+    Map<Integer, Integer> drops = new HashMap<>();
+    Set<Integer> previous = Set.of();
+    for (Schema schema : table.schemas()) {
+      Set<Integer> present = columnIds(schema);
+      previous.stream()
+          .filter(id -> !present.contains(id))
+          .forEach(id -> drops.put(id, schema.schemaId()));
+      previous = present;
+    }
+    return drops;
+  }
+
+  private static Set<Integer> columnIds(Schema schema) {
+    return schema.columns().stream().map(Types.NestedField::fieldId).collect(Collectors.toSet());
   }
 
   private static List<StructField> structFields(TableMetadata table) {

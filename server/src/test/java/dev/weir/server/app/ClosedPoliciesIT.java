@@ -294,6 +294,16 @@ class ClosedPoliciesIT {
   }
 
   @Test
+  void shouldStayClosedWhenTheMaskedColumnIsRestoredBesideItsCopy() {
+    setUp("copied", select(MASK));
+    String first = snapshot();
+    access.sql(
+        "CREATE OR REPLACE TABLE # PRIMARY KEY (id) AS SELECT id, person AS name, pay FROM #");
+
+    assertCloses("RESTORE TABLE # TO VERSION " + first, "#", "person was dropped and restored");
+  }
+
+  @Test
   void shouldWarnOfAClosedDynamicTable() {
     setUp("dynamic", select(MASK).replace("#", "#_d"));
 
