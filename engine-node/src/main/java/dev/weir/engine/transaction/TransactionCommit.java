@@ -227,7 +227,7 @@ final class TransactionCommit {
     }
     if (!sameRows && mayCopyDroppedColumn(base, staged, prepared)) {
       throw conflict(
-          "the transaction fills a new table and drops a column of "
+          "the transaction writes to another table and drops a column of "
               + name
               + ", but another statement or a stream wrote to it");
     }
@@ -255,7 +255,11 @@ final class TransactionCommit {
     return base.schema().columns().stream()
             .anyMatch(column -> staged.schema().findField(column.fieldId()) == null)
         && prepared.getChangesList().stream()
-            .anyMatch(other -> !other.hasBase() && other.getStaged().hasSnapshotId());
+            .filter(other -> !other.getStaged().getUuid().equals(base.uuid()))
+            .anyMatch(
+                other ->
+                    other.getStaged().hasSnapshotId()
+                        && other.getStaged().getSnapshotId() != other.getBase().getSnapshotId());
   }
 
   private TableMetadata readBase(PreparedTransaction.Change change, String name) {

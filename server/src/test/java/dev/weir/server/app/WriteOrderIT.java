@@ -142,6 +142,15 @@ class WriteOrderIT {
   }
 
   @Test
+  void shouldNotDropAColumnWhoseCopyInAnotherTableLacksRows() throws Exception {
+    run("CREATE TABLE u AS FROM t; BEGIN; INSERT INTO u FROM t; ALTER TABLE t DROP COLUMN v");
+    send("{'id':2,'v':7}");
+
+    assertConflict();
+    assertThat(rows()).isEqualTo("[[1,1],[2,7]]");
+  }
+
+  @Test
   void shouldApplyABacklogOnlyForTheFirstQueryOfATransaction() throws Exception {
     run("BEGIN; FROM t");
     send("{'id':2}");
