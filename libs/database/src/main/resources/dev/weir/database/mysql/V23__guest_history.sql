@@ -1,2 +1,8 @@
--- allow_history: 1 if the guest may read earlier snapshots.
-ALTER TABLE guest_token ADD COLUMN allow_history INTEGER DEFAULT 0 NOT NULL;
+-- See ../migration. The statements must be repeatable, and MySQL has no ADD COLUMN IF NOT EXISTS.
+
+SET @ddl = (SELECT IF(COUNT(*) > 0, 'DO 0',
+    'ALTER TABLE guest_token ADD allow_history INTEGER DEFAULT 0 NOT NULL')
+  FROM information_schema.columns WHERE table_schema = DATABASE() AND table_name = 'guest_token' AND column_name = 'allow_history');
+PREPARE ddl FROM @ddl;
+EXECUTE ddl;
+DEALLOCATE PREPARE ddl;
