@@ -82,6 +82,22 @@ class TagsIT {
   }
 
   @Test
+  void shouldGiveAReportTheCurrentColumns() {
+    admin.run(
+        "CREATE TABLE sales AS SELECT 1 AS n, 'secret' AS email",
+        "ALTER TABLE sales DROP COLUMN email",
+        "ALTER TABLE sales RENAME n TO total");
+    Instant asOf = Instant.now();
+    TestingSqlSession report = warehouse.open(TestingRestWarehouse.ADMIN.asUnattended());
+
+    assertThat(admin.rowsAsOf(asOf, "SELECT *, total FROM sales")).isEqualTo("[[1,1]]");
+    admin.run("COMMENT ON TABLE sales IS 'later'");
+    assertThat(report.rowsAsOf(asOf, "SELECT *, total FROM sales")).isEqualTo("[[1,1]]");
+    admin.run("INSERT INTO sales VALUES (2)");
+    assertThat(report.rowsAsOf(asOf, "FROM sales")).isEqualTo("[[1]]");
+  }
+
+  @Test
   void shouldFollowABranchThatAnotherEngineMoves() {
     admin.run("CREATE TABLE drafts AS SELECT 1 AS n");
     load("drafts").manageSnapshots().createBranch("audit").commit();

@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
@@ -54,6 +55,17 @@ final class TestingSqlSession {
   /** Returns a statement's rows as JSON without quotes. */
   String rows(String sql) {
     return json(submit(sql)).replace("\"", "");
+  }
+
+  /** Returns a query's rows with all tables read at one time, as a report reads them. */
+  String rowsAsOf(Instant time, String sql) {
+    Origin origin = Origin.of(Origin.Kind.CONSOLE);
+    return json(
+        gateways
+            .getFirst()
+            .run(
+                new QueryRequest(
+                    caller, sql, List.of(), List.of(), "default", origin, null, time, 0, 0, true)));
   }
 
   /** Asserts that a statement fails with the code, and returns the message. */

@@ -275,7 +275,7 @@ public final class RelationResolver {
 
     private ResolvedRelation rows(RelationKey key, Relation relation, TableReference reference) {
       return relation.getKind() == RelationKind.TABLE
-          ? table(key.name(), relation, key.pin())
+          ? table(key.name(), relation, key.pin(), key.pin().equals(defaultPin) ? caller : null)
           : external(key.name(), relation, reference, key.pin());
     }
 
@@ -333,9 +333,17 @@ public final class RelationResolver {
     }
   }
 
-  private ResolvedTable table(RelationName name, Relation relation, Pin pin) {
+  /**
+   * @param requester null if an AT clause, rather than the request, selects the snapshot
+   */
+  private ResolvedTable table(
+      RelationName name, Relation relation, Pin pin, @Nullable Caller requester) {
     TableMetadata table = metadata.table(relation.getMetadataLocation());
-    ResolvedTable chosen = SnapshotResolver.choose(name, relation.getPolicy(), table, pin);
+    ResolvedTable chosen =
+        requester == null || pin.epochMillis() == null
+            ? SnapshotResolver.choose(name, relation.getPolicy(), table, pin)
+            : SnapshotResolver.chooseAsOf(
+                name, relation.getPolicy(), table, pin, requester.unattended());
     DistinctColumns.require(name.toString(), chosen.schema());
     return SnapshotPolicy.apply(chosen);
   }

@@ -65,6 +65,15 @@ public final class SnapshotPolicy {
         && policy.getCurrent().getColumnMasksCount() == 0;
   }
 
+  /** Returns the policy without the privilege that shows dropped columns. */
+  static Policy hidingDropped(Policy policy) {
+    return policy.toBuilder()
+        .clearPrivileges()
+        .addAllPrivileges(
+            policy.getPrivilegesList().stream().filter(each -> each != Privilege.ALTER).toList())
+        .build();
+  }
+
   /** Returns whether the table is read with a column or nested field that has been dropped. */
   static boolean readsDropped(ResolvedTable table) {
     return hasDropped(table.metadata(), table.schema());

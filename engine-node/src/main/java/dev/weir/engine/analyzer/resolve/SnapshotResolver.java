@@ -44,6 +44,26 @@ final class SnapshotResolver {
         name, policy, pin, table, schema == null ? table.schema() : schema, snapshot);
   }
 
+  /**
+   * Resolves the time of a whole request. Reports and downloads pass the present time, and need the
+   * present columns, although a change of columns adds no snapshot.
+   */
+  static ResolvedTable chooseAsOf(
+      RelationName name, Policy policy, TableMetadata table, Pin pin, boolean unattended) {
+    long time = Objects.requireNonNull(pin.epochMillis());
+    ResolvedTable chosen = choose(name, policy, table, pin);
+    boolean present =
+        unattended
+            || time >= table.lastUpdatedMillis()
+            || table.ref(SnapshotTags.ofReport(time)) != null;
+    if (!present || chosen.schema().schemaId() == table.currentSchemaId()) {
+      return chosen;
+    }
+    return Objects.equals(chosen.snapshot(), table.currentSnapshot())
+        ? choose(name, policy, table, Pin.NOW)
+        : choose(name, SnapshotPolicy.hidingDropped(policy), table, pin);
+  }
+
   private static long snapshotNamed(RelationName name, TableMetadata table, String ref) {
     SnapshotRef found = table.ref(ref);
     if (found == null) {
