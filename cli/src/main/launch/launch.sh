@@ -18,7 +18,7 @@ cli() {
     backup | restore | diff | doctor) # these need the S3 client or validation, and write files that must be private
       jars=("$app"/app/*.jar "$app"/quarkus/generated-bytecode.jar "$app"/lib/main/*.jar "$app"/lib/boot/*.jar)
       local i # the server's log manager prints an error in a process that has not installed it
-      for i in "${!jars[@]}"; do [[ ${jars[i]} != */org.jboss.logmanager.* ]] || unset 'jars[i]'; done
+      for i in "${!jars[@]}"; do [[ ${jars[i]} != *jboss-logmanager-*.jar ]] || unset 'jars[i]'; done
       archive="$state/weir-backup.jsa" memory=1g
       umask 077
       ;;
@@ -28,7 +28,7 @@ cli() {
   exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+AutoCreateSharedArchive \
     -XX:SharedArchiveFile="$archive" -Xshare:auto -Xlog:disable -Xlog:all=off -Xmx$memory \
     --sun-misc-unsafe-memory-access=allow \
-    -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 \
+    -Dslf4j.internal.verbosity=ERROR -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 \
     -Dweir.root="$root" -Dweir.app="$app" -Dweir.data.default="$data" -Dweir.launcher="$typed" \
     -Dweir.launch.flags="$(printf '%s\n' "${jvm_flags[@]}")" \
     -cp "$(IFS=:; printf '%s' "${jars[*]}")" dev.weir.cli.WeirCli "$@"

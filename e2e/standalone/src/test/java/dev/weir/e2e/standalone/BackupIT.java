@@ -50,6 +50,7 @@ class BackupIT {
 
     // Given two backups of a running server, taken before and after a change
     Outcome first = weir.succeed("backup", place);
+    assertThat(first.toString()).doesNotContain("LogManager", "SLF4J");
     assertThat(first.out()).startsWith("Backup 2");
     weir.api().succeed("CREATE TABLE later (id BIGINT PRIMARY KEY)");
     weir.api().succeed("INSERT INTO later VALUES (7)");
