@@ -11,6 +11,7 @@ import io.vertx.core.buffer.Buffer;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,10 @@ public class LiveKeepAlive {
   private final OpenConnections sockets;
   private final long pingEveryMillis;
 
+  // Only the timer's event loop uses these two.
+  private long lastCheckMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  private long resumedMillis = lastCheckMillis;
+
   LiveKeepAlive(OpenConnections sockets, LiveConfig config) {
     this.sockets = sockets;
     this.pingEveryMillis = config.pingEveryMillis();
@@ -52,10 +57,16 @@ public class LiveKeepAlive {
   }
 
   private void checkConnections() {
+    long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    if (now - lastCheckMillis > pingEveryMillis * 3 / 2) {
+      // This process was paused and sent no pings, so the clients' silence means nothing.
+      resumedMillis = now;
+    }
+    lastCheckMillis = now;
     for (WebSocketConnection socket : sockets) {
       LiveClient client = socket.userData().get(LiveUpgradeCheck.CLIENT);
       long idleMillis = client.idleMillis();
-      if (idleMillis > DEAD_AFTER_INTERVALS * pingEveryMillis) {
+      if (Math.min(idleMillis, now - resumedMillis) > DEAD_AFTER_INTERVALS * pingEveryMillis) {
         WebSocketSender.close(socket, GOING_AWAY, "ping timeout");
       } else if (idleMillis >= pingEveryMillis) {
         ping(socket);
