@@ -86,6 +86,23 @@ class DelegatedAccessIT {
   }
 
   @Test
+  void shouldLimitAReportToTheEditorWhoWroteItsNotebookEarlier() {
+    TestingAccess access = setUp("prewritten");
+    access.put(access.user, "Notebook", "#", cell("SELECT person FROM #"));
+    String report =
+        access.put(
+            access.admin,
+            "Report",
+            "#",
+            report("\"notebookRef\": {\"name\": \"#\"}", BUCKET).replace("Csv", "Excel"));
+    assertThat(access.runReport(report).path("state").asText()).isEqualTo("SUCCEEDED");
+
+    access.sql("REVOKE SELECT ON # FROM ROLE #");
+
+    assertThat(access.runReport(report).at("/error/code").asText()).isEqualTo("TABLE_NOT_FOUND");
+  }
+
+  @Test
   void shouldNotTreatADroppedRecipientAsAnExternalAddress() {
     TestingAccess access = setUp("mailing");
     access.sql("CREATE USER \"cy@a.example\"");

@@ -51,8 +51,9 @@ public final class JobAuthorResolver {
    * Returns the identity under which a notebook or report runs: its author. With several authors,
    * only the privileges that they all have apply.
    *
-   * @param referenced the dashboard or notebook that a report sends. If it was changed after the
-   *     report, its authors count as authors of the report too
+   * @param referenced the dashboard or notebook that a report sends. Its authors limit the rows
+   *     while they are users. If it was changed after the report, they count as authors of the
+   *     report
    * @throws WeirException PERMISSION_DENIED if an author was dropped or may no longer edit the
    *     object
    */
@@ -65,12 +66,20 @@ public final class JobAuthorResolver {
       }
       authors.add(author);
     }
+    List<String> earlier = new ArrayList<>();
     for (ContentSummary used : referenced) {
       if (used.authorship().epochMillis() > content.authorship().epochMillis()) {
         used.authorship().userIds().forEach(id -> authors.add(author(used, id, content)));
+      } else {
+        used.authorship().userIds().stream()
+            .filter(id -> !content.authorship().userIds().contains(id))
+            .flatMap(id -> users.findForJob(used.key().tenant(), id).stream())
+            .filter(user -> !user.admin())
+            .forEach(user -> earlier.add(user.id()));
       }
     }
-    Caller caller = authors.stream().reduce(Caller::limitedBy).orElseThrow().asUnattended();
+    Caller caller =
+        authors.stream().reduce(Caller::limitedBy).orElseThrow().withLimits(earlier).asUnattended();
     run.errorAccess(OutputAccess.personal(caller));
     return caller;
   }
