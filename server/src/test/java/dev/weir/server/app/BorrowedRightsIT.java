@@ -94,7 +94,7 @@ class BorrowedRightsIT {
 
   @Test
   void shouldLimitEveryKindOfWorkToTheAuthorOfAView() {
-    setUp("viewed");
+    setUp("indirect");
     access.sql("CREATE VIEW #_lab.v AS SELECT '1' AS person");
     String cast = "\"sql\": \"SELECT person::INT AS n FROM #_lab.v\"";
     access.put(access.admin, "Notebook", "#", cell("FROM #_lab.v"));

@@ -238,7 +238,7 @@ class ModelsIT {
   @Test
   void shouldRevealOnlyThePartOfAPrivateModelThatAChartUses() {
     String hidden = "\"visibility\": \"Private\", ";
-    setUp("partial", hidden);
+    setUp("concealing", hidden);
     String spec =
         hidden
             + MODEL.replace(

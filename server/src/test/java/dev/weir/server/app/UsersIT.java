@@ -229,11 +229,11 @@ class UsersIT {
 
   @Test
   void shouldMarkATokenThatRevokesTheTokenOfItsIssuer() {
-    TestingCalls second = newUser(newUser(admin, "olga"), "oleg");
+    TestingCalls second = newUser(newUser(admin, "oriana"), "oleg");
 
-    second.call("DELETE /tokens/" + firstTokenOf("olga"));
+    second.call("DELETE /tokens/" + firstTokenOf("oriana"));
 
-    assertThat(listed("oleg").path("revokedIssuers")).hasToString("[\"olga\"]");
+    assertThat(listed("oleg").path("revokedIssuers")).hasToString("[\"oriana\"]");
   }
 
   @Test
