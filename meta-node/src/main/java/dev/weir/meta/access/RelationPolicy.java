@@ -66,8 +66,12 @@ public record RelationPolicy(
       GrantFit fit = new GrantFit(grant, grant.isBoundTo(name) ? name : grantedName, columns.get());
       fit.findProblem().ifPresentOrElse(problems::add, () -> fitted.add(fit.fitted()));
     }
+    String origin =
+        grantedName.equals(name)
+            ? ""
+            : ", in the policy on its former name " + new ObjectName(grantedName).text();
     return fitted.isEmpty()
-        ? PolicyCombiner.close(declared, problems.getFirst())
+        ? PolicyCombiner.close(declared, problems.getFirst() + origin)
         : PolicyCombiner.of(declared.getPrivilegesList(), fitted);
   }
 }

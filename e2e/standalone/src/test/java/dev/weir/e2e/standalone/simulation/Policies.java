@@ -31,6 +31,8 @@ final class Policies {
     for (Table table : world.tables.values()) {
       List<String> secrets = table.state.secretNames();
       table.state.policyFits |= !secrets.equals(masks.put(table.name, secrets));
+      // The policy on a former name still limits the table, and need not fit it.
+      table.state.policyFits &= table.formerNames.stream().noneMatch(world.tables::containsKey);
     }
     store();
   }

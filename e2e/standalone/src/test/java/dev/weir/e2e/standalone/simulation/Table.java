@@ -15,6 +15,8 @@ final class Table {
   String name;
   TableState state;
 
+  final Set<String> formerNames = new TreeSet<>();
+
   /** The states by snapshot ID, oldest first. */
   final Map<String, Snapshot> snapshots = new LinkedHashMap<>();
 

@@ -86,6 +86,8 @@ final class TableOperations {
     StreamOperations.maybeLeaveBacklog(world, table, choices);
     world.admin.execute("ALTER TABLE " + table.sqlName() + " RENAME TO " + name).require();
     world.tables.remove(table.name);
+    table.formerNames.add(table.name);
+    table.formerNames.remove(name);
     table.name = name;
     arrive(world, table, choices);
   }
