@@ -3,6 +3,7 @@ package dev.weir.web.owner;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.DroppedTable;
+import dev.weir.contracts.meta.v1.ListClosedTablesRequest;
 import dev.weir.contracts.meta.v1.ListDroppedTablesRequest;
 import dev.weir.contracts.meta.v1.ListRelationsRequest;
 import dev.weir.contracts.meta.v1.ListRolesRequest;
@@ -119,6 +120,15 @@ public final class OwnershipService {
         meta.call(stub -> stub.listRoles(request))
             .getRolesList()
             .forEach(role -> add.accept(role.getName(), Long.toString(role.getVersion())));
+        // A change to a table can close or reopen it without changing the role.
+        ListClosedTablesRequest closed =
+            ListClosedTablesRequest.newBuilder().setTenant(caller.tenant()).build();
+        meta.call(stub -> stub.listClosedTables(closed))
+            .getTablesList()
+            .forEach(
+                table ->
+                    add.accept(
+                        table.getRole(), ":" + (table.getTable() + table.getReason()).hashCode()));
       }
       case MODEL, DASHBOARD, NOTEBOOK, REPORT -> {
         for (ContentSummary stored : content.list(caller.tenant(), contentKind(kind))) {
