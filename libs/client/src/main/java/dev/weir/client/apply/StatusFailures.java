@@ -22,6 +22,11 @@ final class StatusFailures {
   /** Matches the field at the start of each problem. */
   private static final Pattern FIELD = Pattern.compile("(?m)^spec[\\w.\\[\\]]*(?=: )");
 
+  /** Matches the whole message about a wrong checksum, which precedes the reading of any row. */
+  private static final Pattern CHECKSUM =
+      Pattern.compile(
+          "the file [^'\"]+ does not match the expected checksum: its SHA-256 is \\p{XDigit}{64}");
+
   private StatusFailures() {}
 
   /** Converts the failure of a statement. Only the creation of a dynamic table reads values. */
@@ -42,6 +47,7 @@ final class StatusFailures {
   static WeirException ofLoad(WeirException failure, JsonNode query) {
     String message = StatusText.ofInput(String.valueOf(failure.getMessage()), placeOf(query));
     return StatusText.mayQuoteRows(failure.code())
+            && !CHECKSUM.matcher(query.at("/error/message").asText()).matches()
         ? new WeirException(failure.code(), StatusText.withCode(failure.code(), message))
         : failure;
   }
