@@ -138,7 +138,7 @@ describe('reports and scheduled notebooks', () => {
 
     await api('DELETE', `dashboards/${name}`);
     await button(page, 'Preview').click();
-    await page.locator('.page-body > [role=alert]').getByText('There is no dashboard').waitFor();
+    await page.locator('.page-body > [role=alert]').getByText('was deleted').first().waitFor();
     await button(page, 'Report menu').click();
     await page.getByRole('menuitem', { name: 'YAML' }).click();
     assert.match(await page.getByLabel('The report as YAML').inputValue(), /threshold: 25/);
