@@ -177,7 +177,11 @@ public final class CommandDispatcher implements CommandRunner {
       return execute(command, context, progress);
     }
     CommandResult result = execute(command, context, progress);
-    transactions.recordSearch(command, result, context);
+    if (result.affectedRows() == 0) {
+      tables
+          .findSearched(command, context)
+          .forEach(uuid -> transactions.recordSearch(uuid, context));
+    }
     transactions.deferLineage(context, progress);
     return result;
   }

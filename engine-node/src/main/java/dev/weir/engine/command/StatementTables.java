@@ -16,6 +16,7 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.ComposedSql;
 import dev.weir.engine.write.TableAccess;
 import dev.weir.sql.SqlText;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -99,6 +100,30 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
                 ? Stream.of(like.source())
                 : Stream.empty()),
         context);
+  }
+
+  /** Returns the UUIDs of the tables in which a finished write has searched for rows. */
+  Set<String> findSearched(Command command, QueryContext context) {
+    Set<String> searched = new HashSet<>();
+    if (command instanceof DataCommand.Update
+        || command instanceof DataCommand.Delete
+        || command instanceof DataCommand.Merge) {
+      access
+          .find(((DataCommand) command).table(), context)
+          .map(Relation::getUuid)
+          .ifPresent(searched::add);
+    }
+    try {
+      if (command instanceof DataCommand || command instanceof TableCommand.CreateTableAs) {
+        searched.addAll(findSources(command, context));
+      }
+    } catch (WeirException failure) {
+      // Any other failure means that the query is in Trino's dialect.
+      if (failure.code() == ErrorCode.UNAVAILABLE) {
+        throw failure;
+      }
+    }
+    return searched;
   }
 
   /** Returns the UUIDs of those tables that the caller can see. */

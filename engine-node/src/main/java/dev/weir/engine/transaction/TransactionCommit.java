@@ -233,7 +233,7 @@ final class TransactionCommit {
     }
     if (!sameRows && mayMigrateValues(base, staged)) {
       throw conflict(
-          "the transaction updates or deletes rows and adds or drops a column of "
+          "the transaction copies, updates or deletes rows and adds or drops a column of "
               + name
               + ", but another statement or a stream wrote to it");
     }

@@ -9,16 +9,13 @@ import dev.weir.contracts.meta.v1.RollbackTransactionResponse.Outcome;
 import dev.weir.contracts.meta.v1.TransactionNote;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.engine.analyzer.command.CommandRunner;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.SessionCommand;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.CatalogProvider;
 import dev.weir.engine.write.MetaServiceCalls;
-import dev.weir.engine.write.TableAccess;
 import dev.weir.engine.write.TransactionRebase;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -173,25 +170,16 @@ public final class TransactionStatements {
   }
 
   /**
-   * Records an UPDATE, DELETE or MERGE without matching rows, which stages no change. It may be
+   * Records a table that a write searched without finding rows, which stages no change. It may be
    * meant to migrate the values of a column, so COMMIT must not accept rows that it did not see.
    */
-  public void recordSearch(Command command, CommandResult result, QueryContext context) {
-    boolean searches =
-        command instanceof DataCommand.Update
-            || command instanceof DataCommand.Delete
-            || command instanceof DataCommand.Merge;
-    if (searches && result.affectedRows() == 0) {
-      new TableAccess(meta)
-          .find(((DataCommand) command).table(), context)
-          .map(
-              table ->
-                  AddTransactionNoteRequest.newBuilder()
-                      .setScope(Scopes.of(context.caller()))
-                      .setNote(TransactionNote.newBuilder().setSearchedTable(table.getUuid()))
-                      .build())
-          .ifPresent(request -> meta.call(stub -> stub.addTransactionNote(request)));
-    }
+  public void recordSearch(String tableUuid, QueryContext context) {
+    AddTransactionNoteRequest request =
+        AddTransactionNoteRequest.newBuilder()
+            .setScope(Scopes.of(context.caller()))
+            .setNote(TransactionNote.newBuilder().setSearchedTable(tableUuid))
+            .build();
+    meta.call(stub -> stub.addTransactionNote(request));
   }
 
   /**
