@@ -95,13 +95,20 @@ final class ColumnHistories {
   }
 
   private static Map<Integer, Integer> drops(TableMetadata table) {
+    // The list is no timeline, because a restore reuses a schema. So every schema with other
+    // columns
+    // than its predecessor counts as a drop of all the earlier columns that it lacks.
     Map<Integer, Integer> drops = new HashMap<>();
+    Set<Integer> seen = new HashSet<>();
     Set<Integer> previous = Set.of();
     for (Schema schema : table.schemas()) {
       Set<Integer> present = columnIds(schema);
-      previous.stream()
-          .filter(id -> !present.contains(id))
-          .forEach(id -> drops.put(id, schema.schemaId()));
+      if (!present.equals(previous)) {
+        seen.stream()
+            .filter(id -> !present.contains(id))
+            .forEach(id -> drops.put(id, schema.schemaId()));
+      }
+      seen.addAll(present);
       previous = present;
     }
     return drops;

@@ -297,6 +297,10 @@ class ClosedPoliciesIT {
   void shouldStayClosedWhenTheMaskedColumnIsRestoredBesideItsCopy() {
     setUp("copied", select(MASK));
     String first = snapshot();
+    access.sql("ALTER TABLE # DROP COLUMN person");
+    assertCloses("RESTORE TABLE # TO VERSION " + first, "#", "person was dropped and restored");
+    putRole("#", select("`columnMasks`: {`person`: `NULL /* checked */`}"));
+    assertThat(status()).doesNotContain("restored");
     access.sql(
         "CREATE OR REPLACE TABLE # PRIMARY KEY (id) AS SELECT id, person AS name, pay FROM #");
 
