@@ -202,7 +202,7 @@ public final class MaintenancePlanner {
       files =
           Math.max(
               need(table, isCompacted(relation, contents), now), rowsNeed(table, relation, now));
-    } catch (NoSuchTableException | NotFoundException droppedOrDamaged) {
+    } catch (NoSuchTableException | NotFoundException | NumberFormatException droppedOrDamaged) {
       files = 0;
     } catch (CommitFailedException tagsChanged) {
       return 0;
