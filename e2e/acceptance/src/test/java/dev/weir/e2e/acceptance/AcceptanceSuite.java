@@ -465,7 +465,7 @@ abstract class AcceptanceSuite {
   @Test
   @Order(119)
   void shouldKeepPoliciesThroughRenamesRebuildsAndHistory() throws Exception {
-    ClosedPolicies.check(target, admin);
+    ClosedPolicies.check(this);
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.weir.operator.runtime.Eventually;
 import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** The acceptance step that checks that no rename, rebuild or time travel sheds a policy. */
 final class ClosedPolicies {
@@ -24,12 +23,14 @@ final class ClosedPolicies {
 
   private ClosedPolicies() {}
 
-  static void check(AcceptanceTarget target, AcceptanceRestClient admin) throws Exception {
+  static void check(AcceptanceSuite suite) throws Exception {
+    AcceptanceTarget target = suite.target;
+    AcceptanceRestClient admin = suite.admin;
     admin.sql("CREATE USER nuno");
     admin.sql("CREATE NAMESPACE clinic");
     admin.sql("CREATE NAMESPACE ward");
     admin.sql("CREATE TABLE clinic.visits AS FROM (VALUES (1, 'a'), (2, 'b')) v(id, tel)");
-    applyRole(target, "tel");
+    applyRole(suite, "tel");
     String token =
         target
             .cli()
@@ -57,7 +58,7 @@ final class ClosedPolicies {
 
       rebuild(target, admin);
       assertThatThrownBy(() -> nurse.sql("FROM clinic.visits")).hasMessageContaining("is closed");
-      applyRole(target, "phone");
+      applyRole(suite, "phone");
       assertThat(nurse.sql(old)).hasToString("[[1]]");
       admin.sql("ALTER TABLE clinic.visits RENAME TO ward.visits");
       assertThat(nurse.sql("FROM ward.visits")).hasToString("[[1,\"*\"]]");
@@ -80,12 +81,8 @@ final class ClosedPolicies {
                 .contains("TableClosed", "the masked column tel"));
   }
 
-  private static void applyRole(AcceptanceTarget target, String maskedColumn) throws Exception {
-    Path file = Files.createTempFile("role", ".yaml");
-    try {
-      target.apply(Files.writeString(file, ROLE.formatted(maskedColumn)));
-    } finally {
-      Files.delete(file);
-    }
+  private static void applyRole(AcceptanceSuite suite, String maskedColumn) throws Exception {
+    suite.target.apply(
+        Files.writeString(suite.folder.resolve("nurses.yaml"), ROLE.formatted(maskedColumn)));
   }
 }
