@@ -18,7 +18,7 @@ record Failure(long seed, List<Step> steps, List<String> log, RuntimeException c
   }
 
   String describe() {
-    return "%s%n%s%nRepeat with -Dweir.simulation.seed=%d -Dweir.simulation.count=1"
+    return "%s%n%s%nRepeat with -Dweir.simulation.seed=%d -Dweir.simulation.count=1 and the same steps and without properties"
         .formatted(summary(), String.join("\n", log), seed);
   }
 }
