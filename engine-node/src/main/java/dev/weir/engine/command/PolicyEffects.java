@@ -9,7 +9,7 @@ import dev.weir.engine.analyzer.command.CommandRunner.Progress;
 import dev.weir.engine.analyzer.command.TableCommand;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.TableAccess;
-import dev.weir.engine.write.TableCreator;
+import dev.weir.engine.write.WriteStep;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +34,7 @@ public final class PolicyEffects {
       TableCommand command,
       QueryContext context,
       Progress progress,
-      TableCreator.Step<CommandResult> execution)
+      WriteStep<CommandResult> execution)
       throws InterruptedException {
     TableCommand change =
         command instanceof TableCommand.AlterIfExists alter ? alter.change() : command;

@@ -97,8 +97,8 @@ public final class CommitFailures {
   /**
    * Like {@link #of}, but passes on the conflict after which a query of its own target runs again.
    */
-  static RuntimeException ofWrite(RuntimeException failure, Table table, WriteSource source) {
-    return failure instanceof RowConflictException && source.isolation() == Isolation.SERIALIZABLE
+  static RuntimeException ofWrite(RuntimeException failure, Table table, Isolation isolation) {
+    return failure instanceof RowConflictException && isolation == Isolation.SERIALIZABLE
         ? failure
         : of(failure, "commit to " + table.name());
   }

@@ -128,13 +128,12 @@ public final class CommitLoop {
     return new CommitPriority(process, tables);
   }
 
-  private <T> T exclusively(Table table, TableCreator.Step<T> step) throws InterruptedException {
+  private <T> T exclusively(Table table, WriteStep<T> step) throws InterruptedException {
     return exclusively(List.of(table.uuid()), step);
   }
 
   /** Takes the turn of several tables, in a fixed order so that callers cannot deadlock. */
-  public <T> T exclusively(List<UUID> tables, TableCreator.Step<T> step)
-      throws InterruptedException {
+  public <T> T exclusively(List<UUID> tables, WriteStep<T> step) throws InterruptedException {
     List<Lock> held = new ArrayList<>();
     try {
       for (UUID table : tables.stream().sorted().toList()) {

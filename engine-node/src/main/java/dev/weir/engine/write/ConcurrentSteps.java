@@ -18,10 +18,10 @@ final class ConcurrentSteps {
    * @param completed receives the result of each step that succeeded, also after a failure, so that
    *     its files can be deleted; called on this thread
    */
-  static <T> void run(List<TableCreator.Step<T>> steps, int threadsMax, Consumer<T> completed)
+  static <T> void run(List<WriteStep<T>> steps, int threadsMax, Consumer<T> completed)
       throws InterruptedException {
     if (threadsMax == 1 || steps.size() < 2) {
-      for (TableCreator.Step<T> step : steps) {
+      for (WriteStep<T> step : steps) {
         completed.accept(step.run());
       }
       return;

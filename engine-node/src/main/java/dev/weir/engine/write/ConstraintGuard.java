@@ -3,6 +3,7 @@ package dev.weir.engine.write;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import java.util.Map;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataOperations;
 import org.apache.iceberg.Schema;
@@ -43,13 +44,19 @@ public final class ConstraintGuard {
       Types.NestedField before = loaded.findField(column.fieldId());
       if (column.isRequired()
           && (before == null || before.isOptional())
-          && !NullSearch.hasNoNulls(file, column)) {
+          && !hasNoNulls(file, column)) {
         throw changed("the column " + column.name() + " became NOT NULL");
       }
       if (before == null && base.properties().containsKey(ColumnDefaults.property(column))) {
         throw changed("the column " + column.name() + " was added with a default");
       }
     }
+  }
+
+  /** Returns whether the file's statistics show that every row has a value in the column. */
+  public static boolean hasNoNulls(DataFile file, Types.NestedField column) {
+    Map<Integer, Long> nulls = file.nullValueCounts();
+    return nulls != null && Long.valueOf(0).equals(nulls.get(column.fieldId()));
   }
 
   /** Fails if the table's columns are no longer those that the statement was prepared for. */

@@ -3,8 +3,6 @@ package dev.weir.engine.write;
 import dev.weir.sql.SqlText;
 import java.sql.ResultSet;
 import java.util.List;
-import java.util.Map;
-import org.apache.iceberg.DataFile;
 import org.apache.iceberg.types.Types;
 
 /** Searches stored data files for NULL, regardless of the caller's row filter. Stateless. */
@@ -18,17 +16,11 @@ final class NullSearch {
   static boolean finds(WriteScope scope, List<LiveFile> files, Types.NestedField column)
       throws InterruptedException {
     for (LiveFile file : files) {
-      if (!hasNoNulls(file.file(), column) && finds(scope, file, column)) {
+      if (!ConstraintGuard.hasNoNulls(file.file(), column) && finds(scope, file, column)) {
         return true;
       }
     }
     return false;
-  }
-
-  /** Returns whether the file's statistics show that every row has a value in the column. */
-  static boolean hasNoNulls(DataFile file, Types.NestedField column) {
-    Map<Integer, Long> nulls = file.nullValueCounts();
-    return nulls != null && Long.valueOf(0).equals(nulls.get(column.fieldId()));
   }
 
   private static boolean finds(WriteScope scope, LiveFile file, Types.NestedField column)

@@ -75,7 +75,7 @@ public final class RowRemover {
         scope.writer().publisher().withdrawQuietly(earlier.changes().addedLocations());
       }
     }
-    List<TableCreator.Step<Removal>> missing = new ArrayList<>();
+    List<WriteStep<Removal>> missing = new ArrayList<>();
     rows.files()
         .forEach(
             (location, part) -> {

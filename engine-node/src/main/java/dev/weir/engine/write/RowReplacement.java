@@ -46,7 +46,7 @@ public final class RowReplacement {
           context,
           progress);
     } catch (RuntimeException failure) {
-      throw CommitFailures.ofWrite(failure, table, source);
+      throw CommitFailures.ofWrite(failure, table, source.isolation());
     }
   }
 

@@ -33,14 +33,6 @@ public final class TableCreator {
     this.access = access;
   }
 
-  /**
-   * An operation that can be interrupted, such as writing and committing a new table's first rows.
-   */
-  @FunctionalInterface
-  public interface Step<T> {
-    T run() throws InterruptedException;
-  }
-
   /** Creates an empty table. */
   public void create(TableIdentifier name, TableDefinition definition, QueryContext context) {
     IcebergCatalogCalls.run(
@@ -157,7 +149,7 @@ public final class TableCreator {
   }
 
   /** Runs the step that commits {@code creation}, translating catalog failures. */
-  public <T> T finish(Transaction creation, Step<T> step) throws InterruptedException {
+  public <T> T finish(Transaction creation, WriteStep<T> step) throws InterruptedException {
     try {
       return step.run();
     } catch (RuntimeException failure) {

@@ -72,7 +72,7 @@ public final class TableReplacement {
           context,
           progress);
     } catch (RuntimeException failure) {
-      throw CommitFailures.ofWrite(failure, existing, source);
+      throw CommitFailures.ofWrite(failure, existing, source.isolation());
     }
   }
 

@@ -111,7 +111,7 @@ public final class TableWriter {
           ? WriteResult.of(rowsOf(files), files)
           : WriteResult.EMPTY;
     } catch (RuntimeException failure) {
-      throw CommitFailures.ofWrite(failure, table, source);
+      throw CommitFailures.ofWrite(failure, table, source.isolation());
     }
   }
 
@@ -298,7 +298,7 @@ public final class TableWriter {
    * @param locations supplies the files that have been published so far
    */
   public <T> T withdrawOnFailure(
-      StagedWork work, Supplier<List<String>> locations, TableCreator.Step<T> commit)
+      StagedWork work, Supplier<List<String>> locations, WriteStep<T> commit)
       throws InterruptedException {
     try {
       return commit.run();

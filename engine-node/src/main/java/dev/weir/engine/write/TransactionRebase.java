@@ -84,8 +84,7 @@ public final class TransactionRebase {
   }
 
   /** Runs a step while no other writer of this process commits to the tables. */
-  public <T> T exclusively(List<UUID> tables, TableCreator.Step<T> step)
-      throws InterruptedException {
+  public <T> T exclusively(List<UUID> tables, WriteStep<T> step) throws InterruptedException {
     return writer.commits().exclusively(tables, step);
   }
 

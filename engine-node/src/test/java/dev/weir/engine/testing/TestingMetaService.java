@@ -17,7 +17,6 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.ResolveResponse;
 import dev.weir.contracts.meta.v1.TableName;
-import dev.weir.engine.write.TableAccess;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -133,7 +132,10 @@ public final class TestingMetaService extends MetaServiceGrpc.MetaServiceImplBas
   public void dropRelations(
       DropRelationsRequest request, StreamObserver<DropRelationsResponse> observer) {
     for (Relation relation : request.getRelationsList()) {
-      TableIdentifier id = TableAccess.identifier(relation);
+      TableIdentifier id =
+          TableIdentifier.of(
+              Namespace.of(relation.getName().getNamespaceList().toArray(String[]::new)),
+              relation.getName().getName());
       if (relation.getKind() == RelationKind.VIEW) {
         catalog.dropView(id);
       } else {

@@ -16,8 +16,6 @@ import dev.weir.engine.federation.ConnectionStore;
 import dev.weir.engine.federation.ExternalDatabases;
 import dev.weir.engine.load.upload.UploadDirectory;
 import dev.weir.engine.session.QueryContext;
-import dev.weir.engine.stream.maintenance.MaintenanceConfig;
-import dev.weir.engine.stream.maintenance.StreamMaintenance;
 import dev.weir.engine.testing.TestingEngine;
 import dev.weir.engine.write.apply.ChangeApplier;
 import dev.weir.storage.ObjectStore;
@@ -116,18 +114,8 @@ public final class TestingStatements implements AutoCloseable {
             new ExternalDatabases(root.resolve("secrets")));
   }
 
-  /** Starts the maintenance of streamed tables. The caller must close it. */
-  public StreamMaintenance maintenance(MaintenanceConfig config) {
-    StreamMaintenance maintenance =
-        new StreamMaintenance(
-            config,
-            () -> data,
-            caller -> engine.warehouse().meta().catalog(),
-            new MetaServiceCalls(engine.warehouse().meta().stub()),
-            engine.warehouse().store(),
-            ADMIN);
-    maintenance.start(age -> List.of());
-    return maintenance;
+  public DataStatementExecutor data() {
+    return data;
   }
 
   public TestingEngine engine() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.engine.stream.maintenance.MaintenanceConfig;
 import dev.weir.engine.stream.maintenance.StreamMaintenance;
+import dev.weir.engine.write.MetaServiceCalls;
 import dev.weir.engine.write.StoredFiles;
 import dev.weir.engine.write.TestingStatements;
 import dev.weir.storage.iceberg.FileKeyRange;
@@ -50,7 +51,15 @@ class StreamedTableIT {
   @Test
   void shouldKeepFewFilesAndEndInDisjointRangesWithoutDeletes() throws Exception {
     try (TestingStatements db = new TestingStatements(folder);
-        StreamMaintenance maintenance = db.maintenance(CONFIG)) {
+        StreamMaintenance maintenance =
+            new StreamMaintenance(
+                CONFIG,
+                db::data,
+                caller -> db.engine().warehouse().meta().catalog(),
+                new MetaServiceCalls(db.engine().warehouse().meta().stub()),
+                db.engine().warehouse().store(),
+                TestingStatements.ADMIN)) {
+      maintenance.start(age -> List.of());
       // Given
       db.run(
           "CREATE TABLE t (id BIGINT PRIMARY KEY, n BIGINT, s VARCHAR) WITH (commit_interval = '1s',"
