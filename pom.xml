@@ -15,8 +15,10 @@
   </licenses>
 
   <modules>
-    <module>libs/contracts</module>
     <module>libs/sql</module>
+    <module>libs/contracts</module>
+    <module>libs/types</module>
+    <module>libs/formats</module>
     <module>crds</module>
     <module>libs/storage</module>
     <module>libs/database</module>
@@ -145,7 +147,23 @@
       <dependency><groupId>dev.weir</groupId><artifactId>queue</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>report</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>meta-node</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.weir</groupId><artifactId>engine-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>types</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>formats</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-analyzer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-federation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-federation</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-trino</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-command</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-command</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-stream</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-flight</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.weir</groupId><artifactId>engine-postgres</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>web</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.weir</groupId><artifactId>content</artifactId><version>${project.version}</version></dependency>

@@ -31,7 +31,7 @@
   <allow pkg="org.slf4j"/>
   <allow pkg="dev.failsafe"/>
   <allow pkg="dev.weir.contracts"/>
-  <allow pkg="dev.weir.sql"/>
+  <allow pkg="dev.weir.(sql|types)" regex="true"/>
 
   <!-- Only the JDK: the CLI loads it with a minimal class path. -->
   <subpackage name="sql" strategyOnMismatch="disallowed">
@@ -42,6 +42,16 @@
     <subpackage name="tracing">
       <allow pkg="io.opentelemetry.(api|context)" regex="true"/>
     </subpackage>
+  </subpackage>
+
+  <subpackage name="types">
+    <allow pkg="org.apache.(arrow|iceberg)" regex="true"/>
+  </subpackage>
+
+  <subpackage name="formats">
+    <allow pkg="dev.weir.formats"/>
+    <allow pkg="(org.duckdb|org.apache.commons.compress)" regex="true"/>
+    <allow pkg="(com.fasterxml.aalto|javax.xml.stream|io.airlift.compress.zstd|org.mozilla.universalchardet)" regex="true"/>
   </subpackage>
 
   <subpackage name="crds">
@@ -145,12 +155,12 @@
     calls the stages. Each stage imports the stages before it, whose output it consumes, and never the gateway or a protocol.
   -->
   <subpackage name="engine">
-    <allow pkg="dev.weir.storage"/>
+    <allow pkg="dev.weir.(storage|formats)" regex="true"/>
     <allow pkg="org.apache.iceberg"/>
     <!-- For the classes that assemble the node. -->
     <allow pkg="(dev.weir.engine|org.apache.arrow|org.duckdb)" regex="true" local-only="true"/>
     <subpackage name="protocol">
-      <allow pkg="dev.weir.engine.(protocol|gateway|stream|analyzer|execution|load|write|result)" regex="true"/>
+      <allow pkg="dev.weir.engine.(protocol|gateway|task|stream|analyzer|execution|load|write|result)" regex="true"/>
       <subpackage name="(flight|postgres|driver)" regex="true">
         <!-- Decides whether a statement begins the transaction of a driver without autocommit. -->
         <allow class="dev.weir.engine.transaction.ScopeRules"/>
@@ -160,16 +170,18 @@
           <allow pkg="org.duckdb"/>
         </subpackage>
       </subpackage>
-      <subpackage name="rest">
-        <allow pkg="(jakarta|io.smallrye|org.eclipse.microprofile)" regex="true"/>
-      </subpackage>
     </subpackage>
     <subpackage name="gateway">
-      <allow pkg="dev.weir.engine.(gateway|analyzer|planner|execution|cache|command|session|result|trino)" regex="true"/>
+      <allow pkg="dev.weir.engine.(gateway|task|analyzer|planner|execution|cache|command|session|result|trino)" regex="true"/>
       <allow pkg="(org.apache.arrow|io.netty|com.google.common.base)" regex="true"/>
       <subpackage name="remote">
         <allow pkg="dev.weir.engine.(load|write)" regex="true"/>
       </subpackage>
+    </subpackage>
+    <!-- A compute node shares the task model with the gateway and never imports the gateway. -->
+    <subpackage name="(compute|task)" regex="true">
+      <allow pkg="dev.weir.engine.(compute|task|analyzer|planner|execution|cache|command|session|result|load|write)" regex="true"/>
+      <allow pkg="(org.apache.arrow|io.netty|com.google.common.base)" regex="true"/>
     </subpackage>
     <!-- The background work of a gateway. It submits writes like a protocol, and protocols pass rows to it. -->
     <subpackage name="stream">
@@ -223,9 +235,6 @@
     <subpackage name="load">
       <allow pkg="dev.weir.engine.(analyzer|execution|load|write|session)" regex="true"/>
       <allow pkg="(org.duckdb|org.apache.commons.compress)" regex="true"/>
-      <subpackage name="reader">
-        <allow pkg="(com.fasterxml.aalto|javax.xml.stream|io.airlift.compress.zstd|org.mozilla.universalchardet)" regex="true"/>
-      </subpackage>
     </subpackage>
     <subpackage name="federation">
       <allow pkg="dev.weir.engine.(analyzer|federation)" regex="true"/>

@@ -8,6 +8,7 @@
   <description>Iceberg REST catalog, tenants, principals and grants over a Raft-replicated RocksDB.</description>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>types</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId></dependency>

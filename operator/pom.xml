@@ -24,7 +24,9 @@
     <dependency><groupId>dev.weir</groupId><artifactId>cluster</artifactId><scope>test</scope></dependency>
     <!-- A real meta group, for tests of membership changes. -->
     <dependency><groupId>dev.weir</groupId><artifactId>meta-node</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.weir</groupId><artifactId>engine-node</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-flight</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-postgres</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version><scope>test</scope></dependency>

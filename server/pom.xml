@@ -12,7 +12,10 @@
     <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>storage</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>meta-node</artifactId></dependency>
-    <dependency><groupId>dev.weir</groupId><artifactId>engine-node</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-stream</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-flight</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-postgres</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>web</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>worker</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>client</artifactId></dependency>

@@ -14,6 +14,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>types</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>contracts</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>content</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>crds</artifactId></dependency>

@@ -1,7 +1,7 @@
 package dev.weir.web;
 
 import dev.weir.contracts.meta.UserDirectory;
-import dev.weir.database.InvitationRepository;
+import dev.weir.database.session.InvitationRepository;
 import dev.weir.web.catalog.MetaServiceInvoker;
 import dev.weir.web.connection.ConnectionService;
 import dev.weir.web.role.RoleChecker;

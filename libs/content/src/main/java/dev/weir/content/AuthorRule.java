@@ -5,10 +5,10 @@ import dev.weir.content.ExecutableSpec.Difference;
 import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.ApiGroup;
-import dev.weir.database.Authorship;
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentSummary;
-import dev.weir.database.Sharing;
+import dev.weir.database.content.Authorship;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.Sharing;
+import dev.weir.database.identity.ContentKind;
 import java.util.List;
 import java.util.stream.Stream;
 

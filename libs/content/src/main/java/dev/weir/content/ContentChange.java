@@ -1,7 +1,7 @@
 package dev.weir.content;
 
 import dev.weir.contracts.query.Caller;
-import dev.weir.database.AdditionalWrite;
+import dev.weir.database.jdbc.AdditionalWrite;
 import java.util.List;
 import java.util.OptionalLong;
 

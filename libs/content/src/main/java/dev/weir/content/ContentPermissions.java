@@ -5,9 +5,9 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentSummary;
-import dev.weir.database.Sharing;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.Sharing;
+import dev.weir.database.identity.ContentKey;
 import java.util.List;
 import java.util.OptionalLong;
 

@@ -5,7 +5,7 @@ import dev.weir.crds.sharing.ContentGrant;
 import dev.weir.crds.sharing.ContentPrivilege;
 import dev.weir.crds.sharing.Visibility;
 import dev.weir.crds.validation.Problem;
-import dev.weir.database.Sharing;
+import dev.weir.database.content.Sharing;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.weir.content;
 
-import dev.weir.database.ContentKind;
+import dev.weir.database.identity.ContentKind;
 
 /** Formats object names for the audit log, such as {@code Dashboard default/on-time}. */
 public final class ObjectLabel {

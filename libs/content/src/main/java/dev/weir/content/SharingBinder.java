@@ -5,7 +5,7 @@ import dev.weir.contracts.meta.UserDirectory;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Problems;
-import dev.weir.database.Sharing;
+import dev.weir.database.content.Sharing;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

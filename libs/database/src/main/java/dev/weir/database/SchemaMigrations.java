@@ -2,6 +2,7 @@ package dev.weir.database;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.weir.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

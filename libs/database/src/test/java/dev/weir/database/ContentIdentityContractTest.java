@@ -2,6 +2,16 @@ package dev.weir.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.StoredContent;
+import dev.weir.database.content.TrashEntry;
+import dev.weir.database.content.TrashRepository;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.database.jdbc.JdbcStatements;
+import dev.weir.database.notebook.NotebookResult;
+import dev.weir.database.notebook.NotebookResultRepository;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

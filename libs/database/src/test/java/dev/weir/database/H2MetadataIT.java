@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.database.audit.AuditEntry;
+import dev.weir.database.audit.AuditRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

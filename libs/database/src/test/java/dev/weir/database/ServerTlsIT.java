@@ -7,6 +7,7 @@ import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.testing.TestingMySqlServer;
+import dev.weir.database.jdbc.JdbcStatements;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.weir.database.content.ContentReferences;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.Referrer;
+import dev.weir.database.content.TrashRepository;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.database.identity.ContentName;
+import dev.weir.database.jdbc.JdbcStatements;
+import dev.weir.database.jdbc.RowJson;
 import java.util.List;
 import java.util.UUID;
 

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentRepository;
-import dev.weir.database.ContentSummary;
-import dev.weir.database.StoredContent;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.StoredContent;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

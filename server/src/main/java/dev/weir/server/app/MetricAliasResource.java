@@ -2,7 +2,7 @@ package dev.weir.server.app;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.web.server.Callers;
+import dev.weir.web.server.http.Callers;
 import dev.weir.web.user.Administrators;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;

@@ -17,7 +17,7 @@ import dev.weir.contracts.rows.ChannelStatus;
 import dev.weir.contracts.rows.RowBatch;
 import dev.weir.contracts.rows.RowReceipt;
 import dev.weir.contracts.rows.RowStreams;
-import dev.weir.database.AuditRepository;
+import dev.weir.database.audit.AuditRepository;
 import dev.weir.engine.protocol.grpc.GatewayRpcServer;
 import dev.weir.web.remote.GatewayPods;
 import dev.weir.web.remote.RemoteRowStreams;

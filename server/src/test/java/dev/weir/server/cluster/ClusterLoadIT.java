@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.meta.v1.ComputeNode;
 import dev.weir.contracts.meta.v1.ListNodesRequest;
-import dev.weir.engine.gateway.remote.TableAffinity;
+import dev.weir.engine.compute.TableAffinity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -16,7 +16,7 @@ import dev.weir.contracts.query.TableFilter;
 import dev.weir.contracts.query.TableFilter.Operator;
 import dev.weir.contracts.query.TableUse;
 import dev.weir.contracts.trino.TrinoProperties;
-import dev.weir.engine.gateway.DemandSnapshot;
+import dev.weir.engine.task.DemandSnapshot;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;

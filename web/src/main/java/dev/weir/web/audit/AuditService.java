@@ -3,12 +3,12 @@ package dev.weir.web.audit;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
-import dev.weir.database.AuditEntry;
-import dev.weir.database.AuditFilter;
-import dev.weir.database.AuditRepository;
 import dev.weir.database.activity.AuditLog;
-import dev.weir.web.api.AuditItem;
-import dev.weir.web.api.AuditResponse;
+import dev.weir.database.audit.AuditEntry;
+import dev.weir.database.audit.AuditFilter;
+import dev.weir.database.audit.AuditRepository;
+import dev.weir.web.api.activity.AuditItem;
+import dev.weir.web.api.activity.AuditResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

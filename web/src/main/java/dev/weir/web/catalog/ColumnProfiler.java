@@ -6,7 +6,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.sql.SqlText;
-import dev.weir.web.api.ColumnProfileResponse;
+import dev.weir.web.api.catalog.ColumnProfileResponse;
 import dev.weir.web.rows.NamedRows;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.weir.web.catalog;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.web.api.DescriptionRequest;
+import dev.weir.web.api.catalog.DescriptionRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;

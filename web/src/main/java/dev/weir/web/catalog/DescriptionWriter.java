@@ -2,9 +2,9 @@ package dev.weir.web.catalog;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.web.api.ColumnDescription;
-import dev.weir.web.api.DescriptionRequest;
-import dev.weir.web.api.RelationType;
+import dev.weir.web.api.catalog.ColumnDescription;
+import dev.weir.web.api.catalog.DescriptionRequest;
+import dev.weir.web.api.catalog.RelationType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.weir.web.catalog;
 
 import dev.weir.contracts.dynamic.DynamicTableInfo;
 import dev.weir.storage.iceberg.LiveRows;
-import dev.weir.web.api.TableColumn;
-import dev.weir.web.api.TableResponse;
-import dev.weir.web.api.UsedBy;
+import dev.weir.web.api.catalog.TableColumn;
+import dev.weir.web.api.catalog.TableResponse;
+import dev.weir.web.api.content.UsedBy;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

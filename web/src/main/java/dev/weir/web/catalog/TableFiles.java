@@ -4,7 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.storage.iceberg.LiveRows;
 import dev.weir.storage.iceberg.LocationGuard;
-import dev.weir.web.api.FileEntry;
+import dev.weir.web.api.catalog.FileEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package dev.weir.web.catalog;
 
 import dev.weir.storage.iceberg.LiveRows;
-import dev.weir.web.api.SnapshotEntry;
+import dev.weir.web.api.catalog.SnapshotEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.weir.web.collaboration;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.database.NotebookDocument;
-import dev.weir.database.NotebookEdit;
+import dev.weir.database.notebook.NotebookDocument;
+import dev.weir.database.notebook.NotebookEdit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

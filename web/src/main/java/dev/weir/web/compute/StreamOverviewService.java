@@ -11,7 +11,7 @@ import dev.weir.contracts.query.GatewayReport;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.web.api.StreamOverview;
+import dev.weir.web.api.compute.StreamOverview;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.rows.NamedRows;
 import java.io.UncheckedIOException;

@@ -2,7 +2,7 @@ package dev.weir.web.console;
 
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.meta.v1.WarehouseSettings;
-import dev.weir.web.api.ClusterSummary;
+import dev.weir.web.api.console.ClusterSummary;
 import java.util.List;
 
 /** Lists the warehouse's ComputeClusters. Every user may use every cluster. Thread-safe. */

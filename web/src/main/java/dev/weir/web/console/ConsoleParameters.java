@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.json.JsonMappers;
-import dev.weir.web.api.ConsoleParameter;
+import dev.weir.web.api.console.ConsoleParameter;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

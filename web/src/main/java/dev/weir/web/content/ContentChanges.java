@@ -1,7 +1,7 @@
 package dev.weir.web.content;
 
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentKind;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;

@@ -7,7 +7,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.OutputAccess;
-import dev.weir.database.ContentKey;
+import dev.weir.database.identity.ContentKey;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;

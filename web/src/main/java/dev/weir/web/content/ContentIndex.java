@@ -2,10 +2,10 @@ package dev.weir.web.content;
 
 import dev.weir.content.ContentCache;
 import dev.weir.contracts.query.Caller;
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentSummary;
-import dev.weir.web.api.UsedBy;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.web.api.content.UsedBy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

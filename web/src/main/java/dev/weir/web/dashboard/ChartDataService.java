@@ -12,7 +12,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.yaml.ResourceParser;
-import dev.weir.database.ContentKey;
+import dev.weir.database.identity.ContentKey;
 import dev.weir.web.content.ContentHealth;
 import dev.weir.web.rows.EncodedRows;
 import org.jspecify.annotations.Nullable;

@@ -26,7 +26,7 @@ import dev.weir.report.rows.ReportCharts;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportRows;
 import dev.weir.report.rows.ResultRows;
-import dev.weir.web.api.DashboardPdfRequest;
+import dev.weir.web.api.dashboard.DashboardPdfRequest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;

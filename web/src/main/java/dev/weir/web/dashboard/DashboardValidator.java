@@ -17,7 +17,7 @@ import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.dashboard.DashboardSpec;
 import dev.weir.crds.dashboard.NamedQuery;
 import dev.weir.crds.validation.Problem;
-import dev.weir.web.api.SourceField;
+import dev.weir.web.api.model.SourceField;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.EncodingChecks;
 import dev.weir.web.chart.QueryChecks;

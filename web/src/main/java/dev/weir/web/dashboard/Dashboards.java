@@ -9,7 +9,7 @@ import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.crds.dashboard.Dashboard;
-import dev.weir.database.ContentKind;
+import dev.weir.database.identity.ContentKind;
 import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.web.catalog.CatalogService;

@@ -5,7 +5,7 @@ import dev.weir.content.dashboard.LoadedDashboard;
 import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.dashboard.Chart;
-import dev.weir.database.ContentSummary;
+import dev.weir.database.content.ContentSummary;
 import org.jspecify.annotations.Nullable;
 
 /** Decides who may put a model on a dashboard. */

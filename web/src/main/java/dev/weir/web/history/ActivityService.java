@@ -9,7 +9,7 @@ import dev.weir.contracts.query.QueryGateway;
 import dev.weir.database.activity.HistoryFilter;
 import dev.weir.database.activity.HistoryPage;
 import dev.weir.database.activity.QueryHistory;
-import dev.weir.web.api.ActivityResponse;
+import dev.weir.web.api.activity.ActivityResponse;
 import dev.weir.web.compute.GatewayLoad;
 import dev.weir.web.output.GuardedQuery;
 import java.time.InstantSource;

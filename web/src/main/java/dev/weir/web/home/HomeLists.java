@@ -1,12 +1,12 @@
 package dev.weir.web.home;
 
 import dev.weir.contracts.query.Caller;
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentSummary;
-import dev.weir.database.MarkedContent;
-import dev.weir.web.api.ContentItem;
-import dev.weir.web.api.ContentState;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.MarkedContent;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.web.api.home.ContentItem;
+import dev.weir.web.api.home.ContentState;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

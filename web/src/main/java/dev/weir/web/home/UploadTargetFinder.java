@@ -8,7 +8,7 @@ import dev.weir.contracts.meta.v1.RelationKind;
 import dev.weir.contracts.meta.v1.ResolveRequest;
 import dev.weir.contracts.meta.v1.TableName;
 import dev.weir.contracts.query.Caller;
-import dev.weir.web.api.UploadTargets;
+import dev.weir.web.api.home.UploadTargets;
 import dev.weir.web.catalog.MetaServiceInvoker;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.weir.web.job;
 
 import dev.weir.contracts.error.ErrorBody;
 import dev.weir.contracts.meta.OutputGuard;
-import dev.weir.database.ContentKind;
+import dev.weir.database.identity.ContentKind;
 import dev.weir.queue.Job;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import dev.weir.queue.Job;
 import dev.weir.queue.JobFilter;
 import dev.weir.queue.JobQueue;
 import dev.weir.queue.JobState;
-import dev.weir.web.api.JobResponse;
+import dev.weir.web.api.job.JobResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

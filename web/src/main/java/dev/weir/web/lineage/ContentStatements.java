@@ -20,7 +20,7 @@ import dev.weir.crds.notebook.NotebookSpec;
 import dev.weir.crds.report.Report;
 import dev.weir.crds.report.ReportSpec;
 import dev.weir.crds.yaml.ResourceWriter;
-import dev.weir.database.StoredContent;
+import dev.weir.database.content.StoredContent;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;

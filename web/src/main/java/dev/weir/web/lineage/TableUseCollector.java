@@ -3,7 +3,7 @@ package dev.weir.web.lineage;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.TableUseLog;
-import dev.weir.database.TableUseRepository;
+import dev.weir.database.lineage.TableUseRepository;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

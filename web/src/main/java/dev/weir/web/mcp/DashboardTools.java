@@ -17,7 +17,7 @@ import dev.weir.report.document.DocumentWriter;
 import dev.weir.report.rows.ReportCharts;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportRows;
-import dev.weir.web.api.DashboardResponse;
+import dev.weir.web.api.dashboard.DashboardResponse;
 import dev.weir.web.dashboard.Dashboards;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;

@@ -14,7 +14,7 @@ import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.crds.query.StructuredQuery;
-import dev.weir.web.api.StructuredQueryRequest;
+import dev.weir.web.api.dashboard.StructuredQueryRequest;
 import dev.weir.web.dashboard.StructuredQueryService;
 import java.util.List;
 import java.util.Objects;

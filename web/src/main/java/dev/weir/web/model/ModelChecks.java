@@ -19,7 +19,7 @@ import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.model.ModelMeasure;
 import dev.weir.crds.validation.Problem;
 import dev.weir.crds.validation.Suggestion;
-import dev.weir.web.api.CatalogColumn;
+import dev.weir.web.api.catalog.CatalogColumn;
 import dev.weir.web.catalog.CatalogService;
 import dev.weir.web.chart.QueryChecks;
 import java.util.ArrayList;

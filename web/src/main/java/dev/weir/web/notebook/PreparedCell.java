@@ -11,7 +11,7 @@ import dev.weir.contracts.query.QueryStatus;
 import dev.weir.crds.notebook.Cell;
 import dev.weir.crds.notebook.CellStatement;
 import dev.weir.crds.notebook.NotebookSpec;
-import dev.weir.web.api.StartedCell;
+import dev.weir.web.api.notebook.StartedCell;
 
 /**
  * A notebook query cell that is ready to run.

@@ -13,7 +13,7 @@ import dev.weir.contracts.query.QueryHandle;
 import dev.weir.contracts.query.QueryStats;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.web.api.Freshness;
+import dev.weir.web.api.dashboard.Freshness;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -22,8 +22,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes a {@link dev.weir.web.api.RowsResponse}. The gateway's JSON rows are copied without
- * parsing, so serving a cached chart costs little more than the copy. Pure functions.
+ * Serializes a {@link dev.weir.web.api.dashboard.RowsResponse}. The gateway's JSON rows are copied
+ * without parsing, so serving a cached chart costs little more than the copy. Pure functions.
  */
 public final class RowsEncoder {
   /** Maximum response size. Larger results must be paged or fetched as Arrow. */

@@ -1,6 +1,6 @@
 package dev.weir.web.search;
 
-import dev.weir.web.api.HitKind;
+import dev.weir.web.api.search.HitKind;
 
 /**
  * A searchable item: an object, or one of its charts, cells or columns.

@@ -1,6 +1,6 @@
 package dev.weir.web.search;
 
-import dev.weir.web.api.TextPart;
+import dev.weir.web.api.search.TextPart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

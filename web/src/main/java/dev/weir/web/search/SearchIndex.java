@@ -1,7 +1,7 @@
 package dev.weir.web.search;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.web.api.TextPart;
+import dev.weir.web.api.search.TextPart;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

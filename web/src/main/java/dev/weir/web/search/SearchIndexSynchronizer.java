@@ -1,15 +1,15 @@
 package dev.weir.web.search;
 
 import dev.weir.contracts.query.Ids;
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentSummary;
-import dev.weir.database.StoredQuery;
-import dev.weir.web.api.CatalogNamespace;
-import dev.weir.web.api.CatalogResponse;
-import dev.weir.web.api.CatalogTable;
-import dev.weir.web.api.HitKind;
-import dev.weir.web.api.RelationType;
+import dev.weir.database.console.StoredQuery;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.web.api.catalog.CatalogNamespace;
+import dev.weir.web.api.catalog.CatalogResponse;
+import dev.weir.web.api.catalog.CatalogTable;
+import dev.weir.web.api.catalog.RelationType;
+import dev.weir.web.api.search.HitKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

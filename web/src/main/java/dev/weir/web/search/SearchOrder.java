@@ -1,6 +1,6 @@
 package dev.weir.web.search;
 
-import dev.weir.web.api.HitKind;
+import dev.weir.web.api.search.HitKind;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

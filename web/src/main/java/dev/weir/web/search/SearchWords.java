@@ -1,6 +1,6 @@
 package dev.weir.web.search;
 
-import dev.weir.web.api.HitKind;
+import dev.weir.web.api.search.HitKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.text.Normalizer;

@@ -2,7 +2,7 @@ package dev.weir.web.search;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.web.api.CatalogResponse;
+import dev.weir.web.api.catalog.CatalogResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;

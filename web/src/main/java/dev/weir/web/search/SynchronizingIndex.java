@@ -1,6 +1,6 @@
 package dev.weir.web.search;
 
-import dev.weir.web.api.CatalogResponse;
+import dev.weir.web.api.catalog.CatalogResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

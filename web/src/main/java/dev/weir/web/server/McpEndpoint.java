@@ -9,6 +9,7 @@ import dev.weir.web.WebNode;
 import dev.weir.web.mcp.McpRequest;
 import dev.weir.web.mcp.McpResponse;
 import dev.weir.web.mcp.McpService;
+import dev.weir.web.server.http.Callers;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;

@@ -1,5 +1,6 @@
 package dev.weir.web.server;
 
+import dev.weir.web.server.notebook.LiveRoutes;
 import io.quarkus.runtime.ShutdownDelayInitiatedEvent;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;

@@ -1,11 +1,11 @@
 package dev.weir.web.trash;
 
 import dev.weir.contracts.query.Caller;
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentReferences;
-import dev.weir.database.ContentRepository;
-import dev.weir.database.ContentSummary;
+import dev.weir.database.content.ContentReferences;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

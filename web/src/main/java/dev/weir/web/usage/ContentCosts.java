@@ -5,9 +5,9 @@ import dev.weir.content.Slug;
 import dev.weir.contracts.json.JsonMappers;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
-import dev.weir.database.ContentKind;
-import dev.weir.web.api.DashboardResponse;
-import dev.weir.web.api.ReportResponse;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.web.api.dashboard.DashboardResponse;
+import dev.weir.web.api.report.ReportResponse;
 
 /**
  * Adds {@code cost} to the status of dashboards and reports. The cost covers all users, so only

@@ -1,10 +1,10 @@
 package dev.weir.web.usage;
 
 import dev.weir.report.document.Document;
-import dev.weir.web.api.UsageGroup;
-import dev.weir.web.api.UsageMeasures;
-import dev.weir.web.api.UsagePrice;
-import dev.weir.web.api.UsageResponse;
+import dev.weir.web.api.activity.UsageGroup;
+import dev.weir.web.api.activity.UsageMeasures;
+import dev.weir.web.api.activity.UsagePrice;
+import dev.weir.web.api.activity.UsageResponse;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.weir.web.compute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.query.GatewayReport;
-import dev.weir.web.api.ClusterState;
+import dev.weir.web.api.compute.ClusterState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,8 +2,8 @@ package dev.weir.web.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentUseRepository.DailyUse;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.database.lineage.ContentUseRepository.DailyUse;
 import org.junit.jupiter.api.Test;
 
 class UseScoresTest {

@@ -2,8 +2,8 @@ package dev.weir.web.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.web.api.HitKind;
-import dev.weir.web.api.TextPart;
+import dev.weir.web.api.search.HitKind;
+import dev.weir.web.api.search.TextPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

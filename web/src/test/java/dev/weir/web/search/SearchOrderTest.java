@@ -2,7 +2,7 @@ package dev.weir.web.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.web.api.HitKind;
+import dev.weir.web.api.search.HitKind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.weir.web.server.http.BodyLimitFilter;
 import dev.weir.web.testing.TestingDashboards;
 import dev.weir.web.testing.TestingWebWarehouse;
 import io.quarkus.test.common.http.TestHTTPResource;

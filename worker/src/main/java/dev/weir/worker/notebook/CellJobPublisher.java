@@ -1,9 +1,9 @@
 package dev.weir.worker.notebook;
 
 import dev.weir.contracts.query.BackgroundQuery;
-import dev.weir.database.ContentRepository;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.NotebookResultRepository;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.notebook.NotebookResultRepository;
 import dev.weir.queue.NotebookEvents;
 import dev.weir.queue.Topics;
 import dev.weir.worker.run.JobRun;

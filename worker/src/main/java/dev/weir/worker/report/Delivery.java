@@ -2,8 +2,8 @@ package dev.weir.worker.report;
 
 import dev.weir.crds.report.MailRecipient;
 import dev.weir.crds.report.Recipient;
-import dev.weir.database.Subscriber;
-import dev.weir.database.SubscriberState;
+import dev.weir.database.report.Subscriber;
+import dev.weir.database.report.SubscriberState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.weir.worker.report;
 
 import dev.weir.contracts.query.OutputAccess;
 import dev.weir.crds.report.Report;
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentSummary;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.identity.ContentKey;
 import dev.weir.report.rows.ReportReader;
 import dev.weir.report.rows.ReportTarget;
 import dev.weir.worker.run.JobRun;

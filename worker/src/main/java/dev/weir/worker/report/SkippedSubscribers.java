@@ -1,6 +1,6 @@
 package dev.weir.worker.report;
 
-import dev.weir.database.Subscriber;
+import dev.weir.database.report.Subscriber;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

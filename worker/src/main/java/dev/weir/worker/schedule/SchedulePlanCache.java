@@ -1,10 +1,10 @@
 package dev.weir.worker.schedule;
 
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentRepository;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.ScheduleRepository;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.database.schedule.ScheduleRepository;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

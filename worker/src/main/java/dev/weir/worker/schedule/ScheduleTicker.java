@@ -1,11 +1,11 @@
 package dev.weir.worker.schedule;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentKind;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.ScheduleRepository;
-import dev.weir.database.ScheduleState;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
+import dev.weir.database.schedule.ScheduleRepository;
+import dev.weir.database.schedule.ScheduleState;
 import dev.weir.queue.ContentJobs;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobQueue;

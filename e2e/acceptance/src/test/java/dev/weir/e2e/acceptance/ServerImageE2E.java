@@ -70,7 +70,7 @@ class ServerImageE2E {
         .containsEntry("org.duckdb.DuckDBNative", SHARED);
     assertThat(loadedClasses("classes-compute"))
         .as(printed)
-        .containsEntry("dev.weir.engine.gateway.remote.ComputeEndpoint", SHARED)
+        .containsEntry("dev.weir.engine.compute.ComputeEndpoint", SHARED)
         .containsEntry("org.apache.iceberg.ManifestReader", SHARED)
         .doesNotContainKey("io.quarkus.runner.ApplicationImpl");
   }

@@ -7,10 +7,10 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.Caller;
 import dev.weir.crds.dashboard.Dashboard;
 import dev.weir.crds.yaml.ResourceWriter;
-import dev.weir.database.ContentKey;
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentSummary;
-import dev.weir.database.Referrer;
+import dev.weir.database.content.ContentSummary;
+import dev.weir.database.content.Referrer;
+import dev.weir.database.identity.ContentKey;
+import dev.weir.database.identity.ContentKind;
 import java.util.Optional;
 
 /** Provides access-checked, cached dashboards for chart and filter requests. Thread-safe. */

@@ -8,7 +8,7 @@ import dev.weir.crds.model.ModelJoin;
 import dev.weir.crds.model.ModelMeasure;
 import dev.weir.crds.model.ModelSpec;
 import dev.weir.crds.yaml.ResourceWriter;
-import dev.weir.database.StoredContent;
+import dev.weir.database.content.StoredContent;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -9,10 +9,10 @@ import dev.weir.content.dashboard.SourceResolver;
 import dev.weir.content.notebook.NotebookChartSource;
 import dev.weir.contracts.meta.WarehouseSettingsCache;
 import dev.weir.contracts.query.QueryGateway;
-import dev.weir.database.ContentKind;
-import dev.weir.database.ContentRepository;
 import dev.weir.database.MetadataDatabase;
-import dev.weir.database.StoredContent;
+import dev.weir.database.content.ContentRepository;
+import dev.weir.database.content.StoredContent;
+import dev.weir.database.identity.ContentKind;
 import dev.weir.report.rows.ReportReader;
 import java.time.InstantSource;
 

@@ -3,7 +3,7 @@ package dev.weir.database.activity;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.FinishedQuery;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.database.JdbcStatements;
+import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

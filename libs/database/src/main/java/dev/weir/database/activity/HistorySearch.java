@@ -5,7 +5,7 @@ import dev.weir.contracts.query.ClusterQuery;
 import dev.weir.contracts.query.Ids;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
-import dev.weir.database.JdbcStatements;
+import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

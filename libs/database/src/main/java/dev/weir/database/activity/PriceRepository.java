@@ -1,7 +1,7 @@
 package dev.weir.database.activity;
 
-import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.jdbc.JdbcStatements;
 import java.math.BigDecimal;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.weir.database.activity;
 
 import dev.weir.contracts.query.Ids;
-import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;

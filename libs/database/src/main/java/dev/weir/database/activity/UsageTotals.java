@@ -7,7 +7,7 @@ import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryState;
 import dev.weir.contracts.query.QueryStatus;
 import dev.weir.contracts.query.QueryUsage;
-import dev.weir.database.JdbcStatements;
+import dev.weir.database.jdbc.JdbcStatements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;

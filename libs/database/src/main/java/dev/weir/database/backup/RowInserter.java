@@ -2,8 +2,8 @@ package dev.weir.database.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.weir.database.DatabaseKind;
 import dev.weir.database.backup.TableLayout.Column;
+import dev.weir.database.jdbc.DatabaseKind;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.weir.contracts.config.DatabaseConfig;
 import dev.weir.contracts.query.Caller;
-import dev.weir.database.AuditEntry;
-import dev.weir.database.AuditRepository;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.audit.AuditEntry;
+import dev.weir.database.audit.AuditRepository;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.weir.queue.database;
 
-import dev.weir.database.DatabaseKind;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.jdbc.DatabaseKind;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.InProcessTopics;
 import dev.weir.queue.JobQueue;

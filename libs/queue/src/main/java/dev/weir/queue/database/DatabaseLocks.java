@@ -2,8 +2,8 @@ package dev.weir.queue.database;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.queue.Locks;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,7 +1,7 @@
 package dev.weir.queue.database;
 
 import dev.weir.contracts.query.OutputAccess;
-import dev.weir.database.JdbcStatements;
+import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.queue.Job;
 import dev.weir.queue.JobFailures;
 import dev.weir.queue.JobState;

@@ -1,7 +1,7 @@
 package dev.weir.queue.database;
 
-import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.queue.Job;
 import java.util.List;
 import java.util.function.BiConsumer;

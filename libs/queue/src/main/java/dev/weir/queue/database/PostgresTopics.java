@@ -1,8 +1,8 @@
 package dev.weir.queue.database;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.queue.InProcessTopics;
 import dev.weir.queue.Topics;
 import java.sql.Connection;

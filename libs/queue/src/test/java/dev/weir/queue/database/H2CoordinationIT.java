@@ -1,8 +1,8 @@
 package dev.weir.queue.database;
 
 import dev.weir.contracts.config.DatabaseConfig;
-import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.CoordinationContractTest;
 import dev.weir.queue.InProcessTopics;

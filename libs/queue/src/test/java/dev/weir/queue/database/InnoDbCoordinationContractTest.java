@@ -3,8 +3,8 @@ package dev.weir.queue.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.testing.TestingMySqlServer;
-import dev.weir.database.JdbcStatements;
 import dev.weir.database.MetadataDatabase;
+import dev.weir.database.jdbc.JdbcStatements;
 import dev.weir.queue.Coordination;
 import dev.weir.queue.CoordinationContractTest;
 import dev.weir.queue.QueueLimits;

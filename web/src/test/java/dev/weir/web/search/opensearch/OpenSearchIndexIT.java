@@ -8,7 +8,7 @@ import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.web.WebNode;
-import dev.weir.web.api.SearchHit;
+import dev.weir.web.api.search.SearchHit;
 import dev.weir.web.search.SearchEntry;
 import dev.weir.web.search.SearchIndex;
 import dev.weir.web.search.SearchIndexContractTest;

@@ -1,0 +1,290 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.CommandRunner.Progress;
+import dev.weir.engine.analyzer.command.IcebergTypeMapping;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.commit.VerifiedCommits;
+import dev.weir.engine.write.ddl.ColumnBackfill;
+import dev.weir.engine.write.ddl.NotNullChange;
+import dev.weir.engine.write.table.CatalogProvider;
+import dev.weir.engine.write.table.DefaultExpressions;
+import dev.weir.engine.write.table.IcebergCatalogCalls;
+import dev.weir.engine.write.table.NearestName;
+import dev.weir.engine.write.table.TableAccess;
+import dev.weir.engine.write.table.TableDefinition;
+import dev.weir.engine.write.table.TypeWidening;
+import dev.weir.storage.iceberg.RowExpiration;
+import dev.weir.storage.iceberg.StreamOptions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.UpdateProperties;
+import org.apache.iceberg.UpdateSchema;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.Types;
+
+/** Runs the ALTER TABLE statements that change a column. Thread-safe. */
+final class ColumnStatements {
+  private final CatalogProvider catalogs;
+  private final TableAccess access;
+  private final DataStatementExecutor data;
+
+  ColumnStatements(CatalogProvider catalogs, TableAccess access, DataStatementExecutor data) {
+    this.catalogs = catalogs;
+    this.access = access;
+    this.data = data;
+  }
+
+  CommandResult addColumn(TableCommand.AddColumn add, QueryContext context, Progress progress)
+      throws InterruptedException {
+    Table table = load(add.table(), context);
+    String column = add.column().name();
+    if (add.ifNotExists() && findColumn(table.schema(), column).isPresent()) {
+      return CommandResults.status("column " + column + " already exists");
+    }
+    Type type = requireAddable(table.schema(), add.column());
+    String expression = add.column().defaultSql();
+    if (expression != null) {
+      DefaultExpressions.require(column, type, expression);
+    }
+    if (add.column().required() || (expression != null && !expression.equalsIgnoreCase("NULL"))) {
+      ColumnBackfill.add(data.writer(), table, add.column(), type, context, progress);
+      return CommandResults.status("column " + column + " added");
+    }
+    IcebergCatalogCalls.run(
+        "add the column " + column,
+        () -> table.updateSchema().addColumn(null, column, type, add.column().comment()).commit());
+    return CommandResults.status("column " + column + " added");
+  }
+
+  /** Returns the type of a column that can be added to the schema. */
+  private static Type requireAddable(Schema schema, TableCommand.ColumnDefinition column) {
+    if (findColumn(schema, column.name()).isPresent()) {
+      throw new WeirException(
+          ErrorCode.ALREADY_EXISTS,
+          "the table already has a column " + column.name(),
+          "Choose another name.");
+    }
+    if (schema.columns().size() >= TableDefinition.COLUMNS_MAX) {
+      throw new WeirException(
+          ErrorCode.TOO_MANY_COLUMNS,
+          "the table already has the maximum of " + TableDefinition.COLUMNS_MAX + " columns",
+          "Drop a column, or group related columns in a STRUCT.");
+    }
+    return IcebergTypeMapping.declared(column.name(), column.type(), new AtomicInteger());
+  }
+
+  /** Applies the changes in order, as one commit. */
+  CommandResult alterColumns(TableCommand.AlterColumns alter, QueryContext context) {
+    Transaction transaction = load(alter.table(), context).newTransaction();
+    IcebergCatalogCalls.run(
+        "change the columns of " + alter.table(),
+        () -> {
+          alter.changes().forEach(change -> stage(transaction, change));
+          transaction.commitTransaction();
+        });
+    return CommandResults.status("columns changed");
+  }
+
+  private static void stage(Transaction transaction, TableCommand change) {
+    Schema schema = transaction.table().schema();
+    if (change instanceof TableCommand.AddColumn add) {
+      TableCommand.ColumnDefinition column = add.column();
+      if (!add.ifNotExists() || findColumn(schema, column.name()).isEmpty()) {
+        Type type = requireAddable(schema, column);
+        transaction.updateSchema().addColumn(null, column.name(), type, column.comment()).commit();
+      }
+      return;
+    }
+    TableCommand.DropColumn drop = (TableCommand.DropColumn) change;
+    if (!drop.ifExists() || findColumn(schema, drop.column()).isPresent()) {
+      stageDrop(transaction, requireDroppable(transaction.table(), drop.column()));
+    }
+  }
+
+  private static void stageDrop(Transaction transaction, Types.NestedField field) {
+    transaction.updateSchema().deleteColumn(field.name()).commit();
+    transaction.updateProperties().remove(ColumnDefaults.property(field)).commit();
+  }
+
+  CommandResult dropColumn(TableCommand.DropColumn drop, QueryContext context) {
+    Table table = load(drop.table(), context);
+    Optional<Types.NestedField> column = findColumn(table.schema(), drop.column());
+    if (column.isEmpty() && drop.ifExists()) {
+      return CommandResults.status("column " + drop.column() + " does not exist");
+    }
+    Types.NestedField field = requireDroppable(table, drop.column());
+    IcebergCatalogCalls.run(
+        "drop the column " + field.name(),
+        () -> {
+          Transaction change = table.newTransaction();
+          stageDrop(change, field);
+          change.commitTransaction();
+        });
+    return CommandResults.status("column " + field.name() + " dropped");
+  }
+
+  private static Types.NestedField requireDroppable(Table table, String column) {
+    Types.NestedField field = requireColumn(table.schema(), column);
+    boolean sorted =
+        table.sortOrder().fields().stream().anyMatch(f -> f.sourceId() == field.fieldId())
+            || table.spec().fields().stream().anyMatch(f -> f.sourceId() == field.fieldId());
+    if (table.schema().identifierFieldIds().contains(field.fieldId()) || sorted) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "cannot drop column "
+              + field.name()
+              + ": it is part of the primary key, the sort order or the partitioning",
+          "Copy the table with a different key: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
+    }
+    if (expiresRows(table, field.name())) {
+      throw new WeirException(
+          ErrorCode.IN_USE,
+          "cannot drop column " + field.name() + ": the row retention depends on it",
+          "Run ALTER TABLE … SET (row_retention_days = 0) first.");
+    }
+    if (field.name().equalsIgnoreCase(table.properties().get(StreamOptions.VERSION_COLUMN))) {
+      throw new WeirException(
+          ErrorCode.IN_USE,
+          "cannot drop column " + field.name() + ": it is the table's version column",
+          "Run ALTER TABLE … SET (version_column = '') first.");
+    }
+    return field;
+  }
+
+  CommandResult renameColumn(TableCommand.RenameColumn rename, QueryContext context) {
+    Table table = load(rename.table(), context);
+    String old = requireColumn(table.schema(), rename.column()).name();
+    Optional<Types.NestedField> conflicting = findColumn(table.schema(), rename.newName());
+    if (conflicting.isPresent() && !conflicting.get().name().equals(old)) {
+      throw new WeirException(
+          ErrorCode.ALREADY_EXISTS,
+          "the table already has a column " + conflicting.get().name(),
+          "Choose another name.");
+    }
+    IcebergCatalogCalls.run(
+        "rename the column " + old,
+        () -> {
+          Transaction change = table.newTransaction();
+          change.updateSchema().renameColumn(old, rename.newName()).commit();
+          for (String property : List.of(RowExpiration.COLUMN, StreamOptions.VERSION_COLUMN)) {
+            if (old.equalsIgnoreCase(table.properties().get(property))) {
+              change.updateProperties().set(property, rename.newName()).commit();
+            }
+          }
+          change.commitTransaction();
+        });
+    return CommandResults.status("column " + old + " renamed to " + rename.newName());
+  }
+
+  CommandResult setDefault(TableCommand.SetDefault set, QueryContext context) {
+    Table table = load(set.table(), context);
+    Types.NestedField field = requireColumn(table.schema(), set.column());
+    String expression = set.expression();
+    if (expression != null) {
+      DefaultExpressions.require(field.name(), field.type(), expression);
+    }
+    IcebergCatalogCalls.run(
+        "change the default of the column " + field.name(),
+        () -> {
+          Transaction change = table.newTransaction();
+          if (field.writeDefault() != null) {
+            change.updateSchema().updateColumnDefault(field.name(), null).commit();
+          }
+          UpdateProperties update = change.updateProperties();
+          String property = ColumnDefaults.property(field);
+          (expression == null ? update.remove(property) : update.set(property, expression))
+              .commit();
+          change.commitTransaction();
+        });
+    return CommandResults.status(
+        "default of column " + field.name() + (expression == null ? " dropped" : " set"));
+  }
+
+  CommandResult setType(TableCommand.SetType set, QueryContext context) {
+    Table table = load(set.table(), context);
+    Types.NestedField field = requireColumn(table.schema(), set.column());
+    Map<Integer, Type.PrimitiveType> widened = TypeWidening.plan(field, set.type());
+    Schema schema = table.schema();
+    IcebergCatalogCalls.run(
+        "change the type of the column " + field.name(),
+        () -> {
+          UpdateSchema update = table.updateSchema();
+          widened.forEach((id, type) -> update.updateColumn(schema.findColumnName(id), type));
+          update.commit();
+        });
+    return CommandResults.status(
+        "column "
+            + field.name()
+            + " is "
+            + SqlTypeNames.of(table.schema().findType(field.fieldId())));
+  }
+
+  CommandResult setRequired(TableCommand.SetRequired set, QueryContext context)
+      throws InterruptedException {
+    Table table = load(set.table(), context);
+    Types.NestedField field = requireColumn(table.schema(), set.column());
+    if (set.required()) {
+      new NotNullChange(data.writer()).apply(table, field, context);
+    } else if (table.schema().identifierFieldIds().contains(field.fieldId())) {
+      throw new WeirException(
+          ErrorCode.STATEMENT_NOT_SUPPORTED,
+          "column " + field.name() + " cannot allow NULL: it is part of the primary key",
+          "Copy the table with a different key: CREATE TABLE … PRIMARY KEY (…) AS SELECT.");
+    } else {
+      IcebergCatalogCalls.run(
+          "allow NULL in the column " + field.name(),
+          () -> table.updateSchema().makeColumnOptional(field.name()).commit());
+    }
+    return CommandResults.status(
+        "column " + field.name() + (set.required() ? " is NOT NULL" : " allows NULL"));
+  }
+
+  private static boolean expiresRows(Table table, String column) {
+    return column.equalsIgnoreCase(table.properties().get(RowExpiration.COLUMN))
+        && !"0".equals(table.properties().get(RowExpiration.DAYS));
+  }
+
+  private Table load(TableIdentifier name, QueryContext context) {
+    TableIdentifier exact =
+        TableAccess.identifier(access.require(name, RelationKind.TABLE, Privilege.ALTER, context));
+    return VerifiedCommits.load(catalogs, exact, context);
+  }
+
+  /**
+   * Returns the column with this name, falling back to a case-insensitive match.
+   *
+   * @throws WeirException COLUMN_NOT_FOUND, with the closest name as a hint
+   */
+  static Types.NestedField requireColumn(Schema schema, String name) {
+    return findColumn(schema, name)
+        .orElseThrow(
+            () ->
+                NearestName.unknownColumn(
+                    name, schema.columns().stream().map(Types.NestedField::name).toList()));
+  }
+
+  private static Optional<Types.NestedField> findColumn(Schema schema, String name) {
+    String folded = name.toLowerCase(Locale.ROOT);
+    Types.NestedField exact = schema.asStruct().field(name);
+    return exact != null
+        ? Optional.of(exact)
+        : schema.columns().stream()
+            .filter(field -> field.name().toLowerCase(Locale.ROOT).equals(folded))
+            .findFirst();
+  }
+}

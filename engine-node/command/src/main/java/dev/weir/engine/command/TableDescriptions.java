@@ -1,0 +1,194 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.ShowCommand;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.analyzer.resolve.ColumnDefaults;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.table.CatalogProvider;
+import dev.weir.engine.write.table.IcebergCatalogCalls;
+import dev.weir.engine.write.table.TableAccess;
+import dev.weir.storage.iceberg.LiveRows;
+import dev.weir.storage.iceberg.Replication;
+import dev.weir.storage.iceberg.SnapshotTags;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeSet;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotSummary;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.types.Types;
+import org.apache.iceberg.view.View;
+
+/** Describes a table or view: its columns, CREATE statement, snapshots and files. Thread-safe. */
+final class TableDescriptions {
+  private final CatalogProvider catalogs;
+  private final TableAccess access;
+  private final ClusterDirectory clusters;
+
+  TableDescriptions(CatalogProvider catalogs, TableAccess access, ClusterDirectory clusters) {
+    this.clusters = clusters;
+    this.catalogs = catalogs;
+    this.access = access;
+  }
+
+  static CommandResults.Table columnsTable() {
+    return CommandResults.table(
+        "name",
+        "VARCHAR",
+        "type",
+        "VARCHAR",
+        "nullable",
+        "BOOLEAN",
+        "key",
+        "BOOLEAN",
+        "comment",
+        "VARCHAR",
+        "default",
+        "VARCHAR");
+  }
+
+  CommandResult columns(TableIdentifier name, QueryContext context) {
+    Relation relation = access.relation(name, context);
+    Table table = relation.getKind() == RelationKind.VIEW ? null : table(relation, context);
+    Schema schema = table == null ? view(relation, context).schema() : table.schema();
+    ColumnDefaults defaults =
+        table == null ? ColumnDefaults.NONE : ColumnDefaults.of(schema, table.properties());
+    CommandResults.Table result = columnsTable();
+    for (Types.NestedField field : schema.columns()) {
+      result.add(
+          field.name(),
+          SqlTypeNames.of(field.type()),
+          field.isOptional(),
+          schema.identifierFieldIds().contains(field.fieldId()),
+          field.doc(),
+          defaults.describe(field));
+    }
+    return result.result();
+  }
+
+  CommandResult createStatement(TableIdentifier name, QueryContext context) {
+    Relation relation = access.relation(name, context);
+    TableAccess.requirePrivilege(relation, Privilege.SELECT, context.caller());
+    TableIdentifier exact = TableAccess.identifier(relation);
+    String text =
+        relation.getKind() == RelationKind.VIEW
+            ? DdlFormatter.view(exact, view(relation, context))
+            : DdlFormatter.table(exact, table(relation, context));
+    return CommandResults.table("name", "VARCHAR", "statement", "VARCHAR")
+        .add(exact.toString(), text)
+        .result();
+  }
+
+  CommandResult createStatement(Namespace namespace, QueryContext context) {
+    var found = access.requireNamespace(namespace, context);
+    Namespace exact = TableAccess.namespace(found);
+    return CommandResults.table("name", "VARCHAR", "statement", "VARCHAR")
+        .add(exact.toString(), DdlFormatter.namespace(exact, found.getComment()))
+        .result();
+  }
+
+  CommandResult snapshots(TableIdentifier name, QueryContext context) {
+    Relation relation = access.require(name, RelationKind.TABLE, Privilege.SELECT, context);
+    Table table = table(relation, context);
+    CommandResults.Table result =
+        CommandResults.table(
+            "snapshot_id",
+            "BIGINT",
+            "parent_id",
+            "BIGINT",
+            "committed_at",
+            "VARCHAR",
+            "operation",
+            "VARCHAR",
+            "added_rows",
+            "BIGINT",
+            "deleted_rows",
+            "BIGINT",
+            "total_rows",
+            "BIGINT",
+            "added_files",
+            "BIGINT",
+            "total_files",
+            "BIGINT",
+            "current",
+            "BOOLEAN");
+    boolean filtered = relation.getPolicy().getRowFiltersCount() > 0;
+    for (Snapshot snapshot : table.snapshots()) {
+      Map<String, String> summary = snapshot.summary();
+      result.add(
+          snapshot.snapshotId(),
+          snapshot.parentId(),
+          Instant.ofEpochMilli(snapshot.timestampMillis()).toString(),
+          snapshot.operation(),
+          filtered ? null : number(summary, SnapshotSummary.ADDED_RECORDS_PROP),
+          filtered ? null : LiveRows.deleted(snapshot),
+          filtered ? null : LiveRows.total(snapshot),
+          number(summary, SnapshotSummary.ADDED_FILES_PROP),
+          number(summary, SnapshotSummary.TOTAL_DATA_FILES_PROP),
+          snapshot.equals(table.currentSnapshot()));
+    }
+    return result.result();
+  }
+
+  CommandResult refs(ShowCommand.ShowRefs show, QueryContext context) {
+    Table table =
+        table(access.require(show.table(), RelationKind.TABLE, Privilege.SELECT, context), context);
+    CommandResults.Table result =
+        CommandResults.table(
+            "name",
+            "VARCHAR",
+            "snapshot_id",
+            "BIGINT",
+            "committed_at",
+            "VARCHAR",
+            "expires_at",
+            "VARCHAR");
+    for (String name : new TreeSet<>(table.refs().keySet())) {
+      if (table.refs().get(name).isBranch() == show.branches()) {
+        Snapshot snapshot = table.snapshot(name);
+        result.add(
+            name,
+            snapshot.snapshotId(),
+            Instant.ofEpochMilli(snapshot.timestampMillis()).toString(),
+            SnapshotTags.expiry(table, name).map(Instant::toString).orElse(null));
+      }
+    }
+    return result.result();
+  }
+
+  private static long number(Map<String, String> summary, String key) {
+    return Long.parseLong(summary.getOrDefault(key, "0"));
+  }
+
+  CommandResult files(ShowCommand.ShowFiles show, QueryContext context) {
+    Relation relation = access.require(show.table(), RelationKind.TABLE, Privilege.SELECT, context);
+    Table table = table(relation, context);
+    FileListing listing = new FileListing(table, relation.getPolicy(), context.caller());
+    return show.partitions()
+        ? listing.partitions(
+            clusters.owners(
+                context.request().cluster(),
+                relation.getUuid(),
+                Replication.of(table.properties())))
+        : listing.files();
+  }
+
+  private Table table(Relation relation, QueryContext context) {
+    TableIdentifier name = TableAccess.identifier(relation);
+    return IcebergCatalogCalls.call(
+        "load the table " + name, () -> catalogs.tables(context.caller()).loadTable(name));
+  }
+
+  private View view(Relation relation, QueryContext context) {
+    TableIdentifier name = TableAccess.identifier(relation);
+    return IcebergCatalogCalls.call(
+        "load the view " + name, () -> catalogs.views(context.caller()).loadView(name));
+  }
+}

@@ -1,0 +1,201 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.ListPrincipalsRequest;
+import dev.weir.contracts.meta.v1.ListRolesRequest;
+import dev.weir.contracts.meta.v1.Namespace;
+import dev.weir.contracts.meta.v1.Principal;
+import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryUsage;
+import dev.weir.engine.analyzer.command.CommandResult;
+import dev.weir.engine.analyzer.command.ShowCommand.Subject;
+import dev.weir.engine.write.table.MetaServiceCalls;
+import dev.weir.engine.write.table.TableAccess;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the SHOW statements that list a tenant's objects. Administrators see all entries; other
+ * users see only their own. Thread-safe.
+ */
+final class TenantLists {
+  private static final double MICROS_PER_SECOND = 1e6;
+
+  private final MetaServiceCalls meta;
+  private final TableAccess access;
+  private final ClusterDirectory clusters;
+  private final UsageSource usageSource;
+
+  TenantLists(
+      MetaServiceCalls meta,
+      TableAccess access,
+      ClusterDirectory clusters,
+      UsageSource usageSource) {
+    this.usageSource = usageSource;
+    this.meta = meta;
+    this.access = access;
+    this.clusters = clusters;
+  }
+
+  CommandResult list(Subject subject, Caller caller) {
+    return switch (subject) {
+      case NAMESPACES -> namespaces(caller);
+      case USERS -> users(caller);
+      case ROLES -> roles(caller);
+      case GRANTS -> grants(caller);
+      case USAGE -> usage(caller);
+      case CLUSTERS -> clusters();
+    };
+  }
+
+  private CommandResult namespaces(Caller caller) {
+    CommandResults.Table result = CommandResults.table("namespace", "VARCHAR");
+    for (Namespace namespace : access.list(caller, null).getNamespacesList()) {
+      result.add(String.join(".", namespace.getLevelsList()));
+    }
+    return result.result();
+  }
+
+  private CommandResult users(Caller caller) {
+    CommandResults.Table result =
+        CommandResults.table(
+            "name", "VARCHAR", "display_name", "VARCHAR", "admin", "BOOLEAN", "roles", "VARCHAR");
+    List<Principal> principals =
+        meta.call(
+                stub ->
+                    stub.listPrincipals(
+                        ListPrincipalsRequest.newBuilder().setTenant(caller.tenant()).build()))
+            .getPrincipalsList();
+    for (Principal principal : principals) {
+      if (caller.admin() || principal.getName().equals(caller.principal())) {
+        result.add(
+            principal.getName(),
+            principal.getDisplayName(),
+            principal.getAdmin(),
+            String.join(", ", principal.getRolesList()));
+      }
+    }
+    return result.result();
+  }
+
+  private List<Role> visibleRoles(Caller caller) {
+    return meta
+        .call(
+            stub ->
+                stub.listRoles(ListRolesRequest.newBuilder().setTenant(caller.tenant()).build()))
+        .getRolesList()
+        .stream()
+        .filter(role -> caller.admin() || caller.roles().contains(role.getName()))
+        .toList();
+  }
+
+  private CommandResult roles(Caller caller) {
+    CommandResults.Table result = CommandResults.table("name", "VARCHAR", "members", "VARCHAR");
+    for (Role role : visibleRoles(caller)) {
+      List<String> members =
+          role.getMembersList().stream()
+              .filter(member -> caller.admin() || member.equals(caller.principal()))
+              .toList();
+      result.add(role.getName(), String.join(", ", members));
+    }
+    return result.result();
+  }
+
+  private CommandResult grants(Caller caller) {
+    CommandResults.Table result =
+        CommandResults.table(
+            "role",
+            "VARCHAR",
+            "object",
+            "VARCHAR",
+            "privileges",
+            "VARCHAR",
+            "row_filter",
+            "VARCHAR",
+            "masked_columns",
+            "VARCHAR");
+    for (Role role : visibleRoles(caller)) {
+      for (Grant grant : role.getGrantsList()) {
+        result.add(
+            role.getName(),
+            grant.getObject(),
+            grant.getPrivilegesList().stream()
+                .map(Enum::name)
+                .sorted()
+                .collect(Collectors.joining(", ")),
+            grant.getRowFilter().isEmpty() ? null : grant.getRowFilter(),
+            grant.getColumnMasksCount() == 0
+                ? null
+                : grant.getColumnMasksMap().keySet().stream()
+                    .sorted()
+                    .collect(Collectors.joining(", ")));
+      }
+    }
+    return result.result();
+  }
+
+  private CommandResult usage(Caller caller) {
+    CommandResults.Table result =
+        CommandResults.table(
+            "user",
+            "VARCHAR",
+            "queries",
+            "BIGINT",
+            "failed_queries",
+            "BIGINT",
+            "cache_hits",
+            "BIGINT",
+            "rows_returned",
+            "BIGINT",
+            "bytes_scanned",
+            "BIGINT",
+            "cpu_millis",
+            "BIGINT",
+            "cpu_seconds",
+            "DOUBLE",
+            "unmeasured_queries",
+            "BIGINT",
+            "origin",
+            "VARCHAR",
+            "cluster",
+            "VARCHAR",
+            "day",
+            "DATE");
+    for (QueryUsage usage : usageSource.listUsage(caller)) {
+      result.add(
+          usage.principal(),
+          usage.queries(),
+          usage.failedQueries(),
+          usage.cacheHits(),
+          usage.rowsReturned(),
+          usage.bytesScanned(),
+          TimeUnit.MICROSECONDS.toMillis(usage.cpuMicros()),
+          usage.cpuMicros() / MICROS_PER_SECOND,
+          usage.unmeasuredQueries(),
+          usage.origin().name(),
+          usage.cluster(),
+          usage.day());
+    }
+    return result.result();
+  }
+
+  private CommandResult clusters() {
+    CommandResults.Table result =
+        CommandResults.table(
+            "name", "VARCHAR", "nodes", "BIGINT", "state", "VARCHAR", "running", "BIGINT", "queued",
+            "BIGINT");
+    clusters
+        .list()
+        .forEach(
+            cluster ->
+                result.add(
+                    cluster.name(),
+                    cluster.nodes(),
+                    cluster.state(),
+                    cluster.running(),
+                    cluster.queued()));
+    return result.result();
+  }
+}

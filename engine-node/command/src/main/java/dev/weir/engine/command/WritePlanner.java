@@ -1,0 +1,212 @@
+package dev.weir.engine.command;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.contracts.meta.v1.RelationKind;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.DynamicTableCommand;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.load.upload.Upload;
+import dev.weir.engine.load.upload.UploadDirectory;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.apply.ChangeSet;
+import dev.weir.engine.write.commit.VerifiedCommits;
+import dev.weir.engine.write.maintenance.MaintenanceSize;
+import dev.weir.engine.write.table.CatalogProvider;
+import dev.weir.engine.write.table.TableAccess;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which writes need a compute node. The others run in the gateway, so they neither resume a
+ * suspended cluster nor delay the suspension of an idle cluster. Thread-safe.
+ */
+final class WritePlanner {
+  /** Maximum size of the text and parameters of an INSERT … VALUES that runs in the gateway. */
+  static final int GATEWAY_INSERT_BYTES_MAX = 64 << 10;
+
+  /** Maximum total size of the files that automatic maintenance processes in the gateway. */
+  static final long GATEWAY_MAINTENANCE_BYTES_MAX = 16L << 20;
+
+  /** The keywords, apart from FROM, with which a query can read a table. */
+  private static final List<String> QUERY_KEYWORDS =
+      List.of(
+          "SELECT",
+          "TABLE",
+          "PIVOT",
+          "UNPIVOT",
+          "PIVOT_WIDER",
+          "PIVOT_LONGER",
+          "DESCRIBE",
+          "SUMMARIZE",
+          "SHOW");
+
+  private static final Set<Privilege> WRITE_PRIVILEGES =
+      Set.of(Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE, Privilege.DROP);
+
+  private final CatalogProvider catalogs;
+  private final TableAccess access;
+  private final UploadDirectory uploads;
+
+  WritePlanner(CatalogProvider catalogs, TableAccess access, UploadDirectory uploads) {
+    this.catalogs = catalogs;
+    this.access = access;
+    this.uploads = uploads;
+  }
+
+  /**
+   * Plans a write as a task. Returns empty if it needs no compute node, which includes a write that
+   * its executor is certain to refuse.
+   */
+  Optional<WriteTask> plan(
+      Command command, TableIdentifier table, boolean replace, QueryContext context) {
+    List<Upload> files = uploadsOf(command, context);
+    if (command instanceof DataCommand.Truncate || isSmallInsert(command, context, files)) {
+      return Optional.empty();
+    }
+    // The compute node parses the statement's text, so it cannot run a derived command.
+    if (!CommandParser.parse(context.request().sql()).equals(Optional.of(command))) {
+      return Optional.empty();
+    }
+    Optional<Relation> existing = access.find(table, context);
+    TableIdentifier target =
+        existing.map(TableAccess::identifier).orElse(TableAccess.qualified(table, context));
+    boolean permitted =
+        existing.isPresent()
+            ? mayWrite(command, existing.get(), context)
+            : mayCreate(command, target, context);
+    // The node's requests name a namespace by its levels joined with dots.
+    if (!permitted
+        || Stream.of(target.namespace().levels()).anyMatch(level -> level.contains("."))) {
+      return Optional.empty();
+    }
+    String key = existing.map(Relation::getUuid).orElse(target.toString());
+    WriteTask task = new WriteTask(command, replace, context, target, key, files, catalogs, access);
+    return isSmallMaintenance(task) ? Optional.empty() : Optional.of(task);
+  }
+
+  /** Plans a change set as a task. Returns empty if it changes only properties. */
+  Optional<WriteTask> plan(ChangeSet changes, QueryContext context) {
+    String key = changes.tableUuid().toString();
+    return changes.segments().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new WriteTask(
+                changes, false, context, changes.table(), key, List.of(), catalogs, access));
+  }
+
+  private List<Upload> uploadsOf(Command command, QueryContext context) {
+    return Stream.concat(
+            command instanceof DataCommand.Copy copy ? copy.files().stream() : Stream.empty(),
+            Stream.ofNullable(context.request().parameterRows()))
+        .distinct()
+        .flatMap(reference -> uploads.find(reference, context.caller()).stream())
+        .toList();
+  }
+
+  private static boolean isSmallInsert(Command command, QueryContext context, List<Upload> files) {
+    if (!(command instanceof DataCommand.Insert)) {
+      return false;
+    }
+    String sql = context.request().sql();
+    long bytes =
+        sizeOf(sql)
+            + context.request().parameters().stream().mapToLong(WritePlanner::sizeOf).sum()
+            + files.stream().mapToLong(Upload::bytes).sum();
+    return bytes <= GATEWAY_INSERT_BYTES_MAX && !mayReadTables(sql);
+  }
+
+  private static long sizeOf(@Nullable Object value) {
+    return switch (value) {
+      case String text -> text.getBytes(StandardCharsets.UTF_8).length;
+      case byte[] bytes -> bytes.length;
+      case null, default -> Long.BYTES;
+    };
+  }
+
+  /** Returns false only if the statement certainly has no query other than VALUES. */
+  static boolean mayReadTables(String sql) {
+    List<Token> tokens = SqlLexer.tokenize(sql);
+    for (int i = 0; i < tokens.size(); i++) {
+      Token token = tokens.get(i);
+      if (QUERY_KEYWORDS.stream().anyMatch(token::isWord)
+          || (token.isWord("FROM") && !isOperand(tokens, i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether a FROM belongs to IS DISTINCT FROM or to EXTRACT(part FROM value). */
+  private static boolean isOperand(List<Token> tokens, int from) {
+    if (from < 3) {
+      return false;
+    }
+    Token second = tokens.get(from - 2);
+    return (tokens.get(from - 1).isWord("DISTINCT")
+            && (second.isWord("IS") || second.isWord("NOT")))
+        || (second.isSymbol('(') && tokens.get(from - 3).isWord("EXTRACT"));
+  }
+
+  /** A coarse check; the executor checks the exact privileges and the row policies. */
+  private static boolean mayWrite(Command command, Relation relation, QueryContext context) {
+    Set<Privilege> sufficient =
+        switch (command) {
+          case DataCommand.Insert insert -> Set.of(Privilege.INSERT);
+          case DataCommand.Update update -> Set.of(Privilege.UPDATE);
+          case DataCommand.Delete delete -> Set.of(Privilege.DELETE);
+          case TableCommand.Optimize optimize -> Set.of(Privilege.INSERT);
+          default -> WRITE_PRIVILEGES;
+        };
+    return relation.getKind() == RelationKind.TABLE
+        && (context.caller().admin()
+            || relation.getPolicy().getPrivilegesList().stream().anyMatch(sufficient::contains));
+  }
+
+  private boolean mayCreate(Command command, TableIdentifier target, QueryContext context) {
+    if (command instanceof TableCommand.CreateTableAs
+        || command instanceof DynamicTableCommand.RunRefresh) {
+      // Throw here, because the executor would read the source before this check.
+      access.requireCreate(target.namespace(), context);
+      return true;
+    }
+    if (!(command instanceof DataCommand.Copy)) {
+      return false;
+    }
+    try {
+      access.requireCreate(target.namespace(), context);
+      return true;
+    } catch (WeirException denied) {
+      if (denied.code() != ErrorCode.PERMISSION_DENIED) {
+        throw denied;
+      }
+      return false;
+    }
+  }
+
+  private boolean isSmallMaintenance(WriteTask task) {
+    if (task.command() instanceof TableCommand.Optimize optimize && optimize.tier() != null) {
+      // Runs on the node that applies the table's streams, where the two take turns to commit.
+      return false;
+    }
+    boolean expiresRows = task.isMaintenance() && task.command() instanceof DataCommand.Delete;
+    if (!task.isCompaction() && !expiresRows) {
+      return false;
+    }
+    Table table = VerifiedCommits.load(catalogs, task.target(), task.context());
+    long bytes = expiresRows ? MaintenanceSize.ofTable(table) : MaintenanceSize.ofCompaction(table);
+    return bytes <= (task.isMaintenance() ? GATEWAY_MAINTENANCE_BYTES_MAX : 0);
+  }
+}

@@ -1,0 +1,45 @@
+package dev.weir.engine.transaction;
+
+import dev.weir.contracts.meta.Scopes;
+import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.TableCommand;
+import dev.weir.engine.analyzer.lineage.StatementUsage;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.table.TableAccess;
+import org.apache.iceberg.catalog.TableIdentifier;
+
+/** Keeps audit log entries from claiming an effect on the permanent catalog. Stateless. */
+public final class ScopeAudit {
+  private ScopeAudit() {}
+
+  /**
+   * Names the temporary table that an unqualified target means, and marks a statement that takes
+   * effect only with a COMMIT.
+   */
+  public static void amend(
+      Command command, QueryContext context, TableAccess access, StatementUsage usage) {
+    Caller caller = context.caller();
+    String object = usage.auditObject();
+    if (object == null || !Scopes.has(caller)) {
+      return;
+    }
+    TableIdentifier target =
+        switch (command) {
+          case DataCommand change -> change.table();
+          case TableCommand.DropRelation drop -> drop.name();
+          default -> null;
+        };
+    if (target != null && !target.hasNamespace()) {
+      TableIdentifier temporary = TableIdentifier.of(Scopes.TEMPORARY, target.name());
+      if (access.find(temporary, context).isPresent()) {
+        object = "Table " + temporary;
+      }
+    }
+    usage.auditAs(
+        caller.inTransaction()
+            ? object + " (pending in transaction " + caller.transaction() + ")"
+            : object);
+  }
+}

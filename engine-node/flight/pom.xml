@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>dev.weir</groupId><artifactId>engine-node</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>engine-flight</artifactId>
+  <packaging>jar</packaging>
+  <name>Weir: engine flight</name>
+  <description>The Flight SQL endpoint.</description>
+  <dependencies>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-analyzer</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-stream</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId></dependency>
+    <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql</artifactId></dependency>
+    <dependency><groupId>org.apache.arrow</groupId><artifactId>flight-sql-jdbc-driver</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-gateway</artifactId><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+</project>

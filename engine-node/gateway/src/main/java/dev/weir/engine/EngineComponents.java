@@ -1,0 +1,234 @@
+package dev.weir.engine;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.engine.v1.FileRange;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.CacheUsage;
+import dev.weir.engine.analyzer.parse.FunctionPolicy;
+import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.resolve.RelationResolver;
+import dev.weir.engine.analyzer.resolve.RelationSource;
+import dev.weir.engine.cache.file.FileCacheMetrics;
+import dev.weir.engine.cache.file.FileCacheWithFallback;
+import dev.weir.engine.cache.file.PeerCaches;
+import dev.weir.engine.cache.hot.HotTier;
+import dev.weir.engine.cache.hot.HotTierMetrics;
+import dev.weir.engine.cache.warm.TablePrefetcher;
+import dev.weir.engine.execution.duckdb.DataFileLocator;
+import dev.weir.engine.execution.duckdb.DeletedRows;
+import dev.weir.engine.execution.duckdb.DuckEngine;
+import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.duckdb.ExternalTableFetcher;
+import dev.weir.engine.execution.duckdb.FooterCache;
+import dev.weir.engine.execution.duckdb.HotDatabaseBuilder;
+import dev.weir.engine.execution.duckdb.ParquetScans;
+import dev.weir.engine.execution.duckdb.PolicyExpressions;
+import dev.weir.engine.execution.duckdb.ScratchDirectory;
+import dev.weir.engine.execution.explain.BytesReadEstimator;
+import dev.weir.engine.federation.ConnectionStore;
+import dev.weir.engine.federation.ExternalDatabases;
+import dev.weir.engine.gateway.LocalRunner;
+import dev.weir.engine.planner.FilePlanner;
+import dev.weir.engine.result.ResultStore;
+import dev.weir.engine.result.ResultStoreConfig;
+import dev.weir.engine.task.EngineMetrics;
+import dev.weir.storage.ObjectStore;
+import io.prometheus.client.CollectorRegistry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.arrow.memory.RootAllocator;
+import org.apache.iceberg.io.FileIO;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The components shared by all node roles: DuckDB, and the parser, resolver, planner and session
+ * factory that prepare statements for it.
+ */
+final class EngineComponents implements AutoCloseable {
+  /** Free disk space that must remain when query results are written to disk. */
+  private static final long DISK_RESERVE_BYTES = 512L << 20;
+
+  private final EngineConfig config;
+  private final DuckEngine duck;
+  private final StatementParser parser;
+  private final IcebergMetadataCache metadata;
+  private final DuckSessions sessions;
+  private final BytesReadEstimator bytesRead;
+  private final @Nullable FileCacheWithFallback files;
+  private final HotTier hot;
+  private final TablePrefetcher load;
+  private final BufferAllocator allocator = new RootAllocator();
+
+  private EngineComponents(
+      EngineConfig config,
+      DuckEngine duck,
+      StatementParser parser,
+      IcebergMetadataCache metadata,
+      DuckSessions sessions,
+      BytesReadEstimator bytesRead,
+      @Nullable FileCacheWithFallback files,
+      HotTier hot,
+      TablePrefetcher load) {
+    this.config = config;
+    this.duck = duck;
+    this.parser = parser;
+    this.metadata = metadata;
+    this.sessions = sessions;
+    this.bytesRead = bytesRead;
+    this.files = files;
+    this.hot = hot;
+    this.load = load;
+  }
+
+  /**
+   * Starts the components. Creates their directories and deletes files left there by an earlier
+   * process.
+   *
+   * @param relations resolves table and view names
+   * @param peers peer nodes that may have data files in their disk caches
+   * @throws WeirException DATA_FOLDER_UNUSABLE
+   */
+  static EngineComponents start(
+      EngineConfig config,
+      ObjectStore store,
+      FileIO io,
+      RelationSource relations,
+      PeerCaches peers,
+      CollectorRegistry metrics) {
+    Path directory = localDirectoryOf(store);
+    DuckEngine duck =
+        DuckEngine.start(
+            config,
+            directory == null
+                ? List.of(config.cacheFolder(), config.fallbackFolder())
+                : List.of(directory, config.hotFolder(), config.deletesFolder()));
+    FileCacheWithFallback files =
+        directory == null
+            ? FileCacheWithFallback.open(store, config, peers, new FileCacheMetrics(metrics))
+            : null;
+    DataFileLocator locator = files == null ? DataFileLocator.inPlace(store) : files;
+    StatementParser parser = new StatementParser(duck, FunctionPolicy.standard());
+    EngineConfig.Caches caches = config.caches();
+    FilePlanner planner = new FilePlanner(io, caches.manifestFilesMax());
+    ParquetScans scans =
+        new ParquetScans(
+            duck,
+            locator,
+            DeletedRows.open(duck, locator, io, config.deletesFolder()),
+            caches.manifestFilesMax());
+    HotTier hot =
+        HotTier.open(
+            config.hotFolder(),
+            caches,
+            new HotDatabaseBuilder(duck, locator, scans),
+            planner,
+            new HotTierMetrics(metrics));
+    IcebergMetadataCache metadata = new IcebergMetadataCache(io, caches.metadataBytesMax());
+    DuckSessions sessions =
+        new DuckSessions(
+            duck,
+            parser::parse,
+            new RelationResolver(relations, metadata, parser, config.statement()),
+            planner,
+            new PolicyExpressions(parser),
+            locator,
+            scans,
+            hot,
+            new ExternalTableFetcher(
+                duck, new ConnectionStore(store), new ExternalDatabases(config)),
+            caches);
+    EngineMetrics.watchConnections(metrics, duck::borrowedCount);
+    BytesReadEstimator bytesRead =
+        new BytesReadEstimator(new FooterCache(duck, locator, caches.footersMax()), locator);
+    TablePrefetcher load = new TablePrefetcher(metadata, planner, locator, metrics);
+    return new EngineComponents(
+        config, duck, parser, metadata, sessions, bytesRead, files, hot, load);
+  }
+
+  /**
+   * Returns the object store's directory, or null if the store is remote. A local store needs no
+   * disk cache.
+   */
+  private static @Nullable Path localDirectoryOf(ObjectStore store) {
+    String prefix = "file://";
+    String location = store.locationOf("x");
+    return location.startsWith(prefix)
+        ? Path.of(location.substring(prefix.length())).getParent()
+        : null;
+  }
+
+  /** Opens the result store. The caller must close it. */
+  ResultStore openResults() {
+    EngineConfig.Result limits = config.result();
+    try {
+      return ResultStore.open(
+          new ResultStoreConfig(
+              config.resultFolder(),
+              limits.bytesMax(),
+              config.statement().columnsMax(),
+              limits.memoryBytesMax(),
+              config.caches().resultBytesMax(),
+              limits.diskBytesMax(),
+              DISK_RESERVE_BYTES,
+              Math.max(limits.retainedMax(), 1) * 10,
+              limits.keepMillis()),
+          allocator,
+          InstantSource.system());
+    } catch (IOException e) {
+      throw ScratchDirectory.unusable(config.resultFolder(), e);
+    }
+  }
+
+  /** Creates a runner that executes queries on this node. The caller must close it. */
+  LocalRunner newRunner() {
+    return new LocalRunner(sessions, bytesRead, allocator, config.sqlEngine().threads());
+  }
+
+  StatementParser parser() {
+    return parser;
+  }
+
+  IcebergMetadataCache metadata() {
+    return metadata;
+  }
+
+  DuckSessions sessions() {
+    return sessions;
+  }
+
+  TablePrefetcher load() {
+    return load;
+  }
+
+  /**
+   * Reads a byte range of a data file for a peer node. Returns null unless the whole range is in
+   * this node's disk cache.
+   */
+  byte @Nullable [] readFile(FileRange range) {
+    return files == null ? null : files.read(range);
+  }
+
+  CacheUsage cacheUsage() {
+    return files == null
+        ? new CacheUsage(0, 0, 0, 0, hot.bytes(), hot.tables())
+        : files.usage(hot.bytes(), hot.tables());
+  }
+
+  BufferAllocator allocator() {
+    return allocator;
+  }
+
+  @Override
+  public void close() {
+    hot.close();
+    duck.close();
+    if (files != null) {
+      files.close();
+    }
+    allocator.close();
+  }
+}

@@ -1,0 +1,197 @@
+package dev.weir.engine;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.query.FinishedQuery;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.resolve.MetaClient;
+import dev.weir.engine.cache.file.PeerCaches;
+import dev.weir.engine.command.ClusterDirectory;
+import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.gateway.ClusterDefinitions;
+import dev.weir.engine.gateway.ClusterWriteScheduler;
+import dev.weir.engine.gateway.Clusters;
+import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.engine.gateway.SqlGateway;
+import dev.weir.engine.gateway.StandaloneClusters;
+import dev.weir.engine.gateway.TrinoRunner;
+import dev.weir.engine.result.ResultStore;
+import dev.weir.engine.result.SharedResultCache;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.task.EngineMetrics;
+import dev.weir.engine.trino.access.TrinoAccess;
+import dev.weir.storage.ObjectStore;
+import io.prometheus.client.CollectorRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.iceberg.io.FileIO;
+import org.jspecify.annotations.Nullable;
+
+/** A node that acts as both gateway and compute node: the engine behind the SQL endpoints. */
+public final class EngineNode implements AutoCloseable {
+  private final EngineComponents components;
+  private final ResultStore results;
+  private final @Nullable SharedResultCache shared;
+  private final SqlGateway gateway;
+
+  private EngineNode(
+      EngineComponents components,
+      ResultStore results,
+      @Nullable SharedResultCache shared,
+      SqlGateway gateway) {
+    this.components = components;
+    this.results = results;
+    this.shared = shared;
+    this.gateway = gateway;
+  }
+
+  /**
+   * External dependencies of the node. The caller retains ownership of all of them.
+   *
+   * @param store object store that holds the tables
+   * @param io Iceberg access to the same store
+   * @param meta meta service, which resolves table and view names
+   * @param commands creates the runner for statements other than queries
+   * @param finished receives each statement when it finishes; must not block
+   * @param metrics registry for the node's metrics
+   */
+  public record Dependencies(
+      ObjectStore store,
+      FileIO io,
+      MetaServiceBlockingStub meta,
+      BiFunction<SessionOpener, WriteScheduler, CommandRunner> commands,
+      Consumer<FinishedQuery> finished,
+      CollectorRegistry metrics) {}
+
+  /**
+   * Starts a node. Creates its directories and deletes files left there by an earlier process.
+   *
+   * @throws WeirException DATA_FOLDER_UNUSABLE
+   */
+  public static EngineNode start(EngineConfig config, Dependencies dependencies) {
+    EngineComponents components = startComponents(config, dependencies);
+    ClusterDefinitions definitions =
+        new ClusterDefinitions(
+            config, new WarehouseSettingsCache(dependencies.meta()), name -> false);
+    return start(
+        config,
+        dependencies,
+        components,
+        new StandaloneClusters(
+            config,
+            definitions,
+            components.newRunner(),
+            components::cacheUsage,
+            TrinoRunner.attached(
+                () -> TrinoAccess.ofProcess(components.parser(), components.metadata()),
+                components.allocator())));
+  }
+
+  static EngineComponents startComponents(EngineConfig config, Dependencies dependencies) {
+    return EngineComponents.start(
+        config,
+        dependencies.store(),
+        dependencies.io(),
+        new MetaClient(dependencies.meta()),
+        PeerCaches.NONE,
+        dependencies.metrics());
+  }
+
+  /**
+   * Like {@link #start(EngineConfig, Dependencies)}, but the node takes ownership of the given
+   * components and clusters and closes them.
+   */
+  static EngineNode start(
+      EngineConfig config,
+      Dependencies dependencies,
+      EngineComponents components,
+      Clusters clusters) {
+    ResultStore results = components.openResults();
+    long sharedBytesMax = config.caches().sharedResultBytesMax();
+    SharedResultCache shared =
+        sharedBytesMax <= 0
+            ? null
+            : SharedResultCache.open(
+                dependencies.store(),
+                results,
+                components.allocator(),
+                sharedBytesMax,
+                EngineBuild.name());
+    CommandRunner commands =
+        dependencies
+            .commands()
+            .apply(
+                components.sessions(), new ClusterWriteScheduler(clusters, dependencies.metrics()));
+    components.sessions().refreshColumnsWith(commands::refreshColumns);
+    SqlGateway gateway =
+        SqlGateway.start(
+            config,
+            components.parser(),
+            components.sessions(),
+            clusters,
+            commands,
+            results,
+            shared,
+            dependencies.finished(),
+            new EngineMetrics(dependencies.metrics()),
+            components.allocator());
+    return new EngineNode(components, results, shared, gateway);
+  }
+
+  /** Returns the API through which other components of the process submit statements. */
+  public EngineGateway gateway() {
+    return gateway;
+  }
+
+  /** Returns the state of every cluster, for SHOW CLUSTERS. */
+  public List<ClusterDirectory.Cluster> clusters() {
+    return gateway.clusters();
+  }
+
+  /** Returns the nodes of a cluster that own a table, for SHOW PARTITIONS. */
+  public ClusterDirectory.Owners owners(
+      @Nullable String cluster, String tableUuid, int replication) {
+    return gateway.owners(cluster, tableUuid, replication);
+  }
+
+  /** Returns when the running statements of at least an age selected their snapshots. */
+  public List<Instant> snapshotTimes(Duration ageMin) {
+    return gateway.snapshotTimes(ageMin);
+  }
+
+  /** Returns the issuer of the credentials with which Trino calls this gateway. */
+  public TrinoAccess trinoAccess() {
+    return gateway.trinoAccess();
+  }
+
+  SqlGateway sqlGateway() {
+    return gateway;
+  }
+
+  /** Returns the factory of SQL sessions for internal use. */
+  public SessionOpener sessions() {
+    return components.sessions();
+  }
+
+  /** Returns the allocator of all of the node's Arrow buffers. */
+  public BufferAllocator allocator() {
+    return components.allocator();
+  }
+
+  /** Stops running queries and releases all resources. */
+  @Override
+  public void close() {
+    gateway.close();
+    if (shared != null) {
+      shared.close();
+    }
+    results.close();
+    components.close();
+  }
+}

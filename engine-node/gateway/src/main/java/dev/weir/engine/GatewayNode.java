@@ -1,0 +1,123 @@
+package dev.weir.engine;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.WarehouseSettingsCache;
+import dev.weir.engine.command.ClusterDirectory;
+import dev.weir.engine.gateway.ClusterDefinitions;
+import dev.weir.engine.gateway.EngineGateway;
+import dev.weir.engine.gateway.TrinoRunner;
+import dev.weir.engine.gateway.remote.NodeAccess;
+import dev.weir.engine.gateway.remote.RemoteClusters;
+import dev.weir.engine.protocol.scaling.ClusterWatch;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.task.DemandSnapshot;
+import dev.weir.engine.task.EngineMetrics;
+import dev.weir.engine.trino.access.TrinoAccess;
+import java.util.List;
+import java.util.function.Predicate;
+import org.apache.arrow.memory.BufferAllocator;
+
+/**
+ * A node that accepts statements, serves cached results, dispatches queries and writes to compute
+ * nodes, and commits the writes.
+ */
+public final class GatewayNode implements AutoCloseable {
+  private final EngineNode node;
+  private final ClusterWatch watch;
+
+  private GatewayNode(EngineNode node, ClusterWatch watch) {
+    this.node = node;
+    this.watch = watch;
+  }
+
+  /**
+   * Starts a node. Creates its directories and deletes files left there by an earlier process.
+   *
+   * @param config the engine configuration; its admission and cluster settings apply only until the
+   *     warehouse settings are stored in the meta service
+   * @param access how to connect to compute nodes
+   * @param clusters tests whether a ComputeCluster exists; used only until the warehouse settings
+   *     are stored
+   * @throws WeirException DATA_FOLDER_UNUSABLE
+   */
+  public static GatewayNode start(
+      EngineConfig config,
+      EngineNode.Dependencies dependencies,
+      NodeAccess access,
+      Predicate<String> clusters) {
+    EngineComponents components = EngineNode.startComponents(config, dependencies);
+    ClusterDefinitions definitions =
+        new ClusterDefinitions(config, new WarehouseSettingsCache(dependencies.meta()), clusters);
+    RemoteClusters remote =
+        new RemoteClusters(
+            config,
+            dependencies.meta(),
+            access,
+            definitions,
+            components.sessions(),
+            TrinoRunner.managed(
+                () -> TrinoAccess.of(access.token(), components.parser(), components.metadata()),
+                access.tls(),
+                components.allocator()),
+            components.allocator());
+    EngineNode node = EngineNode.start(config, dependencies, components, remote);
+    EngineMetrics.watchClusters(dependencies.metrics(), node.sqlGateway()::demand);
+    return new GatewayNode(node, new ClusterWatch(remote::all));
+  }
+
+  /** Returns the wrapped engine. Closing either the engine or this node closes both. */
+  public EngineNode engine() {
+    return node;
+  }
+
+  /** Returns the API through which other components of the process submit statements. */
+  public EngineGateway gateway() {
+    return node.gateway();
+  }
+
+  /** Returns the factory of SQL sessions for internal use. */
+  public SessionOpener sessions() {
+    return node.sessions();
+  }
+
+  /** Returns the allocator of all of the node's Arrow buffers. */
+  public BufferAllocator allocator() {
+    return node.allocator();
+  }
+
+  /**
+   * Returns the source that reports each cluster's load to the autoscaler and to other gateways.
+   */
+  public ClusterWatch watch() {
+    return watch;
+  }
+
+  /** Returns the current demand on each cluster, which drives autoscaling. */
+  public List<DemandSnapshot> demand() {
+    return node.sqlGateway().demand();
+  }
+
+  /** Returns the state of every cluster, for SHOW CLUSTERS. */
+  public List<ClusterDirectory.Cluster> clusters() {
+    return node.clusters();
+  }
+
+  /** Returns the number of running and queued statements. */
+  public int running() {
+    return node.sqlGateway().running();
+  }
+
+  /**
+   * Fails all running statements with UNAVAILABLE while their clients can still receive the error.
+   */
+  public void abortRunning() {
+    node.sqlGateway().abortRunning();
+  }
+
+  /** Stops running queries and releases all resources. */
+  @Override
+  public void close() {
+    node.close();
+  }
+}

@@ -1,0 +1,44 @@
+package dev.weir.engine.compute;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.StatementParser;
+
+/** A bounded cache of parsed queries, keyed by SQL text. Thread-safe. */
+public final class ParsedQueryCache {
+  /** Approximate heap size of a Jackson tree per character of its JSON. */
+  private static final int BYTES_PER_TREE_CHAR = 4;
+
+  private final StatementParser parser;
+  private final Cache<String, ParsedStatement> parsed;
+
+  /**
+   * Creates the cache.
+   *
+   * @param bytesMax limit on the estimated total size of the cached queries
+   */
+  public ParsedQueryCache(StatementParser parser, long bytesMax) {
+    this.parser = parser;
+    this.parsed =
+        Caffeine.newBuilder()
+            .maximumWeight(bytesMax)
+            .<String, ParsedStatement>weigher((sql, statement) -> weight(sql, statement))
+            .build();
+  }
+
+  /**
+   * Returns the parsed query, from the cache if possible.
+   *
+   * @throws dev.weir.contracts.error.WeirException SYNTAX_ERROR, or any other error with which the
+   *     parser rejects the query
+   */
+  public ParsedStatement parse(String sql) {
+    return parsed.get(sql, parser::parse);
+  }
+
+  private static int weight(String sql, ParsedStatement statement) {
+    long bytes = 2L * sql.length() + (long) BYTES_PER_TREE_CHAR * statement.treeBytes();
+    return (int) Math.min(Integer.MAX_VALUE, bytes);
+  }
+}

@@ -1,0 +1,25 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.engine.task.AdmissionController;
+import dev.weir.engine.task.DemandSnapshot;
+import dev.weir.engine.task.StatementRunner;
+import java.util.function.IntSupplier;
+
+/**
+ * A gateway's view of a ComputeCluster.
+ *
+ * @param name the ComputeCluster's name
+ * @param admission limits the cluster's concurrent queries
+ * @param runner executes the cluster's queries, unless its engine is Trino
+ * @param nodes supplies the number of nodes that accept queries
+ */
+public record Cluster(
+    String name, AdmissionController admission, StatementRunner runner, IntSupplier nodes) {
+
+  /** Returns the current demand on the cluster. */
+  public DemandSnapshot demand() {
+    int ready = nodes.getAsInt();
+    int queued = admission.queued();
+    return new DemandSnapshot(name, queued, admission.running(), ready == 0 ? queued : 0, ready);
+  }
+}

@@ -1,0 +1,134 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.parse.Dialect;
+import dev.weir.engine.execution.duckdb.ArrowExecution;
+import dev.weir.engine.execution.duckdb.DuckSession;
+import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.duckdb.RunProfile;
+import dev.weir.engine.execution.explain.BytesReadEstimator;
+import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.CommandRows;
+import dev.weir.engine.task.PlanTotals;
+import dev.weir.engine.task.QueryCanceller;
+import dev.weir.engine.task.RunTotals;
+import dev.weir.engine.task.StatementRunner;
+import dev.weir.engine.task.StatementTask;
+import java.io.IOException;
+import org.apache.arrow.memory.BufferAllocator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs queries on this process's DuckDB. */
+public final class LocalRunner implements StatementRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalRunner.class);
+
+  /** The data that an attempt reads. A failed attempt is followed only by a later constant. */
+  private enum Source {
+    HOT_TIER,
+    DATA_FILES,
+    COMPLETE_FILES
+  }
+
+  private final DuckSessions sessions;
+  private final BytesReadEstimator bytesRead;
+  private final BufferAllocator allocator;
+  private final Explainer explainer;
+
+  /**
+   * Creates the runner.
+   *
+   * @param threads number of DuckDB threads
+   * @param allocator allocates result batches
+   */
+  public LocalRunner(
+      DuckSessions sessions, BytesReadEstimator bytesRead, BufferAllocator allocator, int threads) {
+    this.sessions = sessions;
+    this.bytesRead = bytesRead;
+    this.allocator = allocator;
+    this.explainer = new Explainer(allocator, threads, bytesRead);
+  }
+
+  @Override
+  public void run(StatementTask task, Watcher watcher, BatchSink sink) throws IOException {
+    RestartableSink restartable = new RestartableSink(sink);
+    Source next = run(task, watcher, restartable, Source.HOT_TIER);
+    while (next != null) {
+      watcher.canceller().check();
+      next = run(task, watcher, restartable, next);
+    }
+  }
+
+  /**
+   * Makes one attempt to run a query.
+   *
+   * @return null on success; otherwise the source to try next, if this attempt has sent no rows and
+   *     may have failed because cached data is incomplete or corrupt
+   */
+  private @Nullable Source run(
+      StatementTask task, Watcher watcher, RestartableSink sink, Source source) throws IOException {
+    boolean retry = source == Source.COMPLETE_FILES;
+    DuckSession session;
+    try {
+      session = open(task, watcher.canceller(), source);
+    } catch (WeirException e) {
+      if (retry || e.code() != ErrorCode.CORRUPT_DATA_FILE) {
+        throw e;
+      }
+      // A cached file that DuckDB could not open has been marked for verification, so a retry may
+      // succeed.
+      return Source.COMPLETE_FILES;
+    }
+    try (session) {
+      try {
+        session.claim(task.cluster());
+        watcher.canceller().enterSession(session::cancel);
+        watcher.planned(PlanTotals.of(session.plan()), session::percent);
+        if (task.statement().mode() != Dialect.Mode.RUN) {
+          CommandRows.write(explainer.explain(session, task, watcher::completed), allocator, sink);
+          return null;
+        }
+        RunProfile profile =
+            ArrowExecution.run(session, task.context().request().parameters(), allocator, sink);
+        watcher.completed(
+            RunTotals.of(profile, bytesRead.of(profile, session.plan()), session.bytesFetched()));
+        return null;
+      } catch (WeirException e) {
+        if (!sink.hasOutput()
+            && watcher.canceller().reason() == null
+            && session.failsToBindHotTables()) {
+          return Source.DATA_FILES;
+        }
+        if (sink.hasOutput() || !session.invalidateLocalCopies(e) || retry) {
+          throw e;
+        }
+        LOG.warn(
+            "locally cached data may be corrupt; retrying the query with complete data "
+                + "files only",
+            e);
+        return Source.COMPLETE_FILES;
+      } finally {
+        watcher.canceller().leaveSession();
+      }
+    }
+  }
+
+  private DuckSession open(StatementTask task, QueryCanceller canceller, Source source) {
+    try {
+      // Allow a cancellation to interrupt this thread, because opening the session may have to
+      // download files.
+      canceller.enterWait();
+      return source == Source.COMPLETE_FILES
+          ? sessions.openWithFullFiles(task.context(), task.statement(), task.resolution())
+          : sessions.openUnbound(
+              task.context(), task.statement(), task.resolution(), source == Source.HOT_TIER);
+    } finally {
+      canceller.leaveWait();
+    }
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,67 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.query.QueryState;
+import dev.weir.engine.analyzer.parse.Dialect;
+import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.task.NodeLostException;
+import dev.weir.engine.task.PlanTotals;
+import dev.weir.engine.task.StatementRunner;
+import dev.weir.engine.task.StatementTask;
+import java.io.IOException;
+import java.util.function.DoubleSupplier;
+
+/** One attempt to run a query, which records its statistics. Used once, by one thread. */
+final class QueryAttempt extends MeteringWatcher {
+  private final TrackedQuery query;
+  private final StatementRunner runner;
+  private final StatementTask task;
+  private final long rowsMax;
+  private final int columnsMax;
+  private final long planStart = System.nanoTime();
+  private long runStart;
+
+  /**
+   * Creates the attempt.
+   *
+   * @param rowsMax row count at which the result is truncated; 0 for no limit
+   */
+  QueryAttempt(
+      TrackedQuery query,
+      StatementRunner runner,
+      StatementTask task,
+      long rowsMax,
+      int columnsMax) {
+    super(query);
+    this.query = query;
+    this.runner = runner;
+    this.task = task;
+    this.rowsMax = rowsMax;
+    this.columnsMax = columnsMax;
+  }
+
+  /** Runs the query into the sink and returns whether the result was truncated. */
+  boolean runInto(BatchSink sink) throws IOException, NodeLostException {
+    boolean limited = task.statement().mode() == Dialect.Mode.RUN;
+    try {
+      runner.run(task, this, limited ? new LimitedSink(sink, rowsMax, columnsMax, query) : sink);
+      return false;
+    } catch (LimitedSink.RowLimitReached truncated) {
+      return true;
+    } finally {
+      if (runStart != 0) {
+        query.meter().watch(null);
+        query.meter().ran(System.nanoTime() - runStart);
+      }
+    }
+  }
+
+  @Override
+  public void planned(PlanTotals totals, DoubleSupplier percent) {
+    query.meter().plan(totals);
+    totals.warnings().forEach(query::warn);
+    query.meter().planned(System.nanoTime() - planStart);
+    super.planned(totals, percent);
+    query.moveTo(QueryState.RUNNING);
+    runStart = System.nanoTime();
+  }
+}

@@ -1,0 +1,177 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.StatementDescription;
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.command.SessionCommand;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.duckdb.SessionDescription;
+import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.ResultSpool;
+import dev.weir.engine.result.SharedResultCache;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.ClusterLimits;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import org.apache.arrow.memory.BufferAllocator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses a statement and passes it to {@link SelectExecution} or {@link CommandExecution}.
+ * Thread-safe; each statement executes on a single thread.
+ */
+final class QueryExecution implements AutoCloseable {
+  private final StatementCache statements;
+  private final DuckSessions sessions;
+  private final Clusters clusters;
+  private final CommandRunner commands;
+  private final ResultCache cache;
+  private final SelectExecution selects;
+  private final CommandExecution commandExecution;
+  private final LocalExecution localExecution;
+
+  /**
+   * Creates the executor.
+   *
+   * @param sessions resolves table and view names
+   * @param clusters run the queries; closed with this object
+   * @param shared the result cache in the object store, which outlives the process; null if
+   *     disabled
+   * @param allocator allocates the results of commands
+   */
+  QueryExecution(
+      EngineConfig config,
+      StatementCache statements,
+      DuckSessions sessions,
+      Clusters clusters,
+      CommandRunner commands,
+      ResultSpool spool,
+      @Nullable SharedResultCache shared,
+      BufferAllocator allocator,
+      ScheduledExecutorService deadlines) {
+    this.statements = statements;
+    this.sessions = sessions;
+    this.clusters = clusters;
+    this.commands = commands;
+    this.cache =
+        new ResultCache(
+            clusters.definitions()::resultCacheBytesMax,
+            config.caches().resultEntryBytesMax(),
+            shared);
+    QueryWaits waits = new QueryWaits(deadlines);
+    ExplainThreads explainThreads = new ExplainThreads();
+    this.selects =
+        new SelectExecution(config, sessions, clusters, spool, cache, waits, explainThreads);
+    this.localExecution = new LocalExecution(config, clusters, spool, waits);
+    this.commandExecution =
+        new CommandExecution(
+            config, sessions, clusters, commands, spool, allocator, waits, explainThreads);
+  }
+
+  /**
+   * Runs the query to completion.
+   *
+   * @param sink receives the rows; null to write them to the spool
+   * @throws WeirException if the query fails or is cancelled
+   */
+  void execute(TrackedQuery query, @Nullable BatchSink sink) {
+    query.canceller().check();
+    query.moveTo(QueryState.PLANNING);
+    Caller caller = query.context().caller();
+    switch (parse(query.context().request().sql(), query.limits().isTrino())) {
+      // ROLLBACK must also succeed for a transaction that has expired.
+      case StatementCache.CommandStatement(SessionCommand command) ->
+          commandExecution.execute(query, command, sink);
+      case StatementCache.CommandStatement commandStatement -> {
+        query.kind(commandStatement.command().kind());
+        try (CommandRunner.Activity activity = commands.enter(caller)) {
+          commandExecution.execute(query, commandStatement.command(), sink);
+        }
+      }
+      case StatementCache.QueryStatement select -> {
+        try (CommandRunner.Activity activity = commands.enter(caller)) {
+          if (caller.inTransaction()) {
+            commandExecution.applyBacklogs(query, null);
+          }
+          selects.execute(query, select.parsed(), sink);
+        }
+      }
+    }
+  }
+
+  /** Like {@link #execute}, for a query that the gateway answers itself. */
+  void executeLocal(TrackedQuery query, LocalQuery local, BatchSink sink) {
+    try (CommandRunner.Activity activity = commands.enter(query.context().caller())) {
+      localExecution.execute(query, local, sink);
+    }
+  }
+
+  /**
+   * Returns the statement kind (see {@link StatementDescription#kind()}) without resolving any
+   * names.
+   */
+  String kind(QueryRequest request) {
+    return switch (parse(request)) {
+      case StatementCache.CommandStatement commandStatement -> commandStatement.command().kind();
+      case StatementCache.QueryStatement select -> SessionDescription.KIND;
+    };
+  }
+
+  /** Implements {@link EngineGateway#supportsBatch}. */
+  boolean supportsBatch(QueryRequest request) {
+    return parse(request) instanceof StatementCache.CommandStatement commandStatement
+        && commands.supportsBatch(commandStatement.command());
+  }
+
+  /** Describes a statement's result from table schemas alone, without reading data files. */
+  StatementDescription describe(QueryContext context, ClusterLimits limits) {
+    return switch (parse(context.request().sql(), limits.isTrino())) {
+      case StatementCache.CommandStatement(Command command) ->
+          limits.isTrino()
+              ? describeOnTrino(context, limits, command)
+              : commandExecution.describe(context, command);
+      case StatementCache.QueryStatement(ParsedStatement query) -> {
+        commandExecution.beforeDescribe(context, null);
+        yield limits.isTrino()
+            ? new TrinoDescriber(sessions, clusters).describe(context, limits, query)
+            : selects.describe(context, query);
+      }
+    };
+  }
+
+  private StatementDescription describeOnTrino(
+      QueryContext context, ClusterLimits limits, Command command) {
+    return TrinoCommands.query(command, context, clusters.definitions())
+        .map(
+            sql ->
+                new TrinoDescriber(sessions, clusters)
+                    .describe(context, limits, clusters.trino().client().parse(sql)))
+        .map(
+            query ->
+                new StatementDescription(
+                    command.kind(), List.of(), query.parameterTypes(), List.of(), null))
+        .orElseGet(() -> commandExecution.describe(context, command));
+  }
+
+  private StatementCache.Statement parse(QueryRequest request) {
+    return parse(request.sql(), clusters.definitions().isTrino(request.cluster()));
+  }
+
+  private StatementCache.Statement parse(String sql, boolean trino) {
+    return trino
+        ? statements.load(sql, query -> clusters.trino().client().parse(query))
+        : statements.load(sql);
+  }
+
+  @Override
+  public void close() {
+    clusters.close();
+    cache.clear();
+  }
+}

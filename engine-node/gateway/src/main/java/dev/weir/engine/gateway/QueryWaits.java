@@ -1,0 +1,74 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.engine.task.AdmissionController;
+import dev.weir.engine.task.QueryCanceller;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The waits of a statement, which end when it is cancelled or its deadline passes. Thread-safe. */
+final class QueryWaits {
+  private final ScheduledExecutorService deadlines;
+
+  QueryWaits(ScheduledExecutorService deadlines) {
+    this.deadlines = deadlines;
+  }
+
+  /**
+   * Waits until admission control lets the query run.
+   *
+   * @param resultKey the result cache key, which makes identical queries wait for this one; null
+   *     for a streamed query, because its client may read slowly
+   */
+  static AdmissionController.Permit admit(
+      TrackedQuery query, AdmissionController admission, @Nullable ResultKey resultKey) {
+    long start = System.nanoTime();
+    query.moveTo(QueryState.QUEUED);
+    Instant deadline = query.context().deadline();
+    try {
+      query.canceller().enterWait();
+      return admission.acquire(
+          query.context().caller().principal(),
+          resultKey,
+          () -> Duration.between(Instant.now(), deadline).toNanos());
+    } catch (InterruptedException e) {
+      throw interrupted(query.canceller());
+    } finally {
+      query.canceller().leaveWait();
+      query.meter().queued(System.nanoTime() - start);
+    }
+  }
+
+  /** Returns the failure of a statement whose thread was interrupted. */
+  static WeirException interrupted(QueryCanceller canceller) {
+    WeirException reason = canceller.reason();
+    if (reason == null) {
+      // The query was not cancelled, so the interrupt means that the executor is shutting down.
+      Thread.currentThread().interrupt();
+      return new WeirException(ErrorCode.CANCELLED, "the query was interrupted");
+    }
+    return reason;
+  }
+
+  /** Stops the statement at its deadline, unless the caller cancels the returned future. */
+  ScheduledFuture<?> armDeadline(TrackedQuery query) {
+    long millis = Duration.between(Instant.now(), query.context().deadline()).toMillis();
+    return deadlines.schedule(
+        () ->
+            query
+                .canceller()
+                .stop(
+                    new WeirException(
+                        ErrorCode.DEADLINE_EXCEEDED,
+                        "the query exceeded its deadline",
+                        "Read less data, or increase the statement timeout.")),
+        Math.max(0, millis),
+        TimeUnit.MILLISECONDS);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.ClusterLimits;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result cache key: exactly the inputs that a result depends on, so requests with equal keys
+ * have equal results. A new commit, a changed policy or a different filter yields a new key, so
+ * entries never need invalidation.
+ *
+ * @param normalForm the digest of the statement's {@link NormalForm}; on a Trino cluster, its
+ *     fingerprint, which names the engine
+ * @param parameters the parameters' types and values
+ * @param filters the request's table filters
+ * @param relations every relation with its pinned version and the hash of the caller's policy
+ * @param scope tenant, default namespace, session time zone, and the caller's name if the statement
+ *     may use it
+ * @param rowsMax row count at which the result is truncated
+ */
+record ResultKey(
+    String normalForm,
+    List<String> parameters,
+    List<TableFilter> filters,
+    String relations,
+    String scope,
+    long rowsMax) {
+
+  static ResultKey of(
+      ParsedStatement statement,
+      QueryContext context,
+      ClusterLimits cluster,
+      Resolution resolution,
+      long rowsMax) {
+    QueryRequest request = context.request();
+    String relations =
+        resolution.relations().entrySet().stream()
+            .map(
+                entry ->
+                    entry.getKey()
+                        + "="
+                        + entry.getValue().version()
+                        + "#"
+                        + entry.getValue().policy().getHash())
+            .sorted()
+            .collect(Collectors.joining("\n"));
+    String user = resolution.mayUseUser(statement) ? "|" + context.caller().principal() : "";
+    return new ResultKey(
+        cluster.isTrino()
+            ? statement.fingerprint()
+            : NormalFormDigests.of(statement, context.defaultNamespace(), resolution),
+        request.parameters().stream().map(ResultKey::text).toList(),
+        request.filters(),
+        relations,
+        context.caller().tenant()
+            + "|"
+            + context.defaultNamespace()
+            + "|"
+            + request.timeZone()
+            + user,
+        rowsMax);
+  }
+
+  private static String text(@Nullable Object value) {
+    return switch (value) {
+      case null -> "null";
+      case byte[] bytes -> "bytes:" + HexFormat.of().formatHex(bytes);
+      default -> value.getClass().getSimpleName() + ":" + value;
+    };
+  }
+
+  /** Returns a unique alphanumeric digest of the key. */
+  String name() {
+    MessageDigest digest;
+    try {
+      digest = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available in this JDK", e);
+    }
+    add(digest, normalForm);
+    add(digest, parameters);
+    add(digest, Integer.toString(filters.size()));
+    for (TableFilter filter : filters) {
+      add(digest, filter.table());
+      add(digest, filter.column());
+      add(digest, filter.operator().name());
+      add(digest, filter.values().stream().map(ResultKey::text).toList());
+    }
+    add(digest, relations);
+    add(digest, scope);
+    add(digest, Long.toString(rowsMax));
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  private static void add(MessageDigest digest, List<String> texts) {
+    add(digest, Integer.toString(texts.size()));
+    texts.forEach(text -> add(digest, text));
+  }
+
+  /**
+   * Hashes a string with a length prefix, so that the boundaries between strings are unambiguous.
+   */
+  private static void add(MessageDigest digest, String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).flip());
+    digest.update(bytes);
+  }
+}

@@ -1,0 +1,264 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.StatementDescription;
+import dev.weir.engine.analyzer.parse.Dialect;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.execution.duckdb.DuckSession;
+import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.execution.duckdb.SessionDescription;
+import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.result.ResultSpool;
+import dev.weir.engine.result.ResultSpool.ResultWriter;
+import dev.weir.engine.result.StoredResult;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.AdmissionController;
+import dev.weir.engine.task.ClusterLimits;
+import dev.weir.engine.task.NodeLostException;
+import dev.weir.engine.task.StatementTask;
+import java.io.IOException;
+import java.util.concurrent.ScheduledFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes a query: resolves and authorizes it, checks the result cache, waits for admission, runs
+ * it, and stores or streams the result. Thread-safe; each query executes on a single thread.
+ */
+final class SelectExecution {
+  /** Maximum number of retries after a statement's compute node is lost. */
+  static final int LOST_NODES_MAX = 2;
+
+  private final EngineConfig config;
+  private final DuckSessions sessions;
+  private final Clusters clusters;
+  private final ResultSpool spool;
+  private final ResultCache cache;
+  private final QueryWaits waits;
+  private final ExplainThreads explainThreads;
+
+  SelectExecution(
+      EngineConfig config,
+      DuckSessions sessions,
+      Clusters clusters,
+      ResultSpool spool,
+      ResultCache cache,
+      QueryWaits waits,
+      ExplainThreads explainThreads) {
+    this.config = config;
+    this.sessions = sessions;
+    this.clusters = clusters;
+    this.spool = spool;
+    this.cache = cache;
+    this.waits = waits;
+    this.explainThreads = explainThreads;
+  }
+
+  void execute(TrackedQuery query, ParsedStatement statement, @Nullable BatchSink sink) {
+    QueryContext context = query.context();
+    query.kind(statement.mode() == Dialect.Mode.RUN ? "SELECT" : "EXPLAIN");
+    Resolution resolution = resolve(query, statement);
+    query.resolved(resolution);
+    if (statement.mode() == Dialect.Mode.RUN) {
+      query.use().recordReads(resolution);
+    }
+    if (query.limits().isTrino()) {
+      int unused = clusters.trino().client().check(context, statement, resolution);
+    }
+    long rowsMax = rowsMax(context, sink != null);
+    ResultKey key =
+        cache.isEnabled() && isCacheable(context, statement, resolution)
+            ? ResultKey.of(statement, context, query.limits(), resolution, rowsMax)
+            : null;
+    ResultCache.Entry cached = key == null ? null : cache.load(key);
+    query.meter().planned(query.meter().elapsedNanos());
+    if (cached != null) {
+      serveFromCache(query, cached, sink);
+      return;
+    }
+    StatementTask task =
+        new StatementTask(
+            context, statement, resolution, explainThreads.find(context.caller()), null);
+    ScheduledFuture<?> deadline = waits.armDeadline(query);
+    // Trino reports the columns long before the rows, and may lose a node in between.
+    BatchSink target = sink != null && query.limits().isTrino() ? new RestartableSink(sink) : sink;
+    try {
+      int lost = 0;
+      while (true) {
+        try {
+          runOnce(query, task, target, rowsMax, key);
+          return;
+        } catch (NodeLostException e) {
+          query.canceller().check();
+          lost += e.node() == null ? 0 : 1;
+          requireRetryable(e, lost, sink != null);
+        }
+      }
+    } finally {
+      deadline.cancel(false);
+    }
+  }
+
+  /**
+   * Resolves the statement's names. Interruptible, because reading table metadata blocks while the
+   * object store is unreachable.
+   */
+  private Resolution resolve(TrackedQuery query, ParsedStatement statement) {
+    ScheduledFuture<?> deadline = waits.armDeadline(query);
+    try {
+      query.canceller().enterWait();
+      return sessions.resolve(query.context(), statement);
+    } finally {
+      query.canceller().leaveWait();
+      deadline.cancel(false);
+    }
+  }
+
+  /** Waits for an admission slot and makes one attempt to run the query. */
+  private void runOnce(
+      TrackedQuery query,
+      StatementTask task,
+      @Nullable BatchSink sink,
+      long rowsMax,
+      @Nullable ResultKey key)
+      throws NodeLostException {
+    Cluster cluster = clusters.find(task.context().request().cluster());
+    try (AdmissionController.Permit permit =
+        QueryWaits.admit(query, cluster.admission(), sink == null ? key : null)) {
+      ResultCache.Entry cachedMeanwhile = key == null ? null : cache.find(key);
+      if (cachedMeanwhile != null) {
+        serveFromCache(query, cachedMeanwhile, sink);
+        return;
+      }
+      StoredResult stored = run(query, cluster, task, sink, rowsMax, key != null);
+      if (key != null && stored != null) {
+        cache.put(key, stored, query.meter().stats());
+      }
+      if (sink != null && stored != null) {
+        stored.close();
+        stored = null;
+      }
+      query.succeed(stored);
+    }
+  }
+
+  /**
+   * Throws if a query whose compute node was lost must not be retried. A streamed query is retried
+   * only before its first row is sent. No query is retried more than twice, because the query
+   * itself may be crashing the nodes.
+   */
+  static void requireRetryable(NodeLostException e, int lost, boolean streamed) {
+    if (streamed && e.started()) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          e.getMessage() + " while the result was being streamed",
+          "Run the query again.",
+          e);
+    }
+    if (lost > LOST_NODES_MAX) {
+      throw new WeirException(
+          ErrorCode.UNAVAILABLE,
+          lost + " compute nodes were lost while running the query, most recently " + e.node(),
+          "Check the cluster's status and the logs of its nodes.",
+          e);
+    }
+  }
+
+  private boolean isCacheable(
+      QueryContext context, ParsedStatement statement, Resolution resolution) {
+    return context.request().useCache()
+        && StatementTask.isRepeatable(statement, resolution)
+        && sessions.hasRepeatablePolicies(resolution);
+  }
+
+  private void serveFromCache(
+      TrackedQuery query, ResultCache.Entry cached, @Nullable BatchSink sink) {
+    try {
+      // Check the row limit for cached results too: the result may come from another cluster, or
+      // from before the limit was lowered.
+      LimitErrors.checkRows(query.limits(), cached.result().rowCount());
+    } catch (WeirException e) {
+      cached.result().close();
+      throw e;
+    }
+    query.meter().cacheHit(cached.stats());
+    if (sink == null) {
+      query.succeed(cached.result());
+      return;
+    }
+    try (StoredResult stored = cached.result()) {
+      query.columns(stored.columns());
+      stored.replay(sink);
+      query.succeed(null);
+    } catch (IOException e) {
+      throw SinkFailures.of(e, true);
+    }
+  }
+
+  /**
+   * Runs the query and returns a reference to its result, which the caller must close. Returns null
+   * if the result was streamed without a copy for the cache.
+   */
+  private @Nullable StoredResult run(
+      TrackedQuery query,
+      Cluster cluster,
+      StatementTask task,
+      @Nullable BatchSink sink,
+      long rowsMax,
+      boolean cacheResult)
+      throws NodeLostException {
+    // Send the cluster's current limits rather than those at submission. A compute node adopts the
+    // limits of its latest task, so stale limits would undo a change.
+    ClusterLimits limits = clusters.definitions().limits(cluster.name());
+    LimitErrors.checkEngine(limits, query.limits().isTrino());
+    QueryAttempt run =
+        new QueryAttempt(
+            query,
+            limits.isTrino() ? clusters.trino() : cluster.runner(),
+            task.withCluster(limits.definition()),
+            rowsMax,
+            config.statement().columnsMax());
+    try {
+      return sink == null ? runSpooled(query, run) : runStreamed(query, run, sink, cacheResult);
+    } catch (WeirException e) {
+      throw LimitErrors.withMemory(e, limits, clusters.definitions().trinoNames());
+    }
+  }
+
+  private StoredResult runSpooled(TrackedQuery query, QueryAttempt run) throws NodeLostException {
+    try (ResultWriter writer = spool.open(query.id(), config.result().bytesMax())) {
+      boolean truncated = run.runInto(writer);
+      return writer.finish(truncated);
+    } catch (IOException e) {
+      throw SinkFailures.of(e, false);
+    }
+  }
+
+  private @Nullable StoredResult runStreamed(
+      TrackedQuery query, QueryAttempt run, BatchSink sink, boolean cacheResult)
+      throws NodeLostException {
+    ResultWriter copy = cacheResult ? spool.open(query.id(), cache.entryBytesMax()) : null;
+    try (TeeSink tee = new TeeSink(sink, copy)) {
+      boolean truncated = run.runInto(tee);
+      return tee.finish(truncated);
+    } catch (IOException e) {
+      throw SinkFailures.of(e, true);
+    }
+  }
+
+  private long rowsMax(QueryContext context, boolean streamed) {
+    long limit = streamed ? 0 : config.result().rowsMax();
+    long requested = context.request().rowsMax();
+    return requested <= 0 ? limit : limit == 0 ? requested : Math.min(requested, limit);
+  }
+
+  StatementDescription describe(QueryContext context, ParsedStatement statement) {
+    Resolution resolution = sessions.resolve(context, statement);
+    try (DuckSession session = sessions.openEmpty(context, statement, resolution)) {
+      return Explainer.describe(
+          statement, SessionDescription.describe(session, context.request().parameters()));
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.query.CacheUsage;
+import dev.weir.engine.task.AdmissionController;
+import dev.weir.engine.task.StatementRunner;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The clusters of standalone mode. Each ComputeCluster has its own queue and limits; all run their
+ * queries in this process or in an attached Trino. Thread-safe.
+ */
+public final class StandaloneClusters implements Clusters {
+  /**
+   * The interval at which cluster limits are reloaded. It bounds how long queued queries take to
+   * benefit from a raised limit.
+   */
+  private static final long REFRESH_MILLIS = 200;
+
+  private final ClusterDefinitions definitions;
+  private final StatementRunner runner;
+  private final Supplier<CacheUsage> caches;
+  private final TrinoRunner trino;
+  private final EngineConfig.Admission defaults;
+
+  /** The fallback cluster, which runs commands, and also queries while no ComputeCluster exists. */
+  private final Cluster shared;
+
+  private final Map<String, Cluster> defined = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("cluster-limits").factory());
+
+  /**
+   * Creates the clusters.
+   *
+   * @param runner closed with this object
+   * @param trino closed with this object
+   */
+  public StandaloneClusters(
+      EngineConfig config,
+      ClusterDefinitions definitions,
+      StatementRunner runner,
+      Supplier<CacheUsage> caches,
+      TrinoRunner trino) {
+    this.trino = trino;
+    this.definitions = definitions;
+    this.runner = runner;
+    this.caches = caches;
+    this.defaults = config.admission();
+    this.shared =
+        new Cluster(
+            config.cluster(),
+            new AdmissionController(defaults.runningMax(), defaults.queuedMax()),
+            runner,
+            () -> 1);
+    var unused =
+        timer.scheduleWithFixedDelay(
+            this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public ClusterDefinitions definitions() {
+    return definitions;
+  }
+
+  @Override
+  public Cluster find(@Nullable String name) {
+    String resolved = definitions.resolve(name);
+    if (definitions.limits(resolved).definition() == null) {
+      return new Cluster(resolved, shared.admission(), runner, () -> 1);
+    }
+    Cluster cluster = defined.computeIfAbsent(resolved, this::open);
+    cluster.admission().capacityChanged();
+    return cluster;
+  }
+
+  private Cluster open(String name) {
+    return new Cluster(
+        name, new AdmissionController(() -> definitions.limits(name), () -> 1), runner, () -> 1);
+  }
+
+  private void refresh() {
+    for (Cluster cluster : defined.values()) {
+      AdmissionController admission = cluster.admission();
+      if (admission.queued() > 0) {
+        definitions.refresh();
+        admission.capacityChanged();
+      } else if (admission.running() == 0 && definitions.isDeleted(cluster.name())) {
+        defined.remove(cluster.name());
+      }
+    }
+  }
+
+  @Override
+  public TrinoRunner trino() {
+    return trino;
+  }
+
+  @Override
+  public Collection<Cluster> all() {
+    return Stream.concat(Stream.of(shared), defined.values().stream()).toList();
+  }
+
+  @Override
+  public CacheUsage localCache() {
+    return caches.get();
+  }
+
+  @Override
+  public AdmissionController commands() {
+    return shared.admission();
+  }
+
+  @Override
+  public int threadsMax() {
+    return definitions.hasClusters() ? THREADS_MAX : defaults.runningMax() + defaults.queuedMax();
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    runner.close();
+    trino.close();
+  }
+}

@@ -1,0 +1,346 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.error.ErrorBody;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.OutputAccess;
+import dev.weir.contracts.query.QueryHandle;
+import dev.weir.contracts.query.QueryState;
+import dev.weir.contracts.query.QueryStats;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.ResultColumn;
+import dev.weir.engine.analyzer.lineage.StatementUsage;
+import dev.weir.engine.analyzer.resolve.Resolution;
+import dev.weir.engine.result.StoredResult;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.ClusterLimits;
+import dev.weir.engine.task.QueryCanceller;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The state of a query from submission until its result expires. Thread-safe. */
+final class TrackedQuery implements QueryHandle {
+  /** Subscribers get an update at least this often, because proxies close idle connections. */
+  private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Maximum length of the statement text in a status. */
+  private static final int SQL_CHARS_MAX = 10_000;
+
+  /** Warnings beyond this number are replaced by a single notice. */
+  private static final int WARNINGS_MAX = 100;
+
+  private final QueryContext context;
+  private final ClusterLimits limits;
+  private final String shownSql;
+  private final QueryMeter meter = new QueryMeter();
+  private final StatementUsage use;
+  private final CountDownLatch end = new CountDownLatch(1);
+  private final List<Consumer<QueryStatus>> listeners = new CopyOnWriteArrayList<>();
+  private final CopyOnWriteArrayList<String> warnings = new CopyOnWriteArrayList<>();
+  private final QueryCanceller canceller;
+  private final Consumer<QueryStatus> onFinished;
+
+  private volatile QueryState state = QueryState.QUEUED;
+  private volatile OutputAccess access;
+  private volatile boolean rowCountsHidden;
+  private volatile boolean singleRead;
+  private volatile boolean read;
+  private volatile @Nullable String kind;
+  private volatile List<ResultColumn> columns = List.of();
+  private volatile @Nullable WeirException failure;
+  private volatile @Nullable StoredResult result;
+
+  /** The progress last published, and when. Accessed only by the thread that publishes progress. */
+  private @Nullable Progress published;
+
+  private long publishedNanos = System.nanoTime();
+
+  /**
+   * The progress values whose change triggers a status update to subscribers. Elapsed time is
+   * excluded because clients compute it themselves.
+   */
+  private record Progress(double percent, long rowsRead, long rowsReturned, long bytesReturned) {
+    static Progress of(QueryStats stats) {
+      return new Progress(
+          stats.percent(), stats.rowsRead(), stats.rowsReturned(), stats.bytesReturned());
+    }
+  }
+
+  /**
+   * Creates a query in the QUEUED state.
+   *
+   * @param sql the statement as submitted, which the status and the history show
+   * @param use collects the query's table usage, which is complete before the query finishes
+   * @param onFinished records the final status before subscribers are notified, so that a client
+   *     that sees the final state also finds the record; must not throw
+   */
+  TrackedQuery(
+      QueryContext context,
+      String sql,
+      ClusterLimits limits,
+      QueryCanceller canceller,
+      StatementUsage use,
+      Consumer<QueryStatus> onFinished) {
+    this.context = context;
+    this.limits = limits;
+    this.use = use;
+    this.canceller = canceller;
+    this.onFinished = onFinished;
+    this.access = OutputAccess.personal(context.caller());
+    this.shownSql = sql.length() <= SQL_CHARS_MAX ? sql : sql.substring(0, SQL_CHARS_MAX);
+  }
+
+  QueryContext context() {
+    return context;
+  }
+
+  /** Returns the limits of the query's cluster at submission time. */
+  ClusterLimits limits() {
+    return limits;
+  }
+
+  QueryMeter meter() {
+    return meter;
+  }
+
+  StatementUsage use() {
+    return use;
+  }
+
+  QueryCanceller canceller() {
+    return canceller;
+  }
+
+  @Override
+  public String id() {
+    return context.queryId();
+  }
+
+  /** Sets the state and notifies subscribers. */
+  void moveTo(QueryState next) {
+    state = next;
+    notifyListeners();
+  }
+
+  /** Records that the client reads the result only once. */
+  void expectSingleRead() {
+    singleRead = true;
+  }
+
+  boolean isSingleRead() {
+    return singleRead;
+  }
+
+  /** Returns whether a client that reads the result only once has received its rows or error. */
+  boolean isDelivered() {
+    return singleRead && (read || failure != null);
+  }
+
+  void kind(String statementKind) {
+    kind = statementKind;
+  }
+
+  /**
+   * Records the tables and views that the query reads. From then on, a user needs permissions on
+   * those relations to see the query's rows and errors; having submitted the query is not enough.
+   */
+  void resolved(Resolution resolution) {
+    access = resolution.access(context.caller());
+    reads(resolution);
+  }
+
+  /** Records the tables that the statement's statistics describe. */
+  void reads(Resolution resolution) {
+    rowCountsHidden = resolution.hasRowFilter();
+    meter.tables(resolution.pinned());
+  }
+
+  void columns(List<ResultColumn> resultColumns) {
+    columns = resultColumns;
+  }
+
+  /** Adds a warning, unless an earlier attempt of the statement has added it. */
+  void warn(String warning) {
+    warnings.addIfAbsent(
+        warnings.size() < WARNINGS_MAX ? warning : "Further warnings are not shown.");
+  }
+
+  /** Finishes the query successfully, taking ownership of the result reference, if any. */
+  void succeed(@Nullable StoredResult stored) {
+    result = stored;
+    if (stored != null) {
+      columns = stored.columns();
+    }
+    meter.percent(100);
+    finish(QueryState.SUCCEEDED);
+  }
+
+  /** Finishes the query as failed or cancelled. */
+  void fail(WeirException e) {
+    failure = e;
+    finish(e.code() == ErrorCode.CANCELLED ? QueryState.CANCELLED : QueryState.FAILED);
+  }
+
+  private void finish(QueryState finalState) {
+    meter.ended();
+    onFinished.accept(CredentialRedactor.redactError(status(finalState), shownSql));
+    state = finalState;
+    notifyListeners();
+    listeners.clear();
+    end.countDown();
+  }
+
+  /** Sends the current status to all subscribers. */
+  void notifyListeners() {
+    if (!listeners.isEmpty()) {
+      QueryStatus status = status();
+      listeners.forEach(listener -> listener.accept(status));
+    }
+  }
+
+  /**
+   * Notifies subscribers if a running query has progressed or a heartbeat is due. Queued queries
+   * only send heartbeats, so hundreds can wait cheaply while a cluster starts. Must be called by a
+   * single thread.
+   */
+  void publishProgress() {
+    if (listeners.isEmpty() || state.isFinal()) {
+      return;
+    }
+    long now = System.nanoTime();
+    Progress progress = Progress.of(meter.stats());
+    boolean progressed = state == QueryState.RUNNING && !progress.equals(published);
+    if (progressed || now - publishedNanos > HEARTBEAT_NANOS) {
+      published = progress;
+      publishedNanos = now;
+      notifyListeners();
+    }
+  }
+
+  @Nullable WeirException failure() {
+    return failure;
+  }
+
+  @Override
+  public QueryStatus status() {
+    // Read the volatile state before the other fields. A finishing query writes those fields first,
+    // so a final state guarantees that they are complete.
+    return status(state);
+  }
+
+  private QueryStatus status(QueryState now) {
+    WeirException e = failure;
+    ErrorBody.Detail error = now.isFinal() && e != null ? ErrorBody.of(e, id()).error() : null;
+    QueryStats stats = meter.stats();
+    return new QueryStatus(
+        id(),
+        CredentialRedactor.redact(shownSql, kind, now),
+        context.caller().actor().principal(),
+        context.origin(),
+        now,
+        kind,
+        columns,
+        rowCountsHidden ? stats.withoutRowCounts() : stats,
+        error,
+        context.submitted().toEpochMilli(),
+        now == QueryState.SUCCEEDED ? warnings : List.of(),
+        access);
+  }
+
+  @Override
+  public QueryStatus await() throws InterruptedException {
+    end.await();
+    return status();
+  }
+
+  @Override
+  public Subscription follow(Consumer<QueryStatus> listener) {
+    GuardedListener guarded = new GuardedListener(listener);
+    listeners.add(guarded);
+    // The listener is added before this call, so it cannot miss the final status of a query that
+    // finishes concurrently.
+    guarded.accept(status());
+    return () -> {
+      guarded.close();
+      listeners.remove(guarded);
+    };
+  }
+
+  @Override
+  public void cancel() {
+    if (!state.isFinal()) {
+      canceller.stop(new WeirException(ErrorCode.CANCELLED, "the query was cancelled", null));
+    }
+  }
+
+  @Override
+  public void writeJsonRows(long offset, int rowsMax, OutputStream out) throws IOException {
+    try (StoredResult stored = open()) {
+      stored.writeJsonRows(offset, rowsMax, out);
+      read = true;
+    }
+  }
+
+  @Override
+  public void writeArrow(OutputStream out) throws IOException {
+    try (StoredResult stored = open()) {
+      stored.writeArrow(out);
+    }
+  }
+
+  private StoredResult open() {
+    WeirException e = failure;
+    if (e != null) {
+      throw e;
+    }
+    StoredResult stored = result;
+    if (stored == null) {
+      throw new WeirException(
+          ErrorCode.QUERY_NOT_FOUND,
+          state.isFinal() ? "the result of the query has expired" : "the query has not finished",
+          state.isFinal()
+              ? "Run the query again."
+              : "Wait until the query's state is SUCCEEDED before fetching its result.");
+    }
+    return stored.retain();
+  }
+
+  /**
+   * Releases the query's reference to its result, which is deleted once no other references remain.
+   */
+  void expire() {
+    StoredResult stored = result;
+    result = null;
+    if (stored != null) {
+      stored.close();
+    }
+  }
+
+  /** Serializes calls to a listener and suppresses any after the final status. */
+  private static final class GuardedListener implements Consumer<QueryStatus> {
+    private final Consumer<QueryStatus> listener;
+    private boolean done;
+
+    GuardedListener(Consumer<QueryStatus> listener) {
+      this.listener = listener;
+    }
+
+    @Override
+    public synchronized void accept(QueryStatus status) {
+      if (!done) {
+        done = status.state().isFinal();
+        listener.accept(status);
+      }
+    }
+
+    synchronized void close() {
+      done = true;
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package dev.weir.engine.gateway.remote;
+
+import dev.weir.contracts.config.EngineConfig;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.gateway.Cluster;
+import dev.weir.engine.gateway.ClusterDefinitions;
+import dev.weir.engine.gateway.Clusters;
+import dev.weir.engine.gateway.TrinoRunner;
+import dev.weir.engine.task.AdmissionController;
+import dev.weir.engine.task.ClusterLimits;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import org.apache.arrow.memory.BufferAllocator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The clusters of remote compute nodes, each with its own admission queue. A query for a cluster
+ * without nodes stays queued until a node joins. Thread-safe.
+ */
+public final class RemoteClusters implements Clusters {
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteClusters.class);
+
+  /** The interval at which the compute nodes of a cluster with queries are polled. */
+  private static final long REFRESH_MILLIS = 200;
+
+  /** The interval while queries wait for a first node. It adds to the time of a wake-up. */
+  private static final long RESUMING_MILLIS = 40;
+
+  /** How long channels to the nodes of a deleted cluster stay open after its last query. */
+  private static final Duration DELETED_IDLE_MAX = Duration.ofMinutes(1);
+
+  private record Remote(Cluster cluster, ComputeNodePool nodes) {}
+
+  private final MetaServiceBlockingStub meta;
+  private final NodeAccess access;
+  private final ClusterDefinitions definitions;
+  private final DuckSessions sessions;
+  private final TrinoRunner trino;
+  private final BufferAllocator allocator;
+  private final AdmissionController commands;
+  private final Map<String, Remote> clusters = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("compute-nodes").factory());
+
+  /**
+   * Creates the clusters.
+   *
+   * @param config its admission limits apply to commands
+   * @param meta meta service, which lists the nodes
+   * @param access how to connect to the nodes
+   * @param definitions the names and limits of the clusters
+   * @param sessions resolves names for the nodes that run writes
+   * @param trino closed with this object
+   * @param allocator allocates result batches
+   */
+  public RemoteClusters(
+      EngineConfig config,
+      MetaServiceBlockingStub meta,
+      NodeAccess access,
+      ClusterDefinitions definitions,
+      DuckSessions sessions,
+      TrinoRunner trino,
+      BufferAllocator allocator) {
+    this.trino = trino;
+    this.sessions = sessions;
+
+    this.meta = meta;
+    this.access = access;
+    this.definitions = definitions;
+    this.allocator = allocator;
+    EngineConfig.Admission limits = config.admission();
+    this.commands = new AdmissionController(limits.runningMax(), limits.queuedMax());
+    // Register the default cluster before its first query, so that the autoscaler sees zero demand
+    // for it.
+    clusters.put(config.cluster(), open(config.cluster()));
+    var unused =
+        timer.scheduleWithFixedDelay(
+            () -> refresh(remote -> true), REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+    var unusedResuming =
+        timer.scheduleWithFixedDelay(
+            () -> refresh(this::awaitsFirstNode), 0, RESUMING_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private Remote open(String name) {
+    ComputeNodePool nodes = new ComputeNodePool(meta, name, access);
+    IntSupplier accepting =
+        () -> definitions.limits(name).isTrino() ? trino.workers().count(name) : nodes.accepting();
+    AdmissionController admission =
+        new AdmissionController(() -> definitions.limits(name), accepting);
+    RemoteRunner runner =
+        new RemoteRunner(
+            nodes,
+            () -> definitions.limits(name).concurrentQueriesMax(),
+            sessions,
+            admission::capacityChanged,
+            allocator);
+    return new Remote(new Cluster(name, admission, runner, accepting), nodes);
+  }
+
+  @Override
+  public Cluster find(@Nullable String name) {
+    Remote remote = clusters.computeIfAbsent(definitions.resolve(name), this::open);
+    ClusterLimits limits = definitions.limits(remote.cluster().name());
+    if (limits.isTrino()) {
+      trino.workers().awaitRefresh(limits.definition());
+    } else {
+      remote.nodes().refreshIfStale();
+    }
+    remote.cluster().admission().capacityChanged();
+    return remote.cluster();
+  }
+
+  @Override
+  public ClusterDefinitions definitions() {
+    return definitions;
+  }
+
+  private boolean awaitsFirstNode(Remote remote) {
+    return remote.cluster().admission().queued() > 0
+        && remote.nodes().accepting() == 0
+        && !definitions.limits(remote.cluster().name()).isTrino();
+  }
+
+  private void refresh(Predicate<Remote> filter) {
+    for (Remote remote : clusters.values().stream().filter(filter).toList()) {
+      AdmissionController admission = remote.cluster().admission();
+      if (admission.queued() + admission.running() > 0) {
+        try {
+          definitions.refresh();
+          ClusterLimits limits = definitions.limits(remote.cluster().name());
+          if (limits.isTrino()) {
+            trino.workers().refresh(limits.definition());
+          } else if (admission.queued() > 0 && remote.nodes().accepting() == 0) {
+            remote.nodes().refresh();
+          } else {
+            remote.nodes().refreshIfStale();
+          }
+          admission.capacityChanged();
+        } catch (RuntimeException e) {
+          // The next scheduled refresh retries.
+          LOG.error("failed to refresh the list of compute nodes; will retry", e);
+        }
+      } else if (definitions.isDeleted(remote.cluster().name())
+          && admission.idle().compareTo(DELETED_IDLE_MAX) > 0) {
+        clusters.remove(remote.cluster().name());
+        remote.cluster().runner().close();
+        trino.workers().remove(remote.cluster().name());
+      }
+    }
+  }
+
+  @Override
+  public TrinoRunner trino() {
+    return trino;
+  }
+
+  @Override
+  public Collection<Cluster> all() {
+    return List.copyOf(clusters.values().stream().map(Remote::cluster).toList());
+  }
+
+  /**
+   * Returns the admission queue for the commands that run in the gateway, regardless of cluster
+   * load.
+   */
+  @Override
+  public AdmissionController commands() {
+    return commands;
+  }
+
+  @Override
+  public int threadsMax() {
+    return THREADS_MAX;
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    trino.close();
+    clusters.values().forEach(remote -> remote.cluster().runner().close());
+  }
+}

@@ -1,0 +1,308 @@
+package dev.weir.engine.gateway.remote;
+
+import dev.weir.contracts.engine.v1.Done;
+import dev.weir.contracts.engine.v1.Planned;
+import dev.weir.contracts.engine.v1.RunEvent;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.command.CommandRunner;
+import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.engine.command.ClusterDirectory;
+import dev.weir.engine.command.WriteOutcome;
+import dev.weir.engine.command.WriteScheduler;
+import dev.weir.engine.command.WriteTask;
+import dev.weir.engine.execution.duckdb.DuckSessions;
+import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.ClusterLimits;
+import dev.weir.engine.task.NodeLostException;
+import dev.weir.engine.task.PlanTotals;
+import dev.weir.engine.task.RunTotals;
+import dev.weir.engine.task.StatementRunner;
+import dev.weir.engine.task.StatementTask;
+import dev.weir.engine.task.wire.TaskMessages;
+import dev.weir.engine.task.wire.WriteMessages;
+import dev.weir.engine.write.apply.ChangeSet;
+import dev.weir.storage.iceberg.Replication;
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import org.apache.arrow.memory.BufferAllocator;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotSummary;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.util.PropertyUtil;
+import org.jspecify.annotations.Nullable;
+
+/** Runs queries and writes on the compute nodes of a cluster. Thread-safe. */
+final class RemoteRunner implements StatementRunner {
+  /**
+   * Time added to the query's deadline to form the gRPC deadline. The gateway normally cancels the
+   * query first; the gRPC deadline only matters if the gateway has died.
+   */
+  private static final long GRACE_MILLIS = 5_000;
+
+  private final ComputeNodePool nodes;
+  private final IntSupplier slots;
+  private final DuckSessions sessions;
+  private final Runnable onNodeLost;
+  private final BufferAllocator allocator;
+
+  /**
+   * Creates the runner.
+   *
+   * @param nodes closed with this runner
+   * @param slots supplies the number of tasks that a node runs concurrently
+   * @param sessions resolves names for the nodes that run writes
+   * @param onNodeLost invoked when a node is lost
+   * @param allocator allocates result batches
+   */
+  RemoteRunner(
+      ComputeNodePool nodes,
+      IntSupplier slots,
+      DuckSessions sessions,
+      Runnable onNodeLost,
+      BufferAllocator allocator) {
+    this.nodes = nodes;
+    this.slots = slots;
+    this.sessions = sessions;
+    this.onNodeLost = onNodeLost;
+    this.allocator = allocator;
+  }
+
+  @Override
+  public void run(StatementTask task, Watcher watcher, BatchSink sink)
+      throws IOException, NodeLostException {
+    ComputeNodePool.Assignment assignment = assign(task);
+    if (assignment == null) {
+      throw NodeLostException.none();
+    }
+    try (assignment;
+        ResultReader result = new ResultReader(allocator, sink)) {
+      run(task, watcher, assignment, result);
+    }
+  }
+
+  @Override
+  public Optional<WriteOutcome> write(
+      WriteTask task,
+      ClusterLimits limits,
+      CommandRunner.Progress progress,
+      WriteScheduler.LocalWrite local)
+      throws NodeLostException, InterruptedException {
+    ComputeNodePool.Assignment assignment =
+        nodes.chooseForWrite(task.placementKey(), limits.concurrentQueriesMax());
+    if (assignment == null) {
+      throw NodeLostException.none();
+    }
+    try (assignment) {
+      return Optional.of(
+          new RemoteWrite(task, new GatewayRequests(task, sessions), progress)
+              .run(
+                  assignment
+                      .writeStub()
+                      .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS),
+                  WriteMessages.start(task, limits.definition(), assignment.peer())));
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        throw failure(e, assignment, false);
+      }
+      if (task.command() instanceof ChangeSet) {
+        // A backlog can be larger than a gateway's memory, so it never runs there instead.
+        throw new WeirException(
+            ErrorCode.UNAVAILABLE,
+            "compute node "
+                + assignment.node()
+                + " is of a release that cannot apply streamed rows",
+            "The rows are applied when the upgrade of the cluster has finished.",
+            e);
+      }
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public ClusterDirectory.Owners owners(String tableUuid, int replication) {
+    return new ClusterDirectory.Owners(nodes.owners(tableUuid, replication), nodes.preloads());
+  }
+
+  /**
+   * Where nodes prefetch their tables, a query goes to an owner of the largest table that it reads.
+   */
+  private ComputeNodePool.@Nullable Assignment assign(StatementTask task) {
+    if (!nodes.preloads() || task.resolution().tables().isEmpty()) {
+      return nodes.choose(key(task));
+    }
+    TableMetadata largest =
+        Collections.max(
+                task.resolution().tables(),
+                Comparator.comparingLong(RemoteRunner::bytes)
+                    .thenComparing(table -> table.metadata().uuid()))
+            .metadata();
+    return nodes.chooseOwner(
+        largest.uuid(), Replication.of(largest.properties()), slots.getAsInt());
+  }
+
+  private static long bytes(ResolvedTable table) {
+    Snapshot snapshot = table.snapshot();
+    return snapshot == null || snapshot.summary() == null
+        ? 0
+        : PropertyUtil.propertyAsLong(snapshot.summary(), SnapshotSummary.TOTAL_FILE_SIZE_PROP, 0);
+  }
+
+  private static long callMillis(QueryContext context) {
+    return Math.max(
+        1, Duration.between(Instant.now(), context.deadline()).toMillis() + GRACE_MILLIS);
+  }
+
+  /**
+   * Returns the key that is hashed to choose a compute node. Queries on the same tables have the
+   * same key, so they reach the node that has cached those tables. Queries without tables use their
+   * query ID.
+   */
+  private static String key(StatementTask task) {
+    String tables =
+        task.resolution().tables().stream()
+            .map(table -> table.metadata().uuid())
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(","));
+    return tables.isEmpty() ? task.context().queryId() : tables;
+  }
+
+  private void run(
+      StatementTask task,
+      Watcher watcher,
+      ComputeNodePool.Assignment assignment,
+      ResultReader result)
+      throws IOException, NodeLostException {
+    Context.CancellableContext call = Context.ROOT.withCancellation();
+    Context before = call.attach();
+    try {
+      watcher.canceller().enterSession(() -> call.cancel(null));
+      Iterator<RunEvent> events =
+          assignment
+              .stub()
+              .withDeadlineAfter(callMillis(task.context()), TimeUnit.MILLISECONDS)
+              .run(TaskMessages.message(task, assignment.peer()));
+      if (!read(events, watcher, result)) {
+        throw nodeLost(
+            assignment,
+            result.started(),
+            new IOException("the result stream ended without a final event"));
+      }
+    } catch (StatusRuntimeException e) {
+      WeirException reason = watcher.canceller().reason();
+      throw reason == null ? failure(e, assignment, result.started()) : reason;
+    } finally {
+      watcher.canceller().leaveSession();
+      call.detach(before);
+      // Discard any events that are still in flight.
+      call.cancel(null);
+    }
+  }
+
+  /** Consumes the events. Returns false if the stream ended before the query finished. */
+  private static boolean read(Iterator<RunEvent> events, Watcher watcher, ResultReader result)
+      throws IOException {
+    Progress progress = new Progress();
+    while (events.hasNext()) {
+      RunEvent event = events.next();
+      switch (event.getEventCase()) {
+        case PLANNED -> watcher.planned(totals(event.getPlanned()), progress::percent);
+        case SCHEMA -> result.schema(event.getSchema());
+        case BATCH -> result.batch(event.getBatch());
+        case PERCENT -> progress.percent = event.getPercent();
+        case DONE -> {
+          watcher.completed(totals(event.getDone()));
+          result.end();
+          return true;
+        }
+        case FAILURE -> throw TaskMessages.failure(event.getFailure());
+        case EVENT_NOT_SET -> {
+          // Ignore event types added by a later release.
+        }
+      }
+    }
+    return false;
+  }
+
+  private static PlanTotals totals(Planned planned) {
+    return new PlanTotals(
+        planned.getFilesRead(),
+        planned.getFilesTotal(),
+        planned.getRowsPlanned(),
+        planned.getRowsTotal(),
+        planned.getWarningsList(),
+        planned.getFilesStreamed());
+  }
+
+  private static RunTotals totals(Done done) {
+    return new RunTotals(
+        done.getRowsRead(), done.getBytesRead(), done.getBytesFetched(), done.getCpuMicros());
+  }
+
+  private WeirException failure(
+      StatusRuntimeException e, ComputeNodePool.Assignment assignment, boolean started)
+      throws NodeLostException {
+    Status.Code code = e.getStatus().getCode();
+    return switch (code) {
+      case UNAUTHENTICATED ->
+          new WeirException(
+              ErrorCode.UNAVAILABLE,
+              "compute node " + assignment.node() + " rejected this gateway's internal token",
+              "Restart the warehouse components that were started with an older token.",
+              e);
+      case DEADLINE_EXCEEDED ->
+          new WeirException(
+              ErrorCode.DEADLINE_EXCEEDED,
+              "the query exceeded its deadline",
+              "Read less data, or increase the statement timeout.",
+              e);
+      case RESOURCE_EXHAUSTED, UNIMPLEMENTED, INVALID_ARGUMENT ->
+          new WeirException(
+              ErrorCode.INTERNAL,
+              "protocol error between this gateway and compute node "
+                  + assignment.node()
+                  + ": "
+                  + e.getStatus(),
+              "See the compute node's log for details.",
+              e);
+      default -> throw nodeLost(assignment, started, e);
+    };
+  }
+
+  private NodeLostException nodeLost(
+      ComputeNodePool.Assignment assignment, boolean started, Exception cause) {
+    // Refresh the node list before marking the node as lost. Otherwise a lease renewal sent just
+    // before the failure would later make the node appear alive again.
+    nodes.refresh();
+    assignment.markLost();
+    onNodeLost.run();
+    return NodeLostException.of(assignment.node(), started, cause);
+  }
+
+  @Override
+  public void close() {
+    nodes.close();
+  }
+
+  /** The progress last reported by the node. */
+  private static final class Progress {
+    private volatile double percent = -1;
+
+    double percent() {
+      return percent;
+    }
+  }
+}

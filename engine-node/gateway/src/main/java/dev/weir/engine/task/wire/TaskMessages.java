@@ -1,0 +1,187 @@
+package dev.weir.engine.task.wire;
+
+import dev.weir.contracts.engine.v1.Failure;
+import dev.weir.contracts.engine.v1.Filter;
+import dev.weir.contracts.engine.v1.Neighbour;
+import dev.weir.contracts.engine.v1.Position;
+import dev.weir.contracts.engine.v1.Task;
+import dev.weir.contracts.engine.v1.TaskCaller;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.SourcePosition;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.ClusterDefinition;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.TableFilter;
+import dev.weir.engine.analyzer.resolve.PinnedRelations;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.StatementTask;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts a gateway's task to a protobuf message, and the message back to the parts that the node
+ * needs. Stateless, but reads the clock.
+ */
+public final class TaskMessages {
+  private TaskMessages() {}
+
+  public static Task message(StatementTask task, @Nullable Neighbour peer) {
+    Task.Builder message =
+        builder(task.context(), task.cluster(), peer)
+            .addAllRelations(PinnedRelations.of(task.resolution()))
+            .setExplainThreads(task.explainThreads());
+    String schemaRows = task.resolution().schemaRows();
+    if (schemaRows != null) {
+      message.setSchemaRows(schemaRows);
+    }
+    return message.build();
+  }
+
+  /** Returns the fields that queries and writes have in common. */
+  static Task.Builder builder(
+      QueryContext context, @Nullable ClusterDefinition cluster, @Nullable Neighbour peer) {
+    QueryRequest request = context.request();
+    Task.Builder message =
+        Task.newBuilder()
+            .setQueryId(context.queryId())
+            .setCaller(message(context.caller()))
+            .setSql(request.sql())
+            .addAllParameters(TaskValues.messages(request.parameters()))
+            .setDefaultNamespace(context.defaultNamespace())
+            .setTimeoutMillis(
+                Math.max(1, Duration.between(Instant.now(), context.deadline()).toMillis()))
+            .setTimeZone(request.timeZone().getId());
+    request.filters().forEach(filter -> message.addFilters(message(filter)));
+    if (request.asOf() != null) {
+      message.setAsOfEpochMillis(request.asOf().toEpochMilli());
+    }
+    if (cluster != null) {
+      message.setCluster(cluster);
+    }
+    if (peer != null) {
+      message.setNeighbour(peer);
+    }
+    return message;
+  }
+
+  private static TaskCaller message(Caller caller) {
+    TaskCaller.Builder message =
+        TaskCaller.newBuilder()
+            .setTenant(caller.tenant())
+            .setPrincipal(caller.principal())
+            .setDisplayName(caller.displayName())
+            .addAllRoles(caller.roles())
+            .setAdmin(caller.admin())
+            .setUnattended(caller.unattended());
+    if (caller.session() != null) {
+      message.setSession(caller.session());
+    }
+    if (caller.transaction() != null) {
+      message.setTransaction(caller.transaction());
+    }
+    return message.build();
+  }
+
+  private static Filter message(TableFilter filter) {
+    return Filter.newBuilder()
+        .setTable(filter.table())
+        .setColumn(filter.column())
+        .setOperator(filter.operator().name())
+        .addAllValues(TaskValues.messages(filter.values()))
+        .build();
+  }
+
+  /** Rebuilds the query context on the node, with the deadline computed from the node's clock. */
+  public static QueryContext context(Task task) {
+    return context(task, Origin.Kind.SYSTEM);
+  }
+
+  static QueryContext context(Task task, Origin.Kind origin) {
+    QueryRequest request =
+        new QueryRequest(
+                caller(task.getCaller()),
+                task.getSql(),
+                TaskValues.values(task.getParametersList()),
+                task.getFiltersList().stream().map(TaskMessages::filter).toList(),
+                task.getDefaultNamespace(),
+                Origin.of(origin),
+                null,
+                task.hasAsOfEpochMillis() ? Instant.ofEpochMilli(task.getAsOfEpochMillis()) : null,
+                task.getTimeoutMillis(),
+                0,
+                false)
+            .withTimeZone(task.hasTimeZone() ? ZoneId.of(task.getTimeZone()) : ZoneOffset.UTC);
+    Instant now = Instant.now();
+    return new QueryContext(
+        task.getQueryId(),
+        request,
+        now,
+        now.plusMillis(task.getTimeoutMillis()),
+        task.hasNeighbour() ? task.getNeighbour() : null);
+  }
+
+  private static Caller caller(TaskCaller message) {
+    Caller caller =
+        new Caller(
+                message.getTenant(),
+                message.getPrincipal(),
+                message.getDisplayName(),
+                List.copyOf(message.getRolesList()),
+                message.getAdmin())
+            .withSession(message.hasSession() ? message.getSession() : null)
+            .withTransaction(message.hasTransaction() ? message.getTransaction() : null);
+    return message.getUnattended() ? caller.asUnattended() : caller;
+  }
+
+  private static TableFilter filter(Filter filter) {
+    return new TableFilter(
+        filter.getTable(),
+        filter.getColumn(),
+        TableFilter.Operator.valueOf(filter.getOperator()),
+        TaskValues.values(filter.getValuesList()));
+  }
+
+  public static Failure message(WeirException failure) {
+    Failure.Builder message =
+        Failure.newBuilder()
+            .setCode(failure.code().name())
+            .setMessage(String.valueOf(failure.getMessage()));
+    if (failure.hint() != null) {
+      message.setHint(failure.hint());
+    }
+    SourcePosition at = failure.position();
+    if (at != null) {
+      message.setPosition(
+          Position.newBuilder().setLine(at.line()).setColumn(at.column()).setLength(at.length()));
+    }
+    return message.build();
+  }
+
+  public static WeirException failure(Failure message) {
+    Position at = message.getPosition();
+    return new WeirException(
+        code(message.getCode()),
+        message.getMessage(),
+        message.hasHint() ? message.getHint() : null,
+        message.hasPosition()
+            ? new SourcePosition(at.getLine(), at.getColumn(), at.getLength())
+            : null,
+        null);
+  }
+
+  private static ErrorCode code(String name) {
+    for (ErrorCode code : ErrorCode.values()) {
+      if (code.name().equals(name)) {
+        return code;
+      }
+    }
+    // The code is unknown, so it comes from a node of a later release.
+    return ErrorCode.INTERNAL;
+  }
+}

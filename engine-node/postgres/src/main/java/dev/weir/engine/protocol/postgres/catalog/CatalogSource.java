@@ -1,0 +1,82 @@
+package dev.weir.engine.protocol.postgres.catalog;
+
+import dev.weir.contracts.meta.v1.Grant;
+import dev.weir.contracts.meta.v1.ListRelationsResponse;
+import dev.weir.contracts.meta.v1.ListRolesRequest;
+import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
+import dev.weir.contracts.meta.v1.Privilege;
+import dev.weir.contracts.meta.v1.Role;
+import dev.weir.contracts.query.Caller;
+import dev.weir.engine.analyzer.resolve.IcebergMetadataCache;
+import dev.weir.engine.analyzer.resolve.MetaClient;
+import dev.weir.engine.analyzer.resolve.RelationName;
+import dev.weir.engine.analyzer.resolve.SchemaRows;
+import dev.weir.engine.write.table.MetaServiceCalls;
+import dev.weir.sql.SqlText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Reads the objects and privileges that a caller may see from the meta service. Thread-safe. */
+final class CatalogSource {
+  private final MetaServiceCalls calls;
+  private final MetaClient meta;
+  private final IcebergMetadataCache metadata;
+
+  /** A privilege that was granted to a role on one table or view. */
+  record TableGrant(long relation, String grantee, String privilege) {}
+
+  CatalogSource(MetaServiceBlockingStub stub, IcebergMetadataCache metadata) {
+    this.calls = new MetaServiceCalls(stub);
+    this.meta = new MetaClient(stub);
+    this.metadata = metadata;
+  }
+
+  /** Loads the contents as the caller's session and transaction see them. */
+  CatalogContents load(Caller caller) {
+    ListRelationsResponse listed = meta.listRelations(caller);
+    return CatalogContents.of(listed, SchemaRows.shapes(listed, metadata));
+  }
+
+  /** Returns whether the caller may create tables of any name in a namespace. */
+  boolean mayCreateIn(Caller caller, String namespace) {
+    // Meta reports CREATE in the policy of a name that does not exist.
+    RelationName unused = new RelationName(namespace, UUID.randomUUID().toString());
+    return meta.resolve(caller, List.of(unused))
+        .getRelations(0)
+        .getPolicy()
+        .getPrivilegesList()
+        .contains(Privilege.CREATE);
+  }
+
+  /**
+   * Lists the committed grants that name a listed relation itself. As in SHOW GRANTS, an
+   * administrator sees those of all roles, and any other caller those of their own roles.
+   */
+  List<TableGrant> listGrants(Caller caller, CatalogContents contents) {
+    Map<String, Long> objects = new HashMap<>();
+    for (CatalogContents.Entry entry : contents.entries()) {
+      List<String> levels = new ArrayList<>(entry.name().toProto().getNamespaceList());
+      levels.add(entry.name().name());
+      objects.putIfAbsent(SqlText.grantObject(levels), entry.oid());
+    }
+    ListRolesRequest request = ListRolesRequest.newBuilder().setTenant(caller.tenant()).build();
+    List<TableGrant> grants = new ArrayList<>();
+    for (Role role : calls.call(stub -> stub.listRoles(request)).getRolesList()) {
+      if (!caller.admin() && !caller.roles().contains(role.getName())) {
+        continue;
+      }
+      for (Grant grant : role.getGrantsList()) {
+        Long oid = objects.get(grant.getObject());
+        if (oid != null) {
+          grant
+              .getPrivilegesList()
+              .forEach(held -> grants.add(new TableGrant(oid, role.getName(), held.name())));
+        }
+      }
+    }
+    return grants;
+  }
+}

@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>dev.weir</groupId><artifactId>engine-node</artifactId><version>0.1.0-SNAPSHOT</version></parent>
+  <artifactId>engine-stream</artifactId>
+  <packaging>jar</packaging>
+  <name>Weir: engine stream</name>
+  <description>Streams, their sources and dynamic tables.</description>
+  <dependencies>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-analyzer</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-federation</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-command</artifactId></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <!-- Kafka's LZ4 codec. The Quarkus BOM excludes the unmaintained original from kafka-clients. -->
+    <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>dev.weir</groupId><artifactId>engine-command</artifactId><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+</project>

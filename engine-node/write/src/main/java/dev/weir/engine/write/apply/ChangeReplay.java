@@ -1,0 +1,245 @@
+package dev.weir.engine.write.apply;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.engine.write.apply.KeyHistory.Decision;
+import dev.weir.engine.write.file.LiveFile;
+import dev.weir.engine.write.file.RowPositions;
+import dev.weir.sql.SqlText;
+import java.io.IOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Types.NestedField;
+import org.duckdb.DuckDBAppender;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the changes of each key one by one, with {@link KeyHistory}. This is needed when a change
+ * depends on the row before it: under a row filter, or with unchanged columns. Used once.
+ */
+final class ChangeReplay {
+  private static final String DECISIONS = "weir_decisions";
+
+  /** The stored rows, with sequence numbers before those of all changes. */
+  private static final String STORED = "weir_numbered";
+
+  private final ApplyScope scope;
+  private final ChangeTable changes;
+  private final List<LiveFile> files;
+  private final Schema schema;
+  private final Set<Decision> made = EnumSet.noneOf(Decision.class);
+  private boolean hasStored;
+
+  /**
+   * @param files the data files that may contain the keys
+   */
+  ChangeReplay(ApplyScope scope, ChangeTable changes, List<LiveFile> files) {
+    this.scope = scope;
+    this.changes = changes;
+    this.files = files;
+    this.schema = scope.layout().schema();
+  }
+
+  NetChanges resolve() throws SQLException, IOException, InterruptedException {
+    findStored();
+    evaluateFilters();
+    replay();
+    if (made.contains(Decision.INHERIT)) {
+      inherit();
+    }
+    if (made.contains(Decision.HIDDEN)) {
+      changes.reject(
+          is(Decision.HIDDEN),
+          ErrorCode.PERMISSION_DENIED,
+          "the sender's row filter does not allow changing the row with this key");
+    }
+    if (made.contains(Decision.INCOMPLETE)) {
+      changes.reject(
+          is(Decision.INCOMPLETE),
+          ErrorCode.VALUE_ERROR,
+          "the change omits unchanged columns, but the table has no row with its key");
+    }
+    return new NetChanges(
+        made.contains(Decision.WRITE)
+            ? "SELECT * FROM %s WHERE %s".formatted(ChangeTable.NAME, is(Decision.WRITE))
+            : null,
+        made.contains(Decision.REMOVE)
+            ? RowPositions.of(
+                scope.write(), scope.connection(), STORED + " WHERE " + is(Decision.REMOVE))
+            : RowPositions.NONE,
+        made.contains(Decision.TOMBSTONE) ? tombstones() : null,
+        made.contains(Decision.HIDDEN) || made.contains(Decision.INCOMPLETE));
+  }
+
+  private void findStored() throws SQLException, IOException, InterruptedException {
+    List<NestedField> filtered =
+        changes.filters().stream()
+            .flatMap(filter -> filter.fields(schema).stream())
+            .distinct()
+            .toList();
+    String keys = "(SELECT %s FROM %s)".formatted(scope.asKeys(), changes.pending());
+    hasStored =
+        !files.isEmpty() && scope.createStoredTable("weir_stored", files, keys, filtered) > 0;
+    if (hasStored) {
+      scope.createTable(STORED, "SELECT *, -row_number() OVER () AS weir_seq FROM weir_stored");
+    }
+  }
+
+  private void evaluateFilters() throws SQLException, InterruptedException {
+    scope.execute("CREATE TEMP TABLE weir_passes (weir_seq BIGINT, weir_filter INTEGER)");
+    for (int index = 0; index < changes.filters().size(); index++) {
+      RowFilter filter = changes.filters().get(index);
+      scope.execute(
+          "INSERT INTO weir_passes SELECT weir_seq, %s FROM (%s%s)"
+              .formatted(
+                  index,
+                  filter.passingChanges(schema),
+                  hasStored ? " UNION ALL " + filter.passing(schema, STORED) : ""));
+    }
+  }
+
+  private void replay() throws SQLException, InterruptedException {
+    scope.execute(
+        "CREATE TEMP TABLE %s (weir_decision INTEGER, weir_seq BIGINT, weir_field INTEGER, weir_value BIGINT)"
+            .formatted(DECISIONS));
+    String stored =
+        " UNION ALL SELECT %s, weir_seq, false, weir_version, %s, NULL FROM %s"
+            .formatted(scope.keyNames(), ChangeTable.NO_FILTER, STORED);
+    String ordered =
+        """
+        SELECT dense_rank() OVER (ORDER BY %s), weir_seq, weir_delete, weir_version, weir_filter,
+          weir_filters, array_to_string(weir_unchanged, ',')
+        FROM (SELECT %s, weir_seq, %s AS weir_delete, weir_version, weir_filter, weir_unchanged FROM %s%s)
+        LEFT JOIN (SELECT weir_seq, string_agg(weir_filter, ',') AS weir_filters FROM weir_passes GROUP BY 1)
+          USING (weir_seq)
+        ORDER BY 1, 2"""
+            .formatted(
+                scope.keyNames(),
+                scope.asKeys(),
+                ChangeTable.IS_DELETE,
+                changes.pending(),
+                hasStored ? stored : "");
+    boolean unused = scope.query(ordered, this::replay);
+  }
+
+  private boolean replay(ResultSet rows) throws SQLException {
+    Set<Integer> columns =
+        changes.unchangedColumns().stream().map(NestedField::fieldId).collect(Collectors.toSet());
+    try (DuckDBAppender table = scope.connection().createAppender("temp", "main", DECISIONS)) {
+      KeyHistory.Decisions decisions =
+          (decision, seq, field, value) -> {
+            made.add(decision);
+            table
+                .beginRow()
+                .append(code(decision))
+                .append(seq)
+                .append(field)
+                .append(value)
+                .endRow();
+          };
+      KeyHistory history = new KeyHistory(decisions);
+      long key = 1;
+      while (rows.next()) {
+        if (rows.getLong(1) != key) {
+          history.finish();
+          history = new KeyHistory(decisions);
+          key = rows.getLong(1);
+        }
+        Set<Integer> unchanged = numbers(rows.getString(7));
+        // A column that was dropped needs no previous value.
+        unchanged.retainAll(columns);
+        history.add(
+            new KeyHistory.Row(
+                rows.getLong(2),
+                rows.getBoolean(3),
+                (Long) rows.getObject(4),
+                rows.getInt(5),
+                numbers(rows.getString(6)),
+                unchanged));
+      }
+      history.finish();
+    }
+    return true;
+  }
+
+  private static Set<Integer> numbers(@Nullable String list) {
+    return list == null || list.isEmpty()
+        ? new HashSet<>()
+        : Stream.of(list.split(","))
+            .map(Integer::valueOf)
+            .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Fills in the unchanged columns. They are large, so only the files that hold them are read. */
+  private void inherit() throws SQLException, IOException, InterruptedException {
+    String needed =
+        "(SELECT * FROM %s WHERE weir_seq IN (SELECT weir_value FROM %s))"
+            .formatted(STORED, decisions(Decision.INHERIT));
+    List<LiveFile> sources = hasStored ? filesOf(needed) : List.of();
+    if (!sources.isEmpty()) {
+      scope.createStoredTable("weir_previous", sources, needed, changes.unchangedColumns());
+    }
+    for (NestedField column : changes.unchangedColumns()) {
+      String name = SqlText.name(column.name());
+      String previous =
+          " UNION ALL SELECT weir_seq, p.%s FROM weir_previous AS p JOIN %s USING (weir_location, weir_position)"
+              .formatted(name, STORED);
+      scope.execute(
+          """
+          UPDATE %1$s SET %2$s = s.%2$s
+          FROM %3$s AS d JOIN (SELECT weir_seq, %2$s FROM %1$s%4$s) AS s ON s.weir_seq = d.weir_value
+          WHERE d.weir_field = %5$s AND d.weir_seq = %1$s.weir_seq"""
+              .formatted(
+                  ChangeTable.NAME,
+                  name,
+                  decisions(Decision.INHERIT),
+                  sources.isEmpty() ? "" : previous,
+                  column.fieldId()));
+    }
+  }
+
+  private List<LiveFile> filesOf(String storedRows) throws SQLException, InterruptedException {
+    return scope.query(
+        "SELECT DISTINCT weir_location FROM " + storedRows,
+        rows -> {
+          Set<String> locations = new HashSet<>();
+          while (rows.next()) {
+            locations.add(rows.getString(1));
+          }
+          return files.stream().filter(file -> locations.contains(file.location())).toList();
+        });
+  }
+
+  private String tombstones() {
+    return """
+        SELECT %s, weir_value AS weir_version,
+          CASE WHEN weir_filter <> %s THEN (%s::VARCHAR[])[weir_filter + 1] END AS weir_row_filter
+        FROM %s JOIN %s USING (weir_seq)"""
+        .formatted(
+            scope.asKeys(),
+            ChangeTable.NO_FILTER,
+            SqlText.strings(changes.filters().stream().map(RowFilter::toJson).toList()),
+            ChangeTable.NAME,
+            decisions(Decision.TOMBSTONE));
+  }
+
+  /** Returns the condition for the rows with a decision. */
+  private static String is(Decision decision) {
+    return "weir_seq IN (SELECT weir_seq FROM %s)".formatted(decisions(decision));
+  }
+
+  private static String decisions(Decision decision) {
+    return "(SELECT * FROM %s WHERE weir_decision = %s)".formatted(DECISIONS, code(decision));
+  }
+
+  @SuppressWarnings("EnumOrdinal") // The code never leaves the temporary table.
+  private static int code(Decision decision) {
+    return decision.ordinal();
+  }
+}

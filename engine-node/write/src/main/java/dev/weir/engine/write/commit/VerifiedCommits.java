@@ -1,0 +1,268 @@
+package dev.weir.engine.write.commit;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.write.table.CatalogProvider;
+import dev.weir.engine.write.table.CommitFailures;
+import dev.weir.engine.write.table.DynamicTableGuard;
+import dev.weir.engine.write.table.IcebergCatalogCalls;
+import dev.weir.storage.iceberg.LocationGuard;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.OptionalLong;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.BaseTransaction;
+import org.apache.iceberg.MetadataUpdate;
+import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableOperations;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.Transactions;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.encryption.EncryptionManager;
+import org.apache.iceberg.exceptions.AlreadyExistsException;
+import org.apache.iceberg.exceptions.CommitStateUnknownException;
+import org.apache.iceberg.exceptions.NoSuchTableException;
+import org.apache.iceberg.exceptions.RESTException;
+import org.apache.iceberg.io.FileIO;
+import org.apache.iceberg.io.LocationProvider;
+import org.apache.iceberg.metrics.MetricsReporter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Table operations that apply a statement's commit at most once and determine its outcome.
+ *
+ * <p>When the catalog's response is lost, the table is reloaded: the commit succeeded if the table
+ * has its snapshot. Otherwise the same commit is sent again. Both requests require the same parent
+ * snapshot, so only one of them can be applied. A commit is refused if the table already has the
+ * statement's {@link WriteId}. Not thread-safe.
+ */
+public final class VerifiedCommits implements TableOperations {
+  /**
+   * How long to keep trying to determine the outcome of a commit whose response was lost. Long
+   * enough for the catalog to elect a leader or restart.
+   */
+  private static final Duration VERIFY_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration VERIFY_INTERVAL = Duration.ofMillis(500);
+
+  /** The catalog discards metrics reports, so none are sent. */
+  private static final MetricsReporter NO_REPORTS = report -> {};
+
+  private final TableOperations catalog;
+  private final WriteId writeId;
+
+  /** The schema that the statement prepares its rows for; null if it defines the table. */
+  private final @Nullable Schema loaded;
+
+  private VerifiedCommits(TableOperations catalog, @Nullable Schema loaded, QueryContext context) {
+    this.loaded = loaded;
+    this.catalog = catalog;
+    this.writeId = WriteId.of(context);
+  }
+
+  /**
+   * Wraps the operations through which a gateway commits for a compute node. The node has checked
+   * the constraints against the same base.
+   */
+  public static TableOperations of(TableOperations catalog, QueryContext context) {
+    return new VerifiedCommits(catalog, null, context);
+  }
+
+  /** Loads the table that a statement writes to. */
+  public static Table load(CatalogProvider catalogs, TableIdentifier name, QueryContext context) {
+    BaseTable table =
+        IcebergCatalogCalls.call(
+            "load the table " + name,
+            () -> (BaseTable) catalogs.tables(context.caller()).loadTable(name));
+    // Reject manifests outside the table's location. A commit may merge manifests, which would copy
+    // another table's entries into this table.
+    LocationGuard.of(table).requireManifests(table.currentSnapshot(), table.io());
+    return new BaseTable(
+        new VerifiedCommits(table.operations(), table.schema(), context), table.name(), NO_REPORTS);
+  }
+
+  /** Wraps a transaction that creates a table and has no updates yet. */
+  public static Transaction ofCreate(Transaction transaction, QueryContext context) {
+    BaseTransaction create = (BaseTransaction) transaction;
+    return Transactions.createTableTransaction(
+        create.tableName(),
+        new VerifiedCommits(create.underlyingOps(), null, context),
+        create.currentMetadata(),
+        NO_REPORTS);
+  }
+
+  /**
+   * Wraps a transaction that replaces a table and has no updates yet.
+   *
+   * @param pinned whether it fails, instead of retrying, after a concurrent commit
+   */
+  public static Transaction ofReplace(
+      Transaction transaction, boolean pinned, QueryContext context) {
+    BaseTransaction replace = (BaseTransaction) transaction;
+    TableOperations operations = new VerifiedCommits(replace.underlyingOps(), null, context);
+    return Transactions.replaceTableTransaction(
+        replace.tableName(),
+        pinned ? new PinnedOperations(operations) : operations,
+        replace.currentMetadata(),
+        NO_REPORTS);
+  }
+
+  @Override
+  public void commit(@Nullable TableMetadata base, TableMetadata next) {
+    if (base != null
+        && writeId.findRows(base.snapshots()).isPresent()
+        && !next.changes().stream().allMatch(CommitPriority::isClaim)) {
+      throw new WeirException(
+          ErrorCode.COMMIT_CONFLICT,
+          "another execution of this statement has already committed",
+          "Do not run the statement again.");
+    }
+    DynamicTableGuard.check(base, next);
+    if (base != null && loaded != null) {
+      ConstraintGuard.check(loaded, base, next, io());
+    }
+    try {
+      catalog.commit(base, next);
+    } catch (RuntimeException failure) {
+      if (!isOutcomeUnknown(failure)) {
+        throw failure;
+      }
+      resolveOutcome(base, next, failure);
+    }
+  }
+
+  /**
+   * Resolves a commit with an unknown outcome. Returns normally if it is applied, and throws
+   * otherwise.
+   */
+  private void resolveOutcome(
+      @Nullable TableMetadata base, TableMetadata next, RuntimeException first) {
+    OptionalLong snapshot = addedSnapshot(next);
+    if (snapshot.isEmpty()) {
+      throw unknown(first);
+    }
+    long deadline = System.nanoTime() + VERIFY_TIMEOUT.toNanos();
+    RuntimeException last = first;
+    do {
+      Presence presence = findSnapshot(snapshot.getAsLong());
+      if (presence == Presence.PRESENT) {
+        return;
+      }
+      if (presence == Presence.ABSENT) {
+        if (CommitFailures.isStoreUnreachableFromCatalog(first)) {
+          throw CommitFailures.of(first, "commit");
+        }
+        if (CommitFailures.isConflict(last) || last instanceof AlreadyExistsException) {
+          // The table has changed since the commit was prepared, so the original request, whose
+          // response was lost, can no longer be applied either.
+          throw last;
+        }
+        try {
+          catalog.commit(base, next);
+          return;
+        } catch (RuntimeException failure) {
+          last = failure;
+        }
+      }
+    } while (System.nanoTime() - deadline < 0 && pause());
+    throw unknown(first);
+  }
+
+  private enum Presence {
+    PRESENT,
+    ABSENT,
+    UNKNOWN
+  }
+
+  private Presence findSnapshot(long id) {
+    try {
+      TableMetadata now = catalog.refresh();
+      return now != null && now.snapshot(id) != null ? Presence.PRESENT : Presence.ABSENT;
+    } catch (NoSuchTableException notCreated) {
+      return Presence.ABSENT;
+    } catch (RuntimeException unreachable) {
+      return Presence.UNKNOWN;
+    }
+  }
+
+  private static OptionalLong addedSnapshot(TableMetadata next) {
+    return next.changes().stream()
+        .filter(MetadataUpdate.AddSnapshot.class::isInstance)
+        .mapToLong(added -> ((MetadataUpdate.AddSnapshot) added).snapshot().snapshotId())
+        .findFirst();
+  }
+
+  /**
+   * Returns whether the commit may have been applied despite the failure. This includes timeouts
+   * and broken connections, which Iceberg's client reports as ordinary failures.
+   */
+  private static boolean isOutcomeUnknown(RuntimeException failure) {
+    return failure instanceof CommitStateUnknownException
+        || (failure instanceof RESTException && failure.getCause() instanceof IOException);
+  }
+
+  private static CommitStateUnknownException unknown(RuntimeException failure) {
+    return failure instanceof CommitStateUnknownException unknown
+        ? unknown
+        : new CommitStateUnknownException(failure);
+  }
+
+  /** Sleeps before the next attempt. Returns false if the statement is cancelled. */
+  private static boolean pause() {
+    try {
+      Thread.sleep(VERIFY_INTERVAL);
+      return true;
+    } catch (InterruptedException cancelled) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  @Override
+  public TableMetadata current() {
+    return catalog.current();
+  }
+
+  @Override
+  public TableMetadata refresh() {
+    return catalog.refresh();
+  }
+
+  @Override
+  public FileIO io() {
+    return catalog.io();
+  }
+
+  @Override
+  public EncryptionManager encryption() {
+    return catalog.encryption();
+  }
+
+  @Override
+  public String metadataFileLocation(String fileName) {
+    return catalog.metadataFileLocation(fileName);
+  }
+
+  @Override
+  public LocationProvider locationProvider() {
+    return catalog.locationProvider();
+  }
+
+  @Override
+  public TableOperations temp(TableMetadata uncommitted) {
+    return catalog.temp(uncommitted);
+  }
+
+  @Override
+  public long newSnapshotId() {
+    return catalog.newSnapshotId();
+  }
+
+  @Override
+  public boolean requireStrictCleanup() {
+    return catalog.requireStrictCleanup();
+  }
+}

@@ -1,0 +1,119 @@
+package dev.weir.engine.write.dml;
+
+import dev.weir.engine.analyzer.command.Command;
+import dev.weir.engine.analyzer.command.DataCommand;
+import dev.weir.engine.analyzer.command.DataCommand.Assignment;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlText;
+import dev.weir.sql.Token;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The parameter rows of a batch execution, stored in a Parquet file. They are joined into the
+ * statement's query as a relation, so the whole batch is one query and one commit. Immutable.
+ *
+ * @param file a file that the session may read
+ * @param types the column types, in parameter order
+ */
+public record ParameterRows(Path file, List<String> types) {
+  // These names must not collide with table columns, because statements use unqualified column
+  // names.
+  private static final String NAME = "weir_parameters";
+  private static final String COLUMN = "weir_parameter_";
+  private static final String ROW = "weir_parameter_row";
+
+  /** The SQL name of the column that numbers the parameter rows of a batch, starting at zero. */
+  public static final String NUMBER = NAME + "." + ROW;
+
+  /**
+   * Returns whether a batch can run as one statement over all parameter rows, with the same effect
+   * as running it row by row. This requires that the statement does not read data that it writes
+   * for an earlier row.
+   */
+  public static boolean supports(Command command) {
+    return switch (command) {
+      case DataCommand.Insert insert ->
+          insert.conflict() == null
+              && insert.with() == null
+              && SingleRow.of(insert.query()) != null
+              && !hasSubquery(insert.query());
+      case DataCommand.Delete delete ->
+          delete.with() == null
+              && delete.using() == null
+              && delete.where() != null
+              && !hasSubquery(delete.where());
+      case DataCommand.Update update ->
+          update.with() == null
+              && update.from() == null
+              && update.where() != null
+              && readsNoAssignedColumn(update.assignments(), update.where());
+      default -> false;
+    };
+  }
+
+  private static boolean hasSubquery(SqlSlice slice) {
+    return names(slice).contains("select") || names(slice).contains("from");
+  }
+
+  private static boolean readsNoAssignedColumn(List<Assignment> assignments, SqlSlice where) {
+    Set<String> read = new HashSet<>(names(where));
+    assignments.forEach(assignment -> read.addAll(names(assignment.value())));
+    return !read.contains("select")
+        && !read.contains("from")
+        && assignments.stream()
+            .noneMatch(each -> read.contains(each.column().toLowerCase(Locale.ROOT)));
+  }
+
+  /** Returns every word and quoted identifier, in lower case. */
+  private static Set<String> names(SqlSlice slice) {
+    Set<String> names = new HashSet<>();
+    for (Token token : SqlLexer.tokenize(slice.text())) {
+      if (token.isName()) {
+        names.add(token.value().toLowerCase(Locale.ROOT));
+      }
+    }
+    return names;
+  }
+
+  /** Returns the column for a zero-based parameter index. */
+  static String column(int parameter) {
+    return NAME + "." + COLUMN + parameter;
+  }
+
+  /** Returns a placeholder relation with the same columns, used to validate the query. */
+  public String placeholder() {
+    return "(SELECT "
+        + IntStream.range(0, types.size())
+            .mapToObj(i -> "CAST(NULL AS " + types.get(i) + ") AS " + COLUMN + i + ", ")
+            .collect(Collectors.joining())
+        + "0::BIGINT AS "
+        + ROW
+        + ") AS "
+        + NAME;
+  }
+
+  /** Replaces {@link #placeholder} in a validated query with the actual rows. */
+  String substitute(String sql) {
+    String names =
+        IntStream.range(0, types.size())
+            .mapToObj(i -> COLUMN + i)
+            .collect(Collectors.joining(", "));
+    return sql.replace(
+        placeholder(),
+        "(SELECT *, file_row_number AS "
+            + ROW
+            + " FROM read_parquet("
+            + SqlText.string(file.toString())
+            + ") AS weir_file("
+            + names
+            + ")) AS "
+            + NAME);
+  }
+}

@@ -1,0 +1,180 @@
+package dev.weir.engine.write.dml;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.command.DataCommand.Conflict;
+import dev.weir.engine.analyzer.command.DataCommand.Insert;
+import dev.weir.engine.analyzer.command.SqlSlice;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.write.table.TableLayout;
+import dev.weir.sql.SqlText;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.types.Types;
+
+/**
+ * An INSERT … ON CONFLICT, bound to the table's current layout.
+ *
+ * @param name the table name
+ * @param columns the columns that the statement provides values for, in order
+ */
+record UpsertStatement(
+    TableIdentifier name,
+    Insert insert,
+    Conflict conflict,
+    List<String> columns,
+    InsertRows rows,
+    TableLayout layout) {
+
+  /**
+   * @throws WeirException STATEMENT_NOT_SUPPORTED if the conflict target is not the primary key, or
+   *     a key column is assigned
+   */
+  UpsertStatement {
+    Set<String> key = Set.copyOf(layout.keyColumns());
+    Set<String> desired = new HashSet<>();
+    conflict.key().forEach(column -> desired.add(layout.column(column).name()));
+    if (!desired.isEmpty() && !desired.equals(key)) {
+      throw unsupported(
+          insert,
+          conflict.offset(),
+          "the ON CONFLICT target must be the primary key",
+          "Write ON CONFLICT (" + String.join(", ", layout.keyColumns()) + ").");
+    }
+    conflict.assignments().stream()
+        .filter(each -> layout.isKey(layout.column(each.column())))
+        .findFirst()
+        .ifPresent(
+            each -> {
+              throw unsupported(
+                  insert,
+                  each.offset(),
+                  "ON CONFLICT cannot change the column "
+                      + each.column()
+                      + ", which is part of the primary key",
+                  "Assign only non-key columns. To change a key, use UPDATE.");
+            });
+  }
+
+  private static WeirException unsupported(Insert insert, int offset, String message, String hint) {
+    return insert
+        .query()
+        .statement()
+        .error(ErrorCode.STATEMENT_NOT_SUPPORTED, offset, 1, message, hint);
+  }
+
+  /** Returns a query for the rows to write, with all table columns in order. */
+  ComposedSql query() {
+    ComposedSql query = new ComposedSql().add(insert.with());
+    return conflict.assignments().isEmpty() ? newRows(query) : allRows(query);
+  }
+
+  /**
+   * DO NOTHING: selects the rows whose key is not in the table, keeping the first row for each key.
+   */
+  private ComposedSql newRows(ComposedSql query) {
+    // Compute the values in a subquery, so that a volatile default is evaluated once per row.
+    Function<Types.NestedField, String> value = field -> "weir_value_" + field.fieldId();
+    List<Types.NestedField> fields = layout.schema().columns();
+    query.add("SELECT " + join(fields, value) + " FROM (SELECT ");
+    query.add(join(fields, field -> given(field) + " AS " + value.apply(field)));
+    rows.addQuery(query.add(", row_number() OVER () AS weir_row FROM ("));
+    query.add(
+        "\n) AS weir_rows(" + columnAliases() + ")) AS weir_new ANTI JOIN " + table() + " ON ");
+    query.add(sameKey(value));
+    return query
+        .add(" QUALIFY row_number() OVER (PARTITION BY " + join(key(), value))
+        .add(" ORDER BY weir_row) = 1");
+  }
+
+  /** DO UPDATE: selects the new rows and the updated versions of existing rows. */
+  private ComposedSql allRows(ComposedSql query) {
+    Map<String, SqlSlice> values = ChangeStatement.values(conflict.assignments(), layout);
+    String isNew = alias() + "." + SqlText.name(layout.keyColumns().getFirst()) + " IS NULL";
+    String before = "SELECT ";
+    for (Types.NestedField field : layout.schema().columns()) {
+      SqlSlice value = values.get(field.name());
+      // Without the casts, CASE would coerce its branches to a common type.
+      String toColumn = " AS " + SqlTypeNames.of(field.type()) + ")";
+      query.add(
+          before + "CASE WHEN " + isNew + " THEN CAST(" + excluded(field) + toColumn + " ELSE ");
+      if (value == null) {
+        query.add(alias() + "." + SqlText.name(field.name()));
+      } else {
+        query.add("CAST(").addValue(value, field, layout).add(toColumn);
+      }
+      query.add(" END");
+      before = ", ";
+    }
+    // Pack the new row into one struct named "excluded", so that unqualified names resolve to the
+    // existing row.
+    query.add(
+        " FROM (SELECT struct_pack("
+            + join(
+                layout.schema().columns(),
+                field -> SqlText.name(field.name()) + " := " + given(field))
+            + ") AS excluded FROM (");
+    rows.addQuery(query).add("\n) AS weir_rows(" + columnAliases() + ")) AS weir_new LEFT JOIN ");
+    query.add(table() + " ON " + sameKey(this::excluded));
+    if (conflict.where() != null) {
+      query.add(" WHERE " + isNew + " OR (").add(conflict.where()).add("\n)");
+    }
+    return query;
+  }
+
+  private List<Types.NestedField> key() {
+    return layout.keyColumns().stream().map(layout::column).toList();
+  }
+
+  private String columnAliases() {
+    return IntStream.range(0, columns.size())
+        .mapToObj(UpsertStatement::columnAlias)
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String columnAlias(int index) {
+    return "weir_" + index;
+  }
+
+  /**
+   * Returns the SQL expression for the value that the INSERT provides for a column. Key values are
+   * cast to the column's type, so that they can be compared. As in DuckDB, other values are cast
+   * only if they come from a VALUES list, and keep their own type if they come from a query.
+   */
+  private String given(Types.NestedField field) {
+    int index = columns.indexOf(field.name());
+    String value = index < 0 ? layout.defaultSql(field) : columnAlias(index);
+    return layout.isKey(field) || index < 0 || rows.isValuesList()
+        ? "CAST(" + value + " AS " + SqlTypeNames.of(field.type()) + ")"
+        : value;
+  }
+
+  private String excluded(Types.NestedField field) {
+    return "weir_new.excluded." + SqlText.name(field.name());
+  }
+
+  private String alias() {
+    return SqlText.name(insert.alias() == null ? name.name() : insert.alias());
+  }
+
+  private String table() {
+    return SqlText.table(name.namespace().levels(), name.name()) + " AS " + alias();
+  }
+
+  private String sameKey(Function<Types.NestedField, String> given) {
+    return key().stream()
+        .map(field -> alias() + "." + SqlText.name(field.name()) + " = " + given.apply(field))
+        .collect(Collectors.joining(" AND "));
+  }
+
+  private static String join(
+      List<Types.NestedField> fields, Function<Types.NestedField, String> text) {
+    return fields.stream().map(text).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,50 @@
+package dev.weir.engine.write.file;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.write.table.SqlFailures;
+import java.sql.SQLException;
+import org.apache.iceberg.types.Types;
+
+/** Errors for values that cannot be cast to their column's type. */
+public final class CastFailures {
+  private static final int SHOWN_CHARS_MAX = 60;
+
+  private CastFailures() {}
+
+  /** Returns whether DuckDB failed because it has no cast between the two types. */
+  public static boolean isUnsupported(
+      SQLException failure, String sourceType, Types.NestedField field) {
+    return SqlFailures.messageOf(failure)
+        .contains(sourceType + " -> " + SqlTypeNames.of(field.type()) + ")");
+  }
+
+  public static WeirException typeMismatch(
+      Types.NestedField field, String sourceType, SQLException failure) {
+    return new WeirException(
+        ErrorCode.TYPE_MISMATCH,
+        "column %s is %s, but the value to write is %s"
+            .formatted(field.name(), SqlTypeNames.of(field.type()), sourceType),
+        "Cast the value to the column's type, or list the values in the order of the target"
+            + " columns.",
+        failure);
+  }
+
+  /**
+   * @param place the value's position, such as {@code row 3} or {@code line 4}
+   */
+  public static WeirException invalidValue(
+      String place, Types.NestedField field, String value, SQLException failure) {
+    return new WeirException(
+        ErrorCode.VALUE_ERROR,
+        "%s, column %s: '%s' is not a valid %s, or is out of range"
+            .formatted(place, field.name(), shortened(value), SqlTypeNames.of(field.type())),
+        "Nothing was written. Fix the value, or use TRY_CAST to make it NULL.",
+        failure);
+  }
+
+  static String shortened(String value) {
+    return value.length() <= SHOWN_CHARS_MAX ? value : value.substring(0, SHOWN_CHARS_MAX) + "…";
+  }
+}

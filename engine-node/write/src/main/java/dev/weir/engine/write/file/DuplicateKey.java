@@ -1,0 +1,39 @@
+package dev.weir.engine.write.file;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A primary key value that occurs twice.
+ *
+ * @param values the value of each key column, cast to VARCHAR by DuckDB
+ */
+public record DuplicateKey(List<String> columns, List<String> values) {
+
+  /**
+   * Attached as the cause of a PRIMARY_KEY_DUPLICATE error. It carries the key, so that a file load
+   * can report the lines that contain it.
+   */
+  public static final class Found extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final transient DuplicateKey key;
+
+    Found(DuplicateKey key) {
+      super(null, null, false, false);
+      this.key = key;
+    }
+
+    public DuplicateKey key() {
+      return key;
+    }
+  }
+
+  @Override
+  public String toString() {
+    return IntStream.range(0, columns.size())
+        .mapToObj(i -> columns.get(i) + " = " + values.get(i))
+        .collect(Collectors.joining(", "));
+  }
+}

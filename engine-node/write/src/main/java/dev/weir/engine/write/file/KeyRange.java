@@ -1,0 +1,57 @@
+package dev.weir.engine.write.file;
+
+import dev.weir.engine.write.table.TableLayout;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.types.Comparators;
+import org.apache.iceberg.types.Types;
+import org.jspecify.annotations.Nullable;
+
+/** Builds an Iceberg predicate for the bounding box of a set of keys. */
+public final class KeyRange {
+
+  private KeyRange() {}
+
+  /**
+   * Returns a predicate that matches every row whose key could occur in {@code files}.
+   *
+   * @param key the key columns, from the files' schema
+   */
+  public static Expression of(List<WrittenFile> files, List<Types.NestedField> key) {
+    Expression range = Expressions.alwaysTrue();
+    for (Types.NestedField field : key) {
+      Object lower = null;
+      Object upper = null;
+      Comparator<Object> order = Comparators.forType(field.type().asPrimitiveType());
+      for (WrittenFile file : files) {
+        FieldStatistics statistics = file.fields().get(field.fieldId());
+        if (statistics == null || statistics.lower() == null || statistics.upper() == null) {
+          return Expressions.alwaysTrue();
+        }
+        lower = first(order, lower, statistics.lower());
+        upper = first(order.reversed(), upper, statistics.upper());
+      }
+      if (lower != null && upper != null) {
+        range =
+            Expressions.and(
+                range,
+                Expressions.greaterThanOrEqual(field.name(), lower),
+                Expressions.lessThanOrEqual(field.name(), upper));
+      }
+    }
+    return range;
+  }
+
+  /** Returns the range of the files' primary keys, which is empty if they have none. */
+  public static Expression ofKeys(List<WrittenFile> files, TableLayout layout) {
+    return layout.keyColumns().isEmpty() || files.isEmpty()
+        ? Expressions.alwaysFalse()
+        : of(files, layout.keyColumns().stream().map(layout::column).toList());
+  }
+
+  private static Object first(Comparator<Object> order, @Nullable Object a, Object b) {
+    return a == null || order.compare(b, a) < 0 ? b : a;
+  }
+}

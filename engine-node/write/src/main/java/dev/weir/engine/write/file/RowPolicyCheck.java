@@ -1,0 +1,88 @@
+package dev.weir.engine.write.file;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.meta.v1.Relation;
+import dev.weir.engine.session.SessionOpener;
+import dev.weir.engine.write.table.TableAccess;
+import dev.weir.sql.SqlText;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.duckdb.DuckDBConnection;
+
+/**
+ * Checks written rows against the caller's policy. A caller with a row filter may write only rows
+ * that pass it, and may not replace rows that could be hidden.
+ *
+ * @param table the target table
+ * @param filter a SQL predicate over its columns; empty if the caller can see all rows
+ */
+public record RowPolicyCheck(TableIdentifier table, String filter) {
+
+  /**
+   * @throws WeirException PERMISSION_DENIED if the row filter is invalid
+   */
+  public static RowPolicyCheck of(Relation relation, SessionOpener sessions) {
+    TableIdentifier table = TableAccess.identifier(relation);
+    return new RowPolicyCheck(table, sessions.rowFilter(table, relation.getPolicy()));
+  }
+
+  /**
+   * Rejects replacing rows if the caller has a row filter or column mask on the table, because the
+   * replaced rows could be hidden or contain masked values.
+   *
+   * @throws WeirException PERMISSION_DENIED
+   */
+  public static void requireUnrestricted(Relation relation) {
+    boolean filtered = relation.getPolicy().getRowFiltersCount() > 0;
+    if (filtered || relation.getPolicy().getColumnMasksCount() > 0) {
+      throw new WeirException(
+          ErrorCode.PERMISSION_DENIED,
+          (filtered ? "a row filter hides rows of " : "a column mask hides values of ")
+              + TableAccess.identifier(relation)
+              + " from you, so you cannot replace its rows",
+          "INSERT rows with new keys, or UPDATE the rows that you can see.");
+    }
+  }
+
+  /**
+   * Checks that all written rows pass the row filter.
+   *
+   * @param key the columns that identify a row in the error message
+   * @throws WeirException PERMISSION_DENIED if a row would be hidden from the caller
+   */
+  void require(
+      CancellableSqlRunner run,
+      DuckDBConnection connection,
+      List<WrittenFile> files,
+      List<String> key)
+      throws SQLException, InterruptedException {
+    if (filter.isEmpty() || files.isEmpty()) {
+      return;
+    }
+    String paths =
+        files.stream()
+            .map(file -> SqlText.string(file.path().toString()))
+            .collect(Collectors.joining(", "));
+    KeyCheck.first(
+            run,
+            connection,
+            "SELECT "
+                + SqlText.names(key)
+                + " FROM read_parquet(["
+                + paths
+                + "]) WHERE NOT coalesce(("
+                + filter
+                + "\n), false) LIMIT 1",
+            key)
+        .ifPresent(
+            row -> {
+              throw new WeirException(
+                  ErrorCode.PERMISSION_DENIED,
+                  "the row with " + row + " would be hidden from you by the row filter on " + table,
+                  "Nothing was written. Write only rows that pass your role's row filter.");
+            });
+  }
+}

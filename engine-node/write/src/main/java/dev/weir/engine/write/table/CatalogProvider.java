@@ -1,0 +1,37 @@
+package dev.weir.engine.write.table;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import org.apache.iceberg.catalog.Catalog;
+import org.apache.iceberg.catalog.SupportsNamespaces;
+import org.apache.iceberg.catalog.ViewCatalog;
+
+/**
+ * Provides the Iceberg catalog that acts on behalf of a caller. One object may implement tables,
+ * views and namespaces, as RESTCatalog does. Thread-safe.
+ */
+@FunctionalInterface
+public interface CatalogProvider {
+
+  /** Returns the catalog of the caller's tenant, with the caller's privileges. */
+  Catalog tables(Caller caller);
+
+  /** Returns the namespace operations of the caller's catalog. */
+  default SupportsNamespaces namespaces(Caller caller) {
+    if (tables(caller) instanceof SupportsNamespaces namespaces) {
+      return namespaces;
+    }
+    throw new WeirException(
+        ErrorCode.STATEMENT_NOT_SUPPORTED, "the catalog does not support namespace changes");
+  }
+
+  /** Returns the view operations of the caller's catalog. */
+  default ViewCatalog views(Caller caller) {
+    if (tables(caller) instanceof ViewCatalog views) {
+      return views;
+    }
+    throw new WeirException(
+        ErrorCode.STATEMENT_NOT_SUPPORTED, "the catalog does not support views");
+  }
+}

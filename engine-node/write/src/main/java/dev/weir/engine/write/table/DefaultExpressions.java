@@ -1,0 +1,150 @@
+package dev.weir.engine.write.table;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.parse.FunctionPolicy;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.engine.analyzer.parse.SyntaxTree;
+import dev.weir.sql.SqlLexer;
+import dev.weir.sql.Token;
+import dev.weir.sql.UserFunctions;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.iceberg.types.Type;
+
+/**
+ * Validates the default expressions of columns. A default is user SQL that any Iceberg client can
+ * store in a table property, and loads evaluate it in DuckDB instances that can access files. It is
+ * therefore validated whenever it is used, in an instance without file access. Thread-safe.
+ */
+public final class DefaultExpressions {
+  /** Maximum length of a default expression, in characters. */
+  public static final int LENGTH_MAX = 4_096;
+
+  private static final int CACHED_MAX = 2_000;
+  private static final String RULE =
+      "A default is a constant, or an expression of constants and functions such as now() or"
+          + " uuid(). It cannot refer to columns, tables, parameters or the session.";
+
+  /** Functions whose result depends on the session, which a load does not have. */
+  private static final Set<String> SESSION_FUNCTIONS =
+      Set.of("current_schema", "current_schemas", "current_database", "current_catalog");
+
+  private record Typed(String expression, String type) {}
+
+  /** The expressions that passed. Starting DuckDB costs more than a small write. */
+  private static final Cache<Typed, Boolean> VALID =
+      Caffeine.newBuilder().maximumSize(CACHED_MAX).build();
+
+  private DefaultExpressions() {}
+
+  /**
+   * Validates an expression and returns it as SQL that can be embedded in a query.
+   *
+   * @throws WeirException if the expression is not allowed, or its value does not fit the type
+   */
+  public static String sql(String column, Type type, String expression) {
+    require(column, type, expression);
+    return enclosed(expression);
+  }
+
+  /** Validates an expression like {@link #sql}. */
+  public static void require(String column, Type type, String expression) {
+    try {
+      var unused =
+          VALID.get(new Typed(expression, SqlTypeNames.of(type)), DefaultExpressions::validate);
+    } catch (WeirException invalid) {
+      throw new WeirException(
+          invalid.code(),
+          "the default of the column " + column + " is invalid: " + invalid.getMessage(),
+          invalid.hint() == null ? RULE : invalid.hint(),
+          invalid);
+    }
+  }
+
+  // The line break ends a trailing comment, which would otherwise include the parenthesis.
+  private static String enclosed(String expression) {
+    return "(" + expression + (expression.contains("--") ? "\n)" : ")");
+  }
+
+  private static boolean validate(Typed typed) {
+    requireSingleExpression(typed.expression());
+    try (SandboxedDuckDb duck = SandboxedDuckDb.start();
+        Statement statement = duck.connection().createStatement()) {
+      String sql = enclosed(typed.expression());
+      requireSelfContained(duck.parse("SELECT " + sql).root());
+      // DuckDB's own DEFAULT clause rejects aggregates, window functions and UNNEST.
+      statement.execute("CREATE TABLE probe (value " + typed.type() + " DEFAULT " + sql + ")");
+      statement.execute("INSERT INTO probe DEFAULT VALUES");
+      return true;
+    } catch (SQLException failure) {
+      throw rejected(failure);
+    }
+  }
+
+  private static void requireSingleExpression(String expression) {
+    if (expression.length() > LENGTH_MAX) {
+      throw new WeirException(
+          ErrorCode.BAD_REQUEST,
+          "it is longer than " + LENGTH_MAX + " characters",
+          "Use a shorter default, and supply long values in the INSERT.");
+    }
+    int depth = 0;
+    for (Token token : SqlLexer.tokenize(expression, 0, Integer.MAX_VALUE)) {
+      depth += token.isSymbol('(') ? 1 : token.isSymbol(')') ? -1 : 0;
+      if (depth < 0 || token.isSymbol(';')) {
+        throw new WeirException(ErrorCode.SYNTAX_ERROR, "it is not a single expression", RULE);
+      }
+    }
+  }
+
+  private static void requireSelfContained(JsonNode query) {
+    Deque<JsonNode> pending = new ArrayDeque<>(List.of(query));
+    while (!pending.isEmpty()) {
+      JsonNode node = pending.pop();
+      node.forEach(pending::push);
+      switch (SyntaxTree.text(node, "class")) {
+        case "SUBQUERY" -> throw notAllowed("a subquery");
+        case "PARAMETER" -> throw notAllowed("a parameter");
+        case "STAR", "POSITIONAL_REFERENCE" -> throw notAllowed("a column reference");
+        case "COLUMN_REF" -> {
+          // current_date and similar functions parse as column references.
+          String name = String.join(".", SyntaxTree.texts(node, "column_names"));
+          if (!FunctionPolicy.standard().isVolatile(name)) {
+            throw notAllowed("a reference to " + name);
+          }
+        }
+        default -> {
+          String function = SyntaxTree.text(node, "function_name").toLowerCase(Locale.ROOT);
+          if (SESSION_FUNCTIONS.contains(function) || UserFunctions.contains(function)) {
+            throw notAllowed("the function " + function);
+          }
+        }
+      }
+    }
+  }
+
+  private static WeirException notAllowed(String construct) {
+    return new WeirException(ErrorCode.STATEMENT_NOT_SUPPORTED, "it contains " + construct, RULE);
+  }
+
+  private static WeirException rejected(SQLException failure) {
+    String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+    String cause = message.substring(message.indexOf(':') + 1).strip();
+    if (message.startsWith("Out of Memory")) {
+      return new WeirException(ErrorCode.VALUE_ERROR, "its value is too large", RULE, failure);
+    }
+    return message.startsWith("Binder") || message.startsWith("Catalog")
+        ? new WeirException(ErrorCode.STATEMENT_NOT_SUPPORTED, cause, RULE, failure)
+        : new WeirException(
+            ErrorCode.VALUE_ERROR, cause, "Use a value of the column's type.", failure);
+  }
+}

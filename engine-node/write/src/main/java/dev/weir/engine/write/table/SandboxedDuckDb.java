@@ -1,0 +1,72 @@
+package dev.weir.engine.write.table;
+
+import dev.weir.engine.analyzer.parse.FunctionPolicy;
+import dev.weir.engine.analyzer.parse.ParsedStatement;
+import dev.weir.engine.analyzer.parse.StatementParser;
+import dev.weir.engine.execution.duckdb.DuckErrors;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Properties;
+
+/**
+ * A small, short-lived DuckDB instance without file access, for checking SQL that is stored in the
+ * catalog. Not thread-safe.
+ */
+public final class SandboxedDuckDb implements AutoCloseable {
+  private static final String MEMORY_MAX = "64MB";
+
+  private final Connection connection;
+
+  private SandboxedDuckDb(Connection connection) {
+    this.connection = connection;
+  }
+
+  public static SandboxedDuckDb start() throws SQLException {
+    Properties settings = new Properties();
+    settings.setProperty("threads", "1");
+    settings.setProperty("memory_limit", MEMORY_MAX);
+    settings.setProperty("temp_directory", "");
+    settings.setProperty("autoinstall_known_extensions", "false");
+    settings.setProperty("autoload_known_extensions", "false");
+    Connection connection = DriverManager.getConnection("jdbc:duckdb:", settings);
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("SET TimeZone = 'UTC'");
+      statement.execute("SET enable_external_access = false");
+    } catch (SQLException failure) {
+      connection.close();
+      throw failure;
+    }
+    return new SandboxedDuckDb(connection);
+  }
+
+  Connection connection() {
+    return connection;
+  }
+
+  /** Parses and checks a query like {@link StatementParser#parse}. */
+  public ParsedStatement parse(String query) {
+    return new StatementParser(this::syntaxTree, FunctionPolicy.standard()).parse(query);
+  }
+
+  private String syntaxTree(String sql) {
+    try (PreparedStatement parse =
+        connection.prepareStatement("SELECT json_serialize_sql(?::VARCHAR)")) {
+      parse.setString(1, sql);
+      try (ResultSet tree = parse.executeQuery()) {
+        tree.next();
+        return tree.getString(1);
+      }
+    } catch (SQLException failure) {
+      throw DuckErrors.plain(failure);
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}

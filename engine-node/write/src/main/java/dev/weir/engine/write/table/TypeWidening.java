@@ -1,0 +1,107 @@
+package dev.weir.engine.write.table;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.engine.analyzer.command.IcebergTypeMapping;
+import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.sql.SqlType;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.TypeUtil;
+import org.apache.iceberg.types.Types;
+
+/**
+ * Plans a change of a column's type. Only Iceberg's widenings are allowed, because they need no
+ * rewrite and every engine reads the old files correctly. Stateless.
+ */
+public final class TypeWidening {
+  /** Types that a table stores in a wider type, so that their limits would not be enforced. */
+  private static final Set<String> UNENFORCED =
+      Set.of(
+          "TINYINT",
+          "SMALLINT",
+          "INT1",
+          "INT2",
+          "INT16",
+          "INT8_T",
+          "SHORT",
+          "UTINYINT",
+          "USMALLINT",
+          "UINTEGER",
+          "UBIGINT",
+          "UINT64",
+          "ENUM",
+          "JSON",
+          "NULL");
+
+  private TypeWidening() {}
+
+  /**
+   * Returns the new types by field ID, including those of nested fields. Empty if the column
+   * already has the type.
+   *
+   * @throws WeirException TYPE_MISMATCH if the change is not a widening
+   */
+  public static Map<Integer, Type.PrimitiveType> plan(Types.NestedField column, SqlType declared) {
+    Type target = IcebergTypeMapping.declared(column.name(), declared, new AtomicInteger());
+    Map<Integer, Type.PrimitiveType> changes = new LinkedHashMap<>();
+    if (isLimited(declared) || !widen(column, target, changes)) {
+      throw new WeirException(
+          ErrorCode.TYPE_MISMATCH,
+          "cannot change the column "
+              + column.name()
+              + " from "
+              + SqlTypeNames.of(column.type())
+              + " to "
+              + declared.name()
+              + ": a type can only be widened",
+          "Allowed are INTEGER to BIGINT, FLOAT to DOUBLE, and a larger DECIMAL precision with the same scale. For any other"
+              + " change, add a column, fill it with UPDATE, then drop the old column.");
+    }
+    return changes;
+  }
+
+  private static boolean isLimited(SqlType type) {
+    if (!type.members().isEmpty()) {
+      return (type.isList() && !type.numbers().isEmpty())
+          || type.members().stream().anyMatch(member -> isLimited(member.type()));
+    }
+    return UNENFORCED.contains(type.kind())
+        || (!type.numbers().isEmpty()
+            && !Set.of("DECIMAL", "NUMERIC", "DEC", "FLOAT").contains(type.kind()));
+  }
+
+  private static boolean widen(
+      Types.NestedField field, Type target, Map<Integer, Type.PrimitiveType> changes) {
+    Type current = field.type();
+    if (target.isPrimitiveType()) {
+      if (!current.equals(target)) {
+        changes.put(field.fieldId(), target.asPrimitiveType());
+      }
+      return TypeUtil.isPromotionAllowed(current, target.asPrimitiveType());
+    }
+    if (current.typeId() != target.typeId()) {
+      return false;
+    }
+    List<Types.NestedField> before = current.asNestedType().fields();
+    List<Types.NestedField> after = target.asNestedType().fields();
+    if (before.size() != after.size()) {
+      return false;
+    }
+    for (int i = 0; i < before.size(); i++) {
+      int changed = changes.size();
+      boolean widened =
+          before.get(i).name().equalsIgnoreCase(after.get(i).name())
+              && widen(before.get(i), after.get(i).type(), changes);
+      // Iceberg does not allow changes to the keys of a map.
+      if (!widened || (current.isMapType() && i == 0 && changes.size() > changed)) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,9 +1,0 @@
-package dev.weir.database;
-
-/**
- * A notebook whose document has edits that are not saved yet.
- *
- * @param lastEdit number of the document's latest edit
- * @param editor ID of the user who made that edit
- */
-public record UnsavedNotebook(String tenant, String slug, long lastEdit, String editor) {}

@@ -1,0 +1,5 @@
+/** Repositories for schedules. */
+@NullMarked
+package dev.weir.database.schedule;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,25 @@
+package dev.weir.database.session;
+
+import java.util.List;
+
+/**
+ * A token that allows other sites to embed one dashboard in an iframe until it expires.
+ *
+ * @param hash SHA-256 of the token, in hexadecimal
+ * @param tenant the dashboard's tenant
+ * @param slug the dashboard's slug
+ * @param role ID of the role whose permissions apply
+ * @param sites the origins that may embed the dashboard, such as {@code https://intranet.example}
+ * @param createdBy ID of the user who created the token
+ * @param expiresEpochMillis expiry time
+ * @param allowHistory whether the guest may read earlier snapshots, which include deleted rows
+ */
+public record GuestToken(
+    String hash,
+    String tenant,
+    String slug,
+    String role,
+    List<String> sites,
+    String createdBy,
+    long expiresEpochMillis,
+    boolean allowHistory) {}

@@ -1,0 +1,81 @@
+package dev.weir.database.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.Ids;
+import dev.weir.database.content.Sharing.Audience;
+import dev.weir.database.content.Sharing.Grant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SharingTest {
+  private static final List<Grant> GRANTS =
+      List.of(new Grant(true, Ids.of("bob", 2), true), new Grant(false, "sales", false));
+
+  @Test
+  void shouldReadWhatItStores() {
+    for (Sharing sharing :
+        List.of(
+            Sharing.OPEN,
+            new Sharing(Audience.PRIVATE, List.of()),
+            new Sharing(Audience.PRIVATE, GRANTS),
+            new Sharing(Audience.RESTRICTED, GRANTS),
+            new Sharing(Audience.EVERYONE, GRANTS))) {
+      assertThat(Sharing.parse(sharing.readersColumn(), sharing.editorsColumn()))
+          .isEqualTo(sharing);
+    }
+  }
+
+  @Test
+  void shouldReadTheRolesThatAnEarlierReleaseStored() {
+    assertThat(Sharing.parse("a\nb\na", "a"))
+        .isEqualTo(
+            new Sharing(
+                Audience.RESTRICTED,
+                List.of(new Grant(false, "a", true), new Grant(false, "b", false))));
+  }
+
+  @Test
+  void shouldMakeAnEarlierReleaseDenyAccessToAPrivateObject() {
+    // Given that it admits all users if the column is NULL, and otherwise the roles on its lines
+    Sharing draft = new Sharing(Audience.PRIVATE, List.of());
+    Sharing forBob = new Sharing(Audience.PRIVATE, List.of(new Grant(true, "bob", true)));
+
+    // Then no line is a possible role ID
+    for (Sharing sharing : List.of(draft, forBob)) {
+      assertThat(sharing.readersColumn().split("\n")).allMatch(line -> Ids.name(line).isEmpty());
+    }
+  }
+
+  @Test
+  void shouldNotPassAGrantToANewUserOrARoleOfTheSameName() {
+    // Given
+    Sharing stored = new Sharing(Audience.PRIVATE, GRANTS);
+
+    // When it is saved again after the user was created anew
+    Sharing saved = stored.names().bind(stored, grant -> Ids.of(grant.id(), 3));
+
+    // Then
+    assertThat(saved).isEqualTo(stored);
+    assertThat(saved.allowsEditing(user(Ids.of("bob", 2), "none"))).isTrue();
+    assertThat(saved.allowsReading(user(Ids.of("bob", 3), "none"))).isFalse();
+    assertThat(saved.allowsReading(user("sales", Ids.of("bob", 2)))).isFalse();
+    assertThat(saved.allowsReading(user("eve", "sales"))).isTrue();
+    assertThat(saved.allowsEditing(user("eve", "sales"))).isFalse();
+  }
+
+  private static Caller user(String id, String roleId) {
+    return new Caller(
+        "default",
+        Ids.name(id),
+        "",
+        List.of(Ids.name(roleId)),
+        false,
+        id,
+        Map.of(roleId, 0L),
+        List.of(),
+        "");
+  }
+}

@@ -1,0 +1,224 @@
+package dev.weir.formats;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes how the values of one column are parsed.
+ *
+ * @param type the column's SQL type, such as {@code DECIMAL(12,2)}
+ * @param decimal the decimal separator
+ * @param order the order of day, month and year in dates
+ * @param pattern the user-specified date and time format; null to accept the common formats
+ * @param zone the time zone of timestamps without an offset, and of a TIMESTAMP column; null for
+ *     UTC
+ * @param base64 whether binary values are Base64-encoded rather than plain text
+ */
+public record ColumnFormat(
+    String type,
+    char decimal,
+    DateOrder order,
+    @Nullable DatePattern pattern,
+    @Nullable ZoneId zone,
+    boolean base64) {
+  /** An integer with fewer characters than this fits every integer type. */
+  private static final int SHORT_LENGTH = 10;
+
+  private static final Set<String> TRUE = Set.of("true", "t", "yes", "y", "1", "on");
+  private static final Set<String> FALSE = Set.of("false", "f", "no", "n", "0", "off");
+  private static final Set<String> SPECIAL =
+      Set.of("nan", "inf", "-inf", "+inf", "infinity", "-infinity", "+infinity");
+
+  /** Returns the type name without its parameters, or an empty string for a list type. */
+  String family() {
+    int bracket = type.indexOf('(');
+    return type.endsWith("]") ? "" : bracket < 0 ? type : type.substring(0, bracket);
+  }
+
+  /** Returns whether whitespace around a value is significant. */
+  boolean isText() {
+    return type.equals("VARCHAR") || (type.equals("BLOB") && !base64);
+  }
+
+  /** Returns whether a quoted empty string is a value rather than NULL. */
+  boolean keepsEmpty() {
+    return type.equals("VARCHAR") || type.equals("BLOB");
+  }
+
+  /**
+   * Normalizes a value to a string that DuckDB casts to the type without loss.
+   *
+   * @param text a stripped, non-empty value
+   * @return null if the value is invalid for the type
+   */
+  @Nullable String read(String text) {
+    return switch (family()) {
+      case "BOOLEAN" -> parseBoolean(text);
+      case "INTEGER" -> parseInteger(text, Integer.MIN_VALUE, Integer.MAX_VALUE);
+      case "BIGINT" -> parseInteger(text, Long.MIN_VALUE, Long.MAX_VALUE);
+      case "FLOAT", "DOUBLE" ->
+          isSpecialNumber(text) ? text : NumberParser.normalize(text, decimal);
+      case "DECIMAL" -> parseDecimal(text);
+      case "DATE" -> date(text);
+      case "TIME" -> time(text);
+      case "BLOB" -> base64 ? bytes(text) : text;
+      case "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> timestamp(text);
+      case "", "STRUCT", "MAP" -> LongJsonNumbers.quote(text);
+      default -> text;
+    };
+  }
+
+  /** Returns whether the string could be Base64. */
+  static boolean isBase64(String text) {
+    int length = text.length();
+    if (length % 4 != 0) {
+      return false;
+    }
+    for (int i = 0; i < length; i++) {
+      char c = text.charAt(i);
+      boolean letter = c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9';
+      if (!letter && c != '+' && c != '/' && !(c == '=' && i >= length - 2)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Converts Base64 to DuckDB's BLOB notation, such as {@code \\x0A}. Returns null if the input is
+   * invalid.
+   */
+  private static @Nullable String bytes(String text) {
+    try {
+      return HexFormat.of().withPrefix("\\x").formatHex(Base64.getDecoder().decode(text));
+    } catch (IllegalArgumentException notBase64) {
+      return null;
+    }
+  }
+
+  /** Returns whether the string denotes NaN or infinity. */
+  static boolean isSpecialNumber(String text) {
+    return text.length() < 10 && SPECIAL.contains(text.toLowerCase(Locale.ROOT));
+  }
+
+  private static @Nullable String parseBoolean(String text) {
+    String word = text.toLowerCase(Locale.ROOT);
+    if (TRUE.contains(word)) {
+      return "true";
+    }
+    return FALSE.contains(word) ? "false" : null;
+  }
+
+  private @Nullable String parseInteger(String text, long min, long max) {
+    if (text.length() < SHORT_LENGTH && CanonicalValues.isInteger(text)) {
+      return text;
+    }
+    String plain = NumberParser.normalize(text, decimal);
+    if (plain == null) {
+      return null;
+    }
+    try {
+      long number =
+          plain.length() < 19 && plain.indexOf('.') < 0 && plain.indexOf('e') < 0
+              ? Long.parseLong(plain)
+              : new BigDecimal(plain).longValueExact();
+      return number >= min && number <= max ? Long.toString(number) : null;
+    } catch (ArithmeticException | NumberFormatException notWhole) {
+      return null;
+    }
+  }
+
+  private @Nullable String parseDecimal(String text) {
+    String plain = NumberParser.normalize(text, decimal);
+    if (plain == null) {
+      return null;
+    }
+    int comma = type.indexOf(',');
+    int precision = Integer.parseInt(type.substring(type.indexOf('(') + 1, comma).strip());
+    int scale = Integer.parseInt(type.substring(comma + 1, type.length() - 1).strip());
+    if (plain.length() > 1_000) {
+      return null;
+    }
+    BigDecimal number = new BigDecimal(plain).setScale(scale, RoundingMode.HALF_UP);
+    return number.precision() <= precision ? number.toPlainString() : null;
+  }
+
+  @Nullable ParsedDateTime parseDateTime(String text) {
+    return pattern == null ? ParsedDateTime.parse(text, order) : pattern.parse(text);
+  }
+
+  private @Nullable String date(String text) {
+    if (pattern == null && CanonicalValues.isDate(text)) {
+      return text;
+    }
+    ParsedDateTime dateTime = parseDateTime(text);
+    if (dateTime == null) {
+      return infinity(text);
+    }
+    boolean midnight = dateTime.time() == null || dateTime.time().matches("[0:.]+");
+    return dateTime.date() != null && midnight ? iso(dateTime.date()) : null;
+  }
+
+  private @Nullable String time(String text) {
+    ParsedDateTime dateTime = parseDateTime(text);
+    return dateTime == null || dateTime.date() != null ? null : dateTime.time();
+  }
+
+  private @Nullable String timestamp(String text) {
+    boolean instant = !type.equals("TIMESTAMP");
+    boolean local = zone == null || !instant;
+    if (local
+        && pattern == null
+        && (CanonicalValues.isTimestamp(text) || CanonicalValues.isDate(text))) {
+      return text;
+    }
+    ParsedDateTime dateTime = parseDateTime(text);
+    if (dateTime == null) {
+      return infinity(text);
+    }
+    if (dateTime.date() == null) {
+      return null;
+    }
+    String time = dateTime.time() == null ? "00:00:00" : dateTime.time();
+    if (dateTime.zone() == null ? local : instant) {
+      return iso(dateTime.date()) + " " + time + (dateTime.zone() == null ? "" : dateTime.zone());
+    }
+    try {
+      LocalDateTime written = dateTime.date().atTime(LocalTime.parse(time));
+      ZoneId ofColumn = zone == null ? ZoneOffset.UTC : zone;
+      return dateTime.zone() == null
+          ? convert(written, ofColumn, ZoneOffset.UTC) + "+00:00"
+          : convert(written, ZoneOffset.of(dateTime.zone()), ofColumn);
+    } catch (DateTimeException invalidOffset) {
+      return null;
+    }
+  }
+
+  private static String convert(LocalDateTime time, ZoneId from, ZoneId to) {
+    ZonedDateTime converted = time.atZone(from).withZoneSameInstant(to);
+    return iso(converted.toLocalDate()) + " " + DateTimeFormatter.ISO_LOCAL_TIME.format(converted);
+  }
+
+  private static @Nullable String infinity(String text) {
+    return text.equalsIgnoreCase("infinity") || text.equalsIgnoreCase("-infinity") ? text : null;
+  }
+
+  private static String iso(LocalDate date) {
+    // ISO 8601 prefixes years after 9999 with a sign, which DuckDB does not accept.
+    String text = date.toString();
+    return text.startsWith("+") ? text.substring(1) : text;
+  }
+}

@@ -1,0 +1,40 @@
+package dev.weir.formats;
+
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the warnings and errors about an input file in a consistent format. */
+final class FileNotes {
+  private static final int VALUE_LENGTH_MAX = 60;
+
+  private FileNotes() {}
+
+  /**
+   * Returns a warning: the file is loaded, but with an assumption that {@code option} can override.
+   */
+  static FileNote warning(String message, @Nullable FileOption option) {
+    return new FileNote(message, option == null ? null : option.name(FileOption.Tool.REST), false);
+  }
+
+  /** Returns an error: the file is not loaded unless {@code option} is specified. */
+  static FileNote error(String message, FileOption option) {
+    return new FileNote(message, option.name(FileOption.Tool.REST), true);
+  }
+
+  /**
+   * Returns the "line …, column …: " prefix of a message.
+   *
+   * @param column empty if the message concerns the whole row
+   */
+  static String positionPrefix(long line, String column) {
+    return "line " + line + (column.isEmpty() ? "" : ", column " + column) + ": ";
+  }
+
+  /** Quotes a value for a message, truncated and on one line. */
+  static String quoted(String value) {
+    String shown =
+        value.length() > VALUE_LENGTH_MAX ? value.substring(0, VALUE_LENGTH_MAX) + "…" : value;
+    return "'" + shown.replaceAll("\\R", " ") + "'";
+  }
+}

@@ -1,0 +1,39 @@
+package dev.weir.formats;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import org.jspecify.annotations.Nullable;
+
+/** Converts I/O failures while reading an input file to user-facing errors. */
+final class ReadFailures {
+
+  private ReadFailures() {}
+
+  /**
+   * @param charset the character set being decoded; null if the failure occurred before decoding
+   */
+  static WeirException toWeirException(IOException failure, @Nullable Charset charset) {
+    if (failure instanceof ClosedByInterruptException) {
+      return new WeirException(ErrorCode.CANCELLED, "the load was cancelled", null, failure);
+    }
+    if (charset != null && failure instanceof CharacterCodingException) {
+      return new WeirException(
+          ErrorCode.BAD_INPUT_FILE,
+          "the file is not encoded in " + charset.name(),
+          "Nothing was loaded. Specify a different encoding, or omit the encoding to "
+              + "have it detected.",
+          failure);
+    }
+    String cause = failure instanceof EOFException ? "it is truncated" : failure.getMessage();
+    return new WeirException(
+        ErrorCode.BAD_INPUT_FILE,
+        "the file cannot be decompressed: " + cause,
+        "Nothing was loaded. Check that the file is complete.",
+        failure);
+  }
+}

@@ -1,0 +1,232 @@
+package dev.weir.formats;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cursor over the rows of a workbook sheet. Numbers are returned in plain notation and dates in
+ * ISO 8601.
+ */
+final class SheetRows implements RowCursor {
+  /** Excel's column limit (A to XFD). */
+  private static final int COLUMNS_MAX = 16_384;
+
+  private static final int LETTERS = 26;
+
+  /**
+   * Limit on the decimal exponent of a numeric cell. It exceeds the range of a double, so no valid
+   * cell reaches it.
+   */
+  private static final int SCALE_MAX = 1_000;
+
+  private final WorkbookArchive archive;
+  private final List<String> strings;
+  private final List<CellFormat> formats;
+  private final XmlPart xml;
+  private final long linesAbove;
+  private final int width;
+  private final Consumer<String> uncalculated;
+  private final List<String> values = new ArrayList<>();
+  private final BitSet numbers = new BitSet();
+  private long line;
+
+  /**
+   * @param archive closed when this cursor is closed
+   * @param uncalculated receives the position of each formula without a stored result
+   */
+  SheetRows(
+      WorkbookArchive archive,
+      String path,
+      long linesAbove,
+      int width,
+      Consumer<String> uncalculated)
+      throws IOException {
+    this.archive = archive;
+    this.strings = archive.readSharedStrings();
+    this.formats = archive.readFormats();
+    this.xml = archive.part(path);
+    this.linesAbove = linesAbove;
+    this.width = width;
+    this.uncalculated = uncalculated;
+  }
+
+  @Override
+  public boolean next() throws IOException {
+    try {
+      while (xml.nextElement()) {
+        if (xml.is("row")) {
+          readRow();
+          if (line > linesAbove) {
+            return true;
+          }
+        }
+      }
+      return false;
+    } catch (NumberFormatException | IndexOutOfBoundsException malformed) {
+      throw new IOException("line " + line + " is malformed", malformed);
+    }
+  }
+
+  private void readRow() throws IOException {
+    String number = xml.attribute("r");
+    line = number == null ? line + 1 : Long.parseLong(number);
+    values.clear();
+    numbers.clear();
+    int column = -1;
+    while (xml.nextIn("row")) {
+      if (xml.is("c")) {
+        String reference = xml.attribute("r");
+        column = reference == null ? column + 1 : columnOf(reference);
+        if (column >= COLUMNS_MAX) {
+          throw new IOException("line " + line + " has more than " + COLUMNS_MAX + " columns");
+        }
+        String value = readCell(column);
+        if (!value.isEmpty()) {
+          pad(column + 1);
+          values.set(column, value);
+        }
+      }
+    }
+    while (values.size() > width && values.getLast().isBlank()) {
+      values.removeLast();
+    }
+    pad(width);
+  }
+
+  private void pad(int size) {
+    while (values.size() < size) {
+      values.add("");
+    }
+  }
+
+  /** Returns the zero-based column index of a cell reference such as {@code AB12}. */
+  private static int columnOf(String reference) {
+    int column = 0;
+    for (int i = 0; i < reference.length() && column <= COLUMNS_MAX; i++) {
+      if (Character.isLetter(reference.charAt(i))) {
+        column = column * LETTERS + Character.toUpperCase(reference.charAt(i)) - 'A' + 1;
+      }
+    }
+    return column - 1;
+  }
+
+  /** Returns the cell's value; for a formula, its stored result. */
+  private String readCell(int column) throws IOException {
+    String type = xml.attribute("t", "n");
+    int style = Integer.parseInt(xml.attribute("s", "0"));
+    String reference = xml.attribute("r");
+    String stored = "";
+    String inline = null;
+    boolean formula = false;
+    while (xml.nextIn("c")) {
+      if (xml.is("v")) {
+        stored = xml.text();
+      } else if (xml.is("is")) {
+        inline = xml.richText();
+      } else {
+        formula |= xml.is("f");
+      }
+    }
+    if (inline != null) {
+      return inline;
+    }
+    if (stored.isEmpty()) {
+      if (formula && !type.equals("str")) {
+        uncalculated.accept("line " + line + (reference == null ? "" : ", cell " + reference));
+      }
+      return "";
+    }
+    CellFormat format = style < formats.size() ? formats.get(style) : CellFormat.NUMBER;
+    return switch (type) {
+      case "s" -> strings.get(Integer.parseInt(stored.strip()));
+      case "b" -> Boolean.toString(stored.equals("1") || stored.equalsIgnoreCase("true"));
+      case "d" -> isoDate(stored, format);
+      case "n" -> number(stored, format, column);
+      default -> XmlPart.unescape(stored);
+    };
+  }
+
+  private String number(String stored, CellFormat format, int column) {
+    BigDecimal number;
+    try {
+      number = new BigDecimal(stored.strip());
+    } catch (NumberFormatException notFinite) {
+      return stored;
+    }
+    if (Math.abs(number.scale()) > SCALE_MAX) {
+      return stored;
+    }
+    numbers.set(column, format.isNumber(number));
+    return format.render(number, archive.isDate1904());
+  }
+
+  /**
+   * Normalizes a cell that stores an ISO 8601 date (cell type {@code d}). A trailing Z, which some
+   * writers append, is ignored because spreadsheets have no time zones.
+   */
+  private static String isoDate(String stored, CellFormat format) {
+    String text = stored.strip().replaceFirst("^T|Z$", "");
+    if (format == CellFormat.TIME) {
+      return text.replaceFirst("^(1899-12-3[01]|1904-01-01)T", "");
+    }
+    return format == CellFormat.DATE_TIME ? text : text.replaceFirst("T00:00(:00(\\.0+)?)?$", "");
+  }
+
+  @Override
+  public long line() {
+    return line;
+  }
+
+  @Override
+  public int size() {
+    return values.size();
+  }
+
+  @Override
+  public @Nullable String fault() {
+    return null;
+  }
+
+  @Override
+  public String value(int index) {
+    return values.get(index);
+  }
+
+  @Override
+  public boolean isQuoted(int index) {
+    return false;
+  }
+
+  @Override
+  public boolean isNumber(int index) {
+    return numbers.get(index);
+  }
+
+  @Override
+  public boolean isMissing(int index) {
+    return values.get(index).isEmpty();
+  }
+
+  @Override
+  public boolean isBlank() {
+    return values.stream().allMatch(String::isBlank);
+  }
+
+  @Override
+  public String row(int lengthMax) {
+    String row = String.join(",", values);
+    return row.length() <= lengthMax ? row : row.substring(0, lengthMax) + "…";
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (archive) {
+      xml.close();
+    }
+  }
+}

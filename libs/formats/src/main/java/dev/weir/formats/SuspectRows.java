@@ -1,0 +1,223 @@
+package dev.weir.formats;
+
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects rows that are probably not data: totals, a line of units, a footer. Such rows are loaded,
+ * with a warning that names the option to exclude them. Not thread-safe.
+ */
+final class SuspectRows {
+  /** Maximum number of warnings about totals rows; the suggested option applies to all of them. */
+  private static final int TOTALS_MAX = 3;
+
+  /** In a file with more rows than this, the last row is not compared with the column sums. */
+  private static final int COMPARED_ROWS_MAX = 20_000;
+
+  /**
+   * Minimum number of values that must add up to the last row's value for that row to count as a
+   * total. With fewer values a match is often a coincidence, as in 10, 20, 30.
+   */
+  private static final int ADDENDS_MIN = 3;
+
+  private static final double SUM_TOLERANCE = 1e-9;
+
+  /**
+   * A row that is probably not data.
+   *
+   * @param text the row's label or values
+   * @param kind completes "looks like …", for example "a row of totals"
+   * @param option the option that excludes the row when set to {@code value}
+   */
+  record SuspectRow(long line, String text, String kind, FileOption option, String value) {
+    String advice(FileOption.Tool tool) {
+      return "Leave the row out with " + option.with(value, tool) + ".";
+    }
+  }
+
+  private final TextOptions options;
+  private final Map<Long, SuspectRow> suspects = new TreeMap<>();
+
+  /**
+   * The sum of each column's numbers over all rows except the last. The arrays below count the
+   * numbers and the text values of the same rows.
+   */
+  private final double[] sums;
+
+  private final int[] addends;
+  private final int[] texts;
+  private @Nullable SampleRow first;
+  private @Nullable SampleRow last;
+  private boolean hasSparseRows;
+  private long count;
+
+  SuspectRows(TextOptions options, int width) {
+    this.options = options;
+    this.sums = new double[width];
+    this.addends = new int[width];
+    this.texts = new int[width];
+  }
+
+  /** Examines the next data row, which must have a value for each column. */
+  void add(RowCursor row) {
+    count++;
+    String label = options.skipTotals() == null ? TotalsLabel.of(row) : null;
+    if (label != null && suspects.size() < TOTALS_MAX) {
+      put(new SuspectRow(row.line(), label, "a row of totals", FileOption.TOTALS, "skip"));
+    }
+    if (count > COMPARED_ROWS_MAX) {
+      last = null;
+      return;
+    }
+    if (last != null) {
+      accumulate(last);
+    }
+    last = SampleRow.of(row);
+    first = first == null ? last : first;
+  }
+
+  private void accumulate(SampleRow row) {
+    hasSparseRows |= row.nonEmptyCount() == 1;
+    for (int i = 0; i < sums.length; i++) {
+      Double number = number(row.values().get(i));
+      if (number == null) {
+        texts[i] += row.values().get(i).isEmpty() ? 0 : 1;
+      } else if (number != 0) {
+        sums[i] += number;
+        addends[i]++;
+      }
+    }
+  }
+
+  /** Examines the first and last rows. Call after adding all rows. */
+  void finish() {
+    SampleRow end = last;
+    if (end != null && count > 1) {
+      if (options.skipTotals() == null && isSum(end)) {
+        put(suspect(end, "a row of totals", FileOption.SKIP_FOOTER, options.skipFooter() + 1));
+      } else if (isFooter(end)) {
+        put(suspect(end, "a footer", FileOption.SKIP_FOOTER, options.skipFooter() + 1));
+      }
+      accumulate(end);
+    }
+    if (first != null && count > 1 && isUnits(first)) {
+      int rows = options.skipAfterHeader() + 1;
+      put(suspect(first, "a line of units", FileOption.SKIP_AFTER_HEADER, rows));
+    }
+  }
+
+  private void put(SuspectRow suspect) {
+    suspects.putIfAbsent(suspect.line(), suspect);
+  }
+
+  private static SuspectRow suspect(SampleRow row, String kind, FileOption option, int rows) {
+    String text =
+        row.values().stream().filter(value -> !value.isEmpty()).collect(Collectors.joining(", "));
+    return new SuspectRow(row.line(), text, kind, option, Integer.toString(rows));
+  }
+
+  /**
+   * Returns whether each number in the row is the sum of its column, regardless of the row's label.
+   */
+  private boolean isSum(SampleRow row) {
+    if (row.values().stream().anyMatch(ParsedDateTime::isDateTime)) {
+      return false;
+    }
+    // A row whose first cell is empty is more likely to be a total, because data rows usually have
+    // a key there. So fewer values need to add up to it.
+    int addendsMin = row.values().getFirst().isEmpty() ? 2 : ADDENDS_MIN;
+    boolean found = false;
+    for (int i = 0; i < sums.length; i++) {
+      Double number = number(row.values().get(i));
+      if (number != null) {
+        if (Math.abs(number - sums[i]) > SUM_TOLERANCE * Math.abs(number)) {
+          return false;
+        }
+        found |= addends[i] >= addendsMin;
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns whether the row looks like a footer: its only value is text in the first column, and no
+   * other row is like that.
+   */
+  private boolean isFooter(SampleRow row) {
+    String text = row.values().getFirst();
+    return !hasSparseRows
+        && row.nonEmptyCount() == 1
+        && Arrays.stream(addends).anyMatch(numbers -> numbers > 0)
+        && !FileHeader.isTyped(text)
+        && (addends[0] > 0 ? !text.isEmpty() : text.split("\\s+", -1).length > 2);
+  }
+
+  /**
+   * Returns whether the row looks like a line of units, such as "kg": it has no numbers or dates,
+   * and has text above a numeric column.
+   */
+  private boolean isUnits(SampleRow row) {
+    if (row.values().stream().anyMatch(FileHeader::isTyped)) {
+      return false;
+    }
+    for (int i = 0; i < sums.length; i++) {
+      String value = row.values().get(i);
+      boolean unit =
+          !value.isEmpty()
+              && !options.missing().contains(value)
+              && !ColumnFormat.isSpecialNumber(value)
+              && !ColumnProfile.NULL_MARKERS.contains(value.toLowerCase(Locale.ROOT));
+      if (unit && addends[i] >= texts[i]) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private @Nullable Double number(String value) {
+    char decimal = options.decimal() == null ? '.' : options.decimal();
+    String plain = NumberParser.normalize(value, decimal);
+    plain = plain == null ? NumberParser.normalize(value, decimal == '.' ? ',' : '.') : plain;
+    return plain == null ? null : Double.valueOf(plain);
+  }
+
+  @Nullable SuspectRow find(long line) {
+    return suspects.get(line);
+  }
+
+  /** Withdraws the warning about a row that is not loaded. */
+  void reject(long line) {
+    suspects.remove(line);
+  }
+
+  List<FileNote> notes() {
+    List<FileNote> notes = new ArrayList<>();
+    for (SuspectRow suspect : suspects.values()) {
+      String keep =
+          suspect.option() == FileOption.TOTALS
+              ? " If the row is data, specify "
+                  + FileOption.TOTALS.with("keep", options.tool())
+                  + "."
+              : "";
+      notes.add(
+          FileNotes.warning(
+              "%s%s looks like %s and is loaded as data. %s%s"
+                  .formatted(
+                      FileNotes.positionPrefix(suspect.line(), ""),
+                      FileNotes.quoted(suspect.text()),
+                      suspect.kind(),
+                      suspect.advice(options.tool()),
+                      keep),
+              suspect.option()));
+    }
+    return notes;
+  }
+}

@@ -1,0 +1,54 @@
+package dev.weir.formats;
+
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Recognizes a totals row by its label. */
+final class TotalsLabel {
+  private static final int LENGTH_MAX = 60;
+
+  /** Number of leading columns searched for the label. */
+  private static final int COLUMNS_MAX = 4;
+
+  private static final Set<String> LABELS =
+      Set.of(
+          ("total,totals,subtotal,subtotals,sub total,sub-total,grand total,grand totals,sum,summe,"
+                  + "gesamt,gesamtsumme,gesamtergebnis,zwischensumme,insgesamt,total général,"
+                  + "sous-total,total general,totale,totaal,totalt,summa,razem,итого,всего,"
+                  + "合計,合计,総計,总计,小計,小计,합계")
+              .split(",", -1));
+
+  private TotalsLabel() {}
+
+  /** Returns the label of the current row, or null if it is not a totals row. */
+  static @Nullable String of(RowCursor row) {
+    for (int i = 0; i < Math.min(COLUMNS_MAX, row.size()); i++) {
+      String value = row.value(i).strip();
+      if (value.isEmpty() || value.length() > LENGTH_MAX || !Character.isLetter(value.charAt(0))) {
+        continue;
+      }
+      String label = value.toLowerCase(Locale.ROOT);
+      label = label.endsWith(":") ? label.substring(0, label.length() - 1).strip() : label;
+      // "North Total" could be an ordinary name, so it counts as a subtotal only if the row has
+      // empty cells.
+      boolean partial = label.startsWith("total ") || label.endsWith(" total");
+      if ((LABELS.contains(label) || (partial && hasEmptyCell(row))) && hasNumber(row)) {
+        return value;
+      }
+    }
+    return null;
+  }
+
+  private static boolean hasEmptyCell(RowCursor row) {
+    return SampleRow.of(row).nonEmptyCount() < row.size();
+  }
+
+  private static boolean hasNumber(RowCursor row) {
+    return SampleRow.of(row).values().stream()
+        .anyMatch(
+            value ->
+                NumberParser.normalize(value, '.') != null
+                    || NumberParser.normalize(value, ',') != null);
+  }
+}

@@ -1,0 +1,169 @@
+package dev.weir.formats;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import dev.weir.formats.WorkbookArchive.Sheet;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** One sheet of an .xlsx workbook as a source of rows. Not thread-safe. */
+final class Workbook implements RowOrigin {
+  private static final int SAMPLE_ROWS = 1_000;
+
+  /** The signature of a compound file, the container of .xls and of encrypted workbooks. */
+  private static final byte[] COMPOUND_FILE = HexFormat.of().parseHex("d0cf11e0a1b11ae1");
+
+  private final Path file;
+  private final List<Sheet> sheets;
+  private final Sheet sheet;
+  private final TextOptions options;
+
+  /** The position of the first formula without a stored result. */
+  private @Nullable String uncalculated;
+
+  private Workbook(Path file, List<Sheet> sheets, Sheet sheet, TextOptions options) {
+    this.file = file;
+    this.sheets = sheets;
+    this.sheet = sheet;
+    this.options = options;
+  }
+
+  /**
+   * Opens the sheet named in the options, or else the first visible sheet.
+   *
+   * @throws WeirException BAD_INPUT_FILE, or BAD_REQUEST if there is no such sheet
+   */
+  static Workbook of(Path file, TextOptions options) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      if (Arrays.equals(in.readNBytes(COMPOUND_FILE.length), COMPOUND_FILE)) {
+        throw new WeirException(
+            ErrorCode.BAD_INPUT_FILE,
+            "the workbook is password-protected or in the legacy .xls format",
+            "Nothing was loaded. Save the workbook without a password as .xlsx.");
+      }
+    }
+    try (WorkbookArchive archive = WorkbookArchive.open(file)) {
+      List<Sheet> sheets = archive.sheets();
+      if (sheets.isEmpty()) {
+        throw new IOException("the workbook has no sheet");
+      }
+      return new Workbook(file, sheets, select(sheets, options), options);
+    }
+  }
+
+  private static Sheet select(List<Sheet> sheets, TextOptions options) {
+    String name = options.sheet();
+    if (name == null) {
+      return sheets.stream().filter(each -> !each.hidden()).findFirst().orElse(sheets.getFirst());
+    }
+    return sheets.stream()
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new WeirException(
+                    ErrorCode.BAD_REQUEST,
+                    "the workbook has no sheet " + name,
+                    "Available sheets: %s. Select one with %s."
+                        .formatted(
+                            String.join(", ", sheets.stream().map(Sheet::name).toList()),
+                            FileOption.SHEET.name(options.tool()))));
+  }
+
+  /** Returns the names of all sheets, in order. */
+  List<String> sheets() {
+    return sheets.stream().map(Sheet::name).toList();
+  }
+
+  @Override
+  public RowCursor open(long linesAbove, int width) throws IOException {
+    WorkbookArchive archive = WorkbookArchive.open(file);
+    try {
+      return new SheetRows(
+          archive,
+          sheet.path(),
+          Math.max(options.skip(), linesAbove),
+          width,
+          position -> uncalculated = uncalculated == null ? position : uncalculated);
+    } catch (IOException | RuntimeException failure) {
+      archive.close();
+      throw failure;
+    }
+  }
+
+  @Override
+  public List<SampleRow> sample(long linesAbove) throws IOException {
+    List<SampleRow> rows = new ArrayList<>();
+    try (RowCursor all = open(linesAbove, 0)) {
+      while (rows.size() < SAMPLE_ROWS && all.next()) {
+        if (!all.isBlank()) {
+          rows.add(SampleRow.of(all));
+        }
+      }
+    }
+    int width = rows.stream().mapToInt(SampleRow::size).max().orElse(0);
+    return rows.stream().map(row -> row.padded(width)).toList();
+  }
+
+  @Override
+  public Map<FileOption, String> effectiveOptions() {
+    return Map.of(FileOption.SHEET, sheet.name());
+  }
+
+  @Override
+  public List<FileNote> notes() {
+    List<FileNote> notes = new ArrayList<>();
+    List<String> visible = sheets.stream().filter(each -> !each.hidden()).map(Sheet::name).toList();
+    if (options.sheet() == null && visible.size() > 1) {
+      notes.add(
+          FileNotes.warning(
+              "The workbook has %d sheets, and only '%s' is read. Select a sheet with %s."
+                  .formatted(
+                      visible.size(),
+                      sheet.name(),
+                      FileOption.SHEET.with(visible.get(1), options.tool())),
+              FileOption.SHEET));
+    }
+    if (uncalculated != null) {
+      notes.add(
+          FileNotes.warning(
+              uncalculated
+                  + ": the formula has no stored result and is read as NULL. Open and save the"
+                  + " workbook in a spreadsheet application to calculate its formulas.",
+              null));
+    }
+    return notes;
+  }
+
+  @Override
+  public String delimiter() {
+    return ",";
+  }
+
+  @Override
+  public WeirException toReadError(IOException failure) {
+    return damaged(failure);
+  }
+
+  static WeirException damaged(IOException failure) {
+    return failure instanceof ClosedByInterruptException
+        ? ReadFailures.toWeirException(failure, null)
+        : new WeirException(
+            ErrorCode.BAD_INPUT_FILE,
+            "the file is not an .xlsx workbook, or it is damaged",
+            "Nothing was loaded. Save the file again as .xlsx or CSV. If it is a zip archive,"
+                + " extract it first.",
+            failure);
+  }
+}

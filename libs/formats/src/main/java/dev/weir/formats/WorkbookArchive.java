@@ -1,0 +1,230 @@
+package dev.weir.formats;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import java.io.Closeable;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/**
+ * The zip archive of a workbook (ECMA-376): its sheets, shared strings and cell formats. Styles and
+ * shared strings are optional. Not thread-safe.
+ */
+final class WorkbookArchive implements Closeable {
+  /**
+   * Limit on the estimated heap size of the shared strings, which are held in memory because cells
+   * refer to them in any order.
+   */
+  private static final long STRING_BYTES_MAX = 1L << 30;
+
+  private static final int STRING_OVERHEAD_BYTES = 48;
+
+  /**
+   * Limit on each of the lists of sheets, relationships and formats. Excel allows 65,490 cell
+   * formats.
+   */
+  private static final int ENTRIES_MAX = 1 << 20;
+
+  private static final String DEFAULT_WORKBOOK_PATH = "xl/workbook.xml";
+
+  /** A sheet and the path of its XML file. */
+  record Sheet(String name, String path, boolean hidden) {}
+
+  private record Relationship(String id, String type, String path) {}
+
+  private final ZipFile zip;
+  private final Map<String, ZipArchiveEntry> entries = new HashMap<>();
+  private final List<Sheet> sheets = new ArrayList<>();
+  private List<Relationship> relationships = List.of();
+  private boolean date1904;
+
+  private WorkbookArchive(ZipFile zip) {
+    this.zip = zip;
+    for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+      entries.put(resolve("", entry.getName()), entry);
+    }
+  }
+
+  static WorkbookArchive open(Path file) throws IOException {
+    WorkbookArchive archive = new WorkbookArchive(ZipFile.builder().setPath(file).get());
+    try {
+      archive.readWorkbook();
+      return archive;
+    } catch (IOException | RuntimeException failure) {
+      archive.close();
+      throw failure;
+    }
+  }
+
+  private void readWorkbook() throws IOException {
+    String path = find(readRelationships(""), "officeDocument", DEFAULT_WORKBOOK_PATH).orElse("");
+    relationships = readRelationships(path);
+    Map<String, Relationship> byId = new HashMap<>();
+    relationships.forEach(relationship -> byId.put(relationship.id(), relationship));
+    try (XmlPart xml = part(path)) {
+      while (xml.nextElement()) {
+        if (xml.is("workbookPr")) {
+          // The element can occur a second time, in an extension list and without the date1904
+          // attribute. That must not reset the flag.
+          date1904 |= List.of("1", "true").contains(xml.attribute("date1904", ""));
+        } else if (xml.is("sheet")) {
+          Relationship target = byId.get(xml.attribute("id", ""));
+          if (target != null && !target.type().endsWith("/chartsheet")) {
+            boolean hidden = !xml.attribute("state", "visible").equals("visible");
+            String name = XmlPart.unescape(xml.attribute("name", ""));
+            add(sheets, new Sheet(name, target.path(), hidden));
+          }
+        }
+      }
+    }
+  }
+
+  private List<Relationship> readRelationships(String source) throws IOException {
+    int slash = source.lastIndexOf('/') + 1;
+    String folder = source.substring(0, slash);
+    String path = folder + "_rels/" + source.substring(slash) + ".rels";
+    List<Relationship> found = new ArrayList<>();
+    if (!entries.containsKey(path)) {
+      return found;
+    }
+    try (XmlPart xml = part(path)) {
+      while (xml.nextElement()) {
+        if (xml.is("Relationship")) {
+          String target = resolve(folder, xml.attribute("Target", ""));
+          add(found, new Relationship(xml.attribute("Id", ""), xml.attribute("Type", ""), target));
+        }
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns the path of the file in the archive that has the given relationship type, or else
+   * {@code defaultPath}. Returns empty if the archive does not contain that file.
+   */
+  private Optional<String> find(List<Relationship> candidates, String type, String defaultPath) {
+    return candidates.stream()
+        .filter(relationship -> relationship.type().endsWith("/" + type))
+        .map(Relationship::path)
+        .findFirst()
+        .or(() -> Optional.of(defaultPath))
+        .filter(entries::containsKey);
+  }
+
+  /**
+   * Resolves the target of a workbook relationship to an absolute path in the archive. The path is
+   * in lower case, because file names in a workbook are case-insensitive.
+   */
+  private static String resolve(String folder, String target) {
+    String path = target.replace('\\', '/');
+    Deque<String> segments = new ArrayDeque<>();
+    for (String segment : (path.startsWith("/") ? path : folder + path).split("/", -1)) {
+      if (segment.equals("..")) {
+        segments.pollLast();
+      } else if (!segment.isEmpty() && !segment.equals(".")) {
+        segments.add(segment);
+      }
+    }
+    return String.join("/", segments).toLowerCase(Locale.ROOT);
+  }
+
+  List<Sheet> sheets() {
+    return List.copyOf(sheets);
+  }
+
+  /** Returns whether serial dates count from 1904 instead of 1900. */
+  boolean isDate1904() {
+    return date1904;
+  }
+
+  XmlPart part(String path) throws IOException {
+    ZipArchiveEntry entry = entries.get(path);
+    if (entry == null) {
+      throw new FileNotFoundException(path);
+    }
+    return new XmlPart(zip.getInputStream(entry));
+  }
+
+  List<String> readSharedStrings() throws IOException {
+    List<String> strings = new ArrayList<>();
+    Optional<String> path = find(relationships, "sharedStrings", "xl/sharedstrings.xml");
+    if (path.isEmpty()) {
+      return strings;
+    }
+    long bytesMax = Math.min(STRING_BYTES_MAX, Runtime.getRuntime().maxMemory() / 2);
+    long bytes = 0;
+    try (XmlPart xml = part(path.get())) {
+      while (xml.nextElement()) {
+        if (xml.is("si")) {
+          strings.add(xml.richText());
+          bytes += STRING_OVERHEAD_BYTES + strings.getLast().length();
+        }
+        if (bytes > bytesMax) {
+          throw new WeirException(
+              ErrorCode.BAD_INPUT_FILE,
+              "the strings of the workbook need more than " + (bytesMax >> 20) + " MB of memory",
+              "Nothing was loaded. Save the sheet as CSV and load that file.");
+        }
+      }
+    }
+    return strings;
+  }
+
+  /** Returns the cell formats, indexed by a cell's style index. */
+  List<CellFormat> readFormats() throws IOException {
+    Optional<String> path = find(relationships, "styles", "xl/styles.xml");
+    if (path.isEmpty()) {
+      return List.of();
+    }
+    List<Map.Entry<String, CellFormat>> custom = new ArrayList<>();
+    List<String> ids = new ArrayList<>();
+    try (XmlPart xml = part(path.get())) {
+      while (xml.nextElement()) {
+        if (xml.is("numFmts")) {
+          while (xml.nextIn("numFmts")) {
+            CellFormat format = CellFormat.ofCode(xml.attribute("formatCode", ""));
+            add(custom, Map.entry(xml.attribute("numFmtId", ""), format));
+          }
+        } else if (xml.is("cellXfs")) {
+          readFormatIds(xml, ids);
+        }
+      }
+    }
+    Map<String, CellFormat> byId = new HashMap<>();
+    custom.forEach(format -> byId.put(format.getKey(), format.getValue()));
+    return ids.stream().map(id -> byId.computeIfAbsent(id, CellFormat::builtIn)).toList();
+  }
+
+  private static void readFormatIds(XmlPart xml, List<String> ids) throws IOException {
+    while (xml.nextIn("cellXfs")) {
+      if (xml.is("xf")) {
+        add(ids, xml.attribute("numFmtId", "0"));
+      }
+    }
+  }
+
+  private static <T> void add(List<T> list, T entry) throws IOException {
+    if (list.size() == ENTRIES_MAX) {
+      throw new IOException(
+          "the workbook has more than " + ENTRIES_MAX + " sheets, relationships or cell formats");
+    }
+    list.add(entry);
+  }
+
+  @Override
+  public void close() throws IOException {
+    zip.close();
+  }
+}

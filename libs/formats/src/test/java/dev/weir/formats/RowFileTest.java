@@ -1,0 +1,413 @@
+package dev.weir.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.FileOption;
+import dev.weir.contracts.query.FilePreview.FileNote;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests format detection on the same table written in many dialects and locales. */
+class RowFileTest {
+  private static final String RIVERS =
+      "id,river,length,measured\n1,Loire,1006.5,2024-05-31\n2,Pô,652.25,2024-12-01\n";
+
+  private static final List<String> RIVER_ROWS =
+      List.of(
+          "id BIGINT, river VARCHAR, length DOUBLE, measured DATE",
+          "1|Loire|1006.5|2024-05-31",
+          "2|Pô|652.25|2024-12-01");
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        RIVERS,
+        "\ufeff" + RIVERS,
+        "# measured by hand\n" + RIVERS,
+        "# a, b\n# c, d\n" + RIVERS,
+        "Rivers of Europe\n\n" + RIVERS,
+        "Rivers of Europe,,,\n,,,\n" + RIVERS,
+        "sep=;\r\nid;river;length;measured\r\n1;Loire;1006,5;31.05.2024\r\n2;Pô;652,25;01.12.2024",
+        "id;river;length;measured\n1;Loire;1.006,5;31/05/2024\n2;Pô;652,25;01/12/2024\n",
+        "id\triver\tlength\tmeasured\n1\tLoire\t1,006.5\t2024/05/31\n2\tPô\t652.25\t2024/12/01\n",
+        "id|river|length|measured\n"
+            + "---|---|---|---\n"
+            + "1|Loire|1006.5|2024-05-31\n"
+            + "2|Pô|652.25|2024-12-01\n",
+        "id, river, length, measured\n"
+            + "1, Loire, 1006.5, \"May 31, 2024\"\n"
+            + "2, Pô, 652.25, 1 Dec 2024\n",
+        "id,river,length,measured\r\n"
+            + "1,Loire,1006.5,2024-05-31\n"
+            + "   \n"
+            + ",,,\n"
+            + "2,Pô,652.25,2024-12-01\r\n\r\n",
+        "id,river,length,measured,\n1,Loire,1006.5,2024-05-31,\n2,Pô,652.25,2024-12-01,\n",
+        "id,river,length,measured\r1,Loire,1006.5,2024-05-31\r2,Pô,652.25,2024-12-01\r",
+        "'id','river','length','measured'\n"
+            + "'1','Loire','1006.5','2024-05-31'\n"
+            + "'2','Pô','652.25','2024-12-01'\n",
+        "\"id\",\"river\",\"length\",\"measured\"\n"
+            + "\"1\",\"Loire\",\"1006.5\",\"2024-05-31\"\n"
+            + "2,Pô,652.25,2024-12-01\n"
+      })
+  void shouldReadTheSameRows(String text) throws IOException {
+    assertThat(read(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(RIVER_ROWS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "windows-1252", "ISO-8859-1"})
+  void shouldDetectTheCharacterSet(String charset) throws IOException {
+    assertThat(read(RIVERS.getBytes(Charset.forName(charset)))).isEqualTo(RIVER_ROWS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"latin-1", "Latin1", "iso-8859-1", "cp1252", "ANSI", "windows-1252"})
+  void shouldAcceptEveryAliasOfWindows1252(String name) throws IOException {
+    byte[] text = RIVERS.getBytes(StandardCharsets.ISO_8859_1);
+    assertThat(read(text, "encoding=" + name)).isEqualTo(RIVER_ROWS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"utf-16", "utf-16le", "utf-32"})
+  void shouldRejectAWrongCharacterSet(String name) {
+    byte[] text = "id,city\n1,Paris\n".getBytes(StandardCharsets.UTF_8);
+    assertThatExceptionOfType(WeirException.class)
+        .isThrownBy(() -> read(text, "encoding=" + name))
+        .withMessageStartingWith("the file is not encoded in UTF-");
+  }
+
+  @Test
+  void shouldReadJapaneseText() throws IOException {
+    String text = "番号,商品名,価格\n1,りんごジュース,120\n2,緑茶とお菓子の詰め合わせ,350\n";
+    assertThat(read(text.getBytes(Charset.forName("windows-31j"))))
+        .containsExactly(
+            "番号 BIGINT, 商品名 VARCHAR, 価格 BIGINT", "1|りんごジュース|120", "2|緑茶とお菓子の詰め合わせ|350");
+  }
+
+  @Test
+  void shouldDetectNonAsciiCharactersLateInTheFile() throws IOException {
+    String text = "id,name\n" + "1,plain\n".repeat(200_000) + "2,Besançon\n";
+    List<String> rows = read(text.getBytes(StandardCharsets.ISO_8859_1));
+    assertThat(rows).hasSize(200_002).last().isEqualTo("2|Besançon");
+  }
+
+  @Test
+  void shouldDetectHeadersThatLookLikeData() throws IOException {
+    String text = "region,2021,2022\nNorth,14,15\nSouth,3,9\n";
+    assertThat(read(text)).first().isEqualTo("region VARCHAR, 2021 BIGINT, 2022 BIGINT");
+    assertThat(read("14,15\n3,9\n")).hasSize(3).first().isEqualTo("column0 BIGINT, column1 BIGINT");
+    // The table's column names identify the header.
+    RowFile file = open("7,8\n1,2\n".getBytes(StandardCharsets.UTF_8), Set.of("8", "7"), false);
+    assertThat(file.isNamed()).isTrue();
+  }
+
+  @Test
+  void shouldDistinguishMissingFromEmptyValues() throws IOException {
+    assertThat(read("a,b,c\nx,\"\",\ny,n/a,\"n/a\"\n"))
+        .containsExactly("a VARCHAR, b VARCHAR, c VARCHAR", "x||null", "y|n/a|n/a");
+    assertThat(read("a,b\nx,\"\"\ny,n/a\n", "null=n/a")).contains("x|", "y|null");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "00917, VARCHAR",
+    "-3, BIGINT",
+    "9223372036854775807, BIGINT",
+    "92233720368547758070, 'DECIMAL(38,0)'",
+    "1e3, DOUBLE",
+    "NaN, DOUBLE",
+    "12:30, VARCHAR",
+    "true, VARCHAR"
+  })
+  void shouldInferTheTypeFromAllValues(String late, String type) throws IOException {
+    String text = "id,value\n" + "1,5\n".repeat(3_000) + "2," + late + "\n";
+    assertThat(read(text)).first().isEqualTo("id BIGINT, value " + type);
+  }
+
+  @Test
+  void shouldResolveDatesAndTimesFromOtherValues() throws IOException {
+    assertThat(read("a,b\n01/02/2024,13/02/2024\n"))
+        .containsExactly("a DATE, b DATE", "2024-02-01|2024-02-13");
+    assertThat(read("a,b\n1/2/2024 3:04 PM,2/28/2024\n"))
+        .containsExactly("a TIMESTAMP, b DATE", "2024-01-02 15:04:00|2024-02-28");
+    assertThat(read("a\n2024-02-01T10:00:00.123456789Z\n"))
+        .containsExactly("a TIMESTAMP WITH TIME ZONE", "2024-02-01 10:00:00.123456+00:00");
+    assertThat(read("a\n01/02/2024\n", "dateFormat=mdy")).last().isEqualTo("2024-01-02");
+    assertThat(read("a\n2024~01~02\n", "dateFormat=%Y~%d~%m")).last().isEqualTo("2024-02-01");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "a,b;1,01/02/2024 | line 2, column b: '01/02/2024' | --date-format dmy",
+        "a;b~1;1.234 | line 2, column b: '1.234' | --decimal point",
+        "n,t~1,2025-01-02T08:00+01~2,2025-01-02T08:00 | line 3, column t: '2025 | --time-zone UTC"
+      })
+  void shouldNotGuessAmbiguousFormats(String text, String place, String option) {
+    String lines = text.contains("~") ? text.replace('~', '\n') : text.replace(';', '\n');
+    assertThatExceptionOfType(WeirException.class)
+        .isThrownBy(() -> read(lines))
+        .withMessageContaining(place)
+        .withMessageContaining(option);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INTEGER, 3.7, false",
+    "INTEGER, 3.0, true",
+    "INTEGER, 3000000000, false",
+    "BIGINT, '1,234,567', true",
+    "'DECIMAL(6,2)', 12.50, true",
+    "'DECIMAL(6,2)', 12345.5, false",
+    "DATE, 2024-02-30, false",
+    "DATE, 2024-02-29 10:00, false",
+    "TIME, 9:05, true",
+    "BOOLEAN, yes, true",
+    "DOUBLE, x, false"
+  })
+  void shouldAcceptOnlyValuesThatFitTheColumnType(String type, String value, boolean fits)
+      throws IOException {
+    RowFile file =
+        open(("a;b\nx;" + value + "\n").getBytes(StandardCharsets.UTF_8), Set.of(), true);
+    List<ColumnFormat> formats = file.formats(Arrays.asList("VARCHAR", type), false);
+    List<String> rejected = new ArrayList<>();
+    var unused =
+        file.copy(
+            formats,
+            folder.resolve("copy"),
+            (line, column, reason, row) -> rejected.add(line + " " + column + " " + reason));
+    assertThat(rejected)
+        .isEqualTo(fits ? List.of() : List.of("2 b '" + value + "' is not a valid " + type));
+  }
+
+  @Test
+  void shouldReportMalformedFiles() {
+    for (Map.Entry<String, String> bad :
+        Map.of(
+                "", "empty",
+                "a,b\n1,2\n3\n", "line 3: there is 1 value for 2 columns",
+                "a,b\n1,\"2\n3,4\n", "line 2: a quote is opened and never closed",
+                "a,b\n1,\"2\"x\n", "line 2: unexpected text after a closing quote",
+                "GIF89a\u0000\u0001\u0000", "not a text file",
+                "a,b\n1,caf\u00e9 cr\u00e8me\n", "not encoded in UTF-16")
+            .entrySet()) {
+      String option = bad.getValue().contains("UTF-16") ? "encoding=utf-16" : "skip=0";
+      assertThatExceptionOfType(WeirException.class)
+          .as(bad.getKey())
+          .isThrownBy(() -> read(bad.getKey().getBytes(StandardCharsets.UTF_8), option))
+          .withMessageContaining(bad.getValue());
+    }
+  }
+
+  @Test
+  void shouldReportFaultsInAPreview() throws IOException {
+    Path path = Files.writeString(folder.resolve("p.csv"), "a,b\n1,2\n3\n5,6\n");
+    RowFile file =
+        RowFile.open(
+            path,
+            TextOptions.of(Map.of(), FileOption.Tool.REST),
+            Set.of(),
+            RowFile.FaultPolicy.REPORT);
+
+    assertThat(file.preview(Collections.nCopies(2, null), 10))
+        .containsExactly(List.of("1", "2"), List.of("5", "6"));
+    assertThat(file.notes())
+        .containsExactly(new FileNote("line 3: there is 1 value for 2 columns", "onError", true));
+  }
+
+  @Test
+  void shouldReadWorkbooks() throws IOException {
+    String rivers =
+        "<row r=\"1\">%s</row><row r=\"3\">%s%s%s%s</row>"
+                .formatted(
+                    text("Rivers of Europe"),
+                    text("id"),
+                    text("river"),
+                    text("length"),
+                    text("measured"))
+            + "<row r=\"4\"><c><v>1</v></c>%s<c><f>2*503.25</f><v>1006.5</v></c><c s=\"1\"><v>45443</v></c></row>"
+                .formatted(text("Loire"))
+            + "<row r=\"5\"><c><v>2</v></c>%s<c><v>652.25</v></c><c s=\"1\"><v>45627</v></c></row>"
+                .formatted(text("Pô"));
+    Map<String, String> sheets = new LinkedHashMap<>();
+    sheets.put("Rivers", rivers);
+    sheets.put(
+        "Seen",
+        "<row r=\"1\">" + text("at") + "</row><row r=\"2\"><c s=\"2\"><v>1.5</v></c></row>");
+    Path book = TestingWorkbook.write(folder.resolve("book.xlsx"), sheets);
+
+    assertThat(readSheet(book)).isEqualTo(RIVER_ROWS);
+    assertThat(readSheet(book, "sheet=Seen"))
+        .containsExactly("at TIMESTAMP", "1900-01-01 12:00:00");
+    assertThatExceptionOfType(WeirException.class)
+        .isThrownBy(() -> readSheet(book, "sheet=Lakes"))
+        .satisfies(failure -> assertThat(failure.hint()).contains("Rivers, Seen"));
+    byte[] locked = {
+      (byte) 0xd0, (byte) 0xcf, 0x11, (byte) 0xe0, (byte) 0xa1, (byte) 0xb1, 0x1a, (byte) 0xe1
+    };
+    Path secret = Files.write(folder.resolve("secret.xlsx"), locked);
+    assertThatExceptionOfType(WeirException.class)
+        .isThrownBy(() -> readSheet(secret))
+        .withMessageContaining("password");
+  }
+
+  private static String text(String text) {
+    return "<c t=\"inlineStr\"><is><t>" + text + "</t></is></c>";
+  }
+
+  private List<String> readSheet(Path book, String... options) throws IOException {
+    TextOptions specified = options(options);
+    return read(RowFile.openWorkbook(book, specified, Set.of(), RowFile.FaultPolicy.FAIL));
+  }
+
+  @Test
+  void shouldReadJson() throws IOException {
+    assertThat(readJson("{\"id\":1,\"day\":\"30-04-2025 10:06:21\"}\n{\"day\":null,\"id\":2}"))
+        .containsExactly("id BIGINT, day TIMESTAMP", "1|2025-04-30 10:06:21", "2|null");
+    assertThat(readJson("[{\"a\": \"7\", \"A\": \"\"}, {\"a\": \"8\", \"x\": [1, {}]}]"))
+        .containsExactly("a VARCHAR, A_1 VARCHAR, x VARCHAR", "7||null", "8|null|[1,{}]");
+    assertThat(readJson("{\"State\": 1}{\"state\": 2}")).containsExactly("State BIGINT", "1", "2");
+    for (String bad : List.of("{\"a\":1,\"a\":2}", "[{\"a\": 1}, {\"a\":", "{\"a\":1}\n7", "")) {
+      assertThatExceptionOfType(WeirException.class).as(bad).isThrownBy(() -> readJson(bad));
+    }
+  }
+
+  @Test
+  void shouldPreviewTheCompleteObjectsOfATruncatedArray() throws IOException {
+    Path sent =
+        Files.writeString(folder.resolve("sent"), "[{\"a\":1},{\"a\":2},{\"a\":{\"b\":3},\"c");
+    FilePrefix.copy(sent, folder.resolve("part"), '}');
+
+    RowFile file =
+        RowFile.openJson(folder.resolve("part"), options(), RowFile.FaultPolicy.REPORT, true);
+
+    assertThat(file.preview(Collections.nCopies(1, null), 10))
+        .containsExactly(List.of("1"), List.of("2"));
+  }
+
+  @Test
+  void shouldReadEveryKindOfCell() throws IOException {
+    String cells =
+        "<row>"
+            + text("a")
+            + text("b")
+            + text("c")
+            + text("d")
+            + "</row><row>"
+            + "<c s=\"3\"><v>1.5</v></c><c s=\"4\"><v>45443</v></c>"
+            + "<c t=\"d\"><v>2025-06-07T00:00:00</v></c>"
+            + text("x_x0009_y_x005F_x0009_")
+            + "</row>";
+    Path book = TestingWorkbook.write(folder.resolve("cells.xlsx"), Map.of("Cells", cells));
+
+    assertThat(readSheet(book)).last().isEqualTo("36:00:00|2024-05-31|2025-06-07|x\ty_x0009_");
+  }
+
+  @Test
+  void shouldReadThe1904DateSystemAndWorkbooksWithoutStyles() throws IOException {
+    String cells = "<row>" + text("day") + "</row><row><c s=\"1\"><v>366</v></c></row>";
+    Path book = TestingWorkbook.write(folder.resolve("mac.xlsx"), Map.of("Days", cells));
+    try (FileSystem zip = FileSystems.newFileSystem(book)) {
+      Path part = zip.getPath("xl/workbook.xml");
+      Files.writeString(
+          part, Files.readString(part).replace("<sheets>", "<workbookPr date1904=\"1\"/><sheets>"));
+    }
+    assertThat(readSheet(book)).containsExactly("day DATE", "1905-01-01");
+
+    try (FileSystem zip = FileSystems.newFileSystem(book)) {
+      Files.delete(zip.getPath("xl/styles.xml"));
+    }
+    assertThat(readSheet(book)).containsExactly("day BIGINT", "366");
+  }
+
+  @Test
+  void shouldKeepUnusualHeaders() throws IOException {
+    assertThat(read("tag,n,tag\nx,1,y\n"))
+        .containsExactly("tag VARCHAR, n BIGINT, tag_1 VARCHAR", "x|1|y");
+    assertThat(read("# rooms,inn\n4,Elk\n"))
+        .containsExactly("# rooms BIGINT, inn VARCHAR", "4|Elk");
+    assertThat(read("a,b,\n1,2,\n3,4,late\n"))
+        .containsExactly("a BIGINT, b BIGINT, column2 VARCHAR", "1|2|null", "3|4|late");
+  }
+
+  private List<String> readJson(String text) throws IOException {
+    Path file = Files.writeString(folder.resolve("file.json"), text);
+    return read(RowFile.openJson(file, options(), RowFile.FaultPolicy.FAIL, false));
+  }
+
+  private static TextOptions options(String... options) {
+    Map<FileOption, String> specified = new EnumMap<>(FileOption.class);
+    for (String option : options) {
+      String[] parts = option.split("=", 2);
+      specified.put(FileOption.find(parts[0]).orElseThrow(), parts[1]);
+    }
+    return TextOptions.of(specified, FileOption.Tool.COMMAND);
+  }
+
+  private RowFile open(byte[] text, Set<String> known, boolean rejecting, String... options)
+      throws IOException {
+    return RowFile.open(
+        Files.write(folder.resolve("file"), text),
+        options(options),
+        known,
+        rejecting ? RowFile.FaultPolicy.SKIP : RowFile.FaultPolicy.FAIL);
+  }
+
+  private List<String> read(String text, String... options) throws IOException {
+    return read(text.getBytes(StandardCharsets.UTF_8), options);
+  }
+
+  private List<String> read(byte[] text, String... options) throws IOException {
+    return read(open(text, Set.of(), false, options));
+  }
+
+  /** Returns the column names and types, followed by the copied rows. A missing value is null. */
+  private List<String> read(RowFile file) throws IOException {
+    List<@Nullable String> types = Collections.nCopies(file.names().size(), null);
+    List<ColumnFormat> formats = file.formats(types, false);
+    List<String> lines = new ArrayList<>();
+    List<String> header = new ArrayList<>();
+    for (int i = 0; i < formats.size(); i++) {
+      header.add(file.names().get(i) + " " + formats.get(i).type());
+    }
+    lines.add(String.join(", ", header));
+    Path copy = folder.resolve("copy");
+    var unused = file.copy(formats, copy, (line, column, reason, row) -> {});
+    CsvSyntax plain = CsvSyntax.DEFAULT;
+    try (CsvParser rows = new CsvParser(Files.newBufferedReader(copy), plain)) {
+      while (rows.next()) {
+        List<String> values = new ArrayList<>();
+        for (int i = 2; i < rows.size(); i++) {
+          values.add(rows.isMissing(i) ? "null" : rows.value(i));
+        }
+        lines.add(String.join("|", values));
+      }
+    }
+    return lines;
+  }
+}

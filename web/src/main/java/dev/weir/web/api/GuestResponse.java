@@ -1,9 +1,0 @@
-package dev.weir.web.api;
-
-/**
- * A newly created guest link for embedding a dashboard in other sites.
- *
- * @param url the iframe URL, which contains the guest token
- * @param expiresEpochMillis when the token expires
- */
-public record GuestResponse(String url, long expiresEpochMillis) {}

@@ -1,9 +1,0 @@
-package dev.weir.web.api;
-
-/**
- * An invitation that can be accepted.
- *
- * @param invitedBy the display name of the administrator who created it
- */
-public record InvitationPreview(
-    String user, String displayName, String invitedBy, long expiresEpochMillis) {}

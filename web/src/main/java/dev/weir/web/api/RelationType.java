@@ -1,7 +1,0 @@
-package dev.weir.web.api;
-
-/** Whether a catalog entry is a table or a view. */
-public enum RelationType {
-  TABLE,
-  VIEW
-}

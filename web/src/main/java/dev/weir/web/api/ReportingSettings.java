@@ -1,8 +1,0 @@
-package dev.weir.web.api;
-
-/**
- * The server settings that affect a report form.
- *
- * @param mailConfigured whether the server can send email
- */
-public record ReportingSettings(boolean mailConfigured) {}

@@ -1,6 +1,0 @@
-package dev.weir.web.api;
-
-import java.util.List;
-
-/** The fields and measures that a structured query on a table or model can use. */
-public record SourceFields(List<SourceField> fields, List<SourceMeasure> measures) {}

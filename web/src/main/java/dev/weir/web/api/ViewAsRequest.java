@@ -1,6 +1,0 @@
-package dev.weir.web.api;
-
-import org.jspecify.annotations.Nullable;
-
-/** A request to view Weir as a user or as a member of one role. Exactly one field is set. */
-public record ViewAsRequest(@Nullable String user, @Nullable String role) {}

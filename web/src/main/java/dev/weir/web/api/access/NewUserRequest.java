@@ -1,0 +1,17 @@
+package dev.weir.web.api.access;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to create a user.
+ *
+ * @param displayName null for the user's name
+ * @param roles existing roles that no resource manages
+ */
+public record NewUserRequest(
+    String name,
+    @Nullable String displayName,
+    @Nullable String email,
+    @Nullable Boolean admin,
+    @Nullable List<String> roles) {}

@@ -1,0 +1,29 @@
+package dev.weir.web.api.catalog;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a connection, named as in the Connection resource. A null field has its default.
+ *
+ * @param type {@code PostgreSQL}, {@code MySQL}, {@code Trino} or {@code Jdbc}
+ * @param host required, like {@code database}, except for type Jdbc
+ * @param jdbcUrl required for type Jdbc, like {@code driverClass}
+ * @param properties JDBC driver properties
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ConnectionProperties(
+    String type,
+    @Nullable String host,
+    @Nullable Integer port,
+    @Nullable String database,
+    @Nullable String jdbcUrl,
+    @Nullable String driverClass,
+    @Nullable List<String> schemas,
+    @Nullable Map<String, String> properties,
+    @Nullable Boolean requireTls,
+    @Nullable Integer connectionsMax,
+    @Nullable Long rowsMax,
+    @Nullable Integer timeoutSeconds) {}

@@ -1,0 +1,22 @@
+package dev.weir.web.api.job;
+
+import dev.weir.contracts.query.ExportFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to export a query result to a file.
+ *
+ * @param sql a single query
+ * @param name file name without the extension; null for {@code result}
+ * @param namespace namespace for unqualified table names; null for {@code default}
+ * @param cluster name of the ComputeCluster; null for the default cluster
+ * @param parameters values of the query's parameters, as in a submitted query; null for none
+ */
+public record ExportRequest(
+    @Nullable String sql,
+    @Nullable ExportFormat format,
+    @Nullable String name,
+    @Nullable String namespace,
+    @Nullable String cluster,
+    @Nullable List<@Nullable Object> parameters) {}

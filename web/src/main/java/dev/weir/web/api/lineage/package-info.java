@@ -1,0 +1,5 @@
+/** Request and response types for lineage. */
+@NullMarked
+package dev.weir.web.api.lineage;
+
+import org.jspecify.annotations.NullMarked;

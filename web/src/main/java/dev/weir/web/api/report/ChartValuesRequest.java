@@ -1,0 +1,20 @@
+package dev.weir.web.api.report;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request for the values of a chart on which an alert condition can be set.
+ *
+ * @param dashboard slug of the dashboard; null for a notebook
+ * @param notebook slug of the notebook; null for a dashboard
+ * @param chart name of the chart or cell
+ * @param filters as in a Report's {@code spec.content.filters}
+ * @param timeZone the report's time zone; null for UTC
+ */
+public record ChartValuesRequest(
+    @Nullable String dashboard,
+    @Nullable String notebook,
+    @Nullable String chart,
+    @Nullable Map<String, String> filters,
+    @Nullable String timeZone) {}

@@ -1,0 +1,184 @@
+package dev.weir.web.server.access;
+
+import dev.weir.contracts.config.WebConfig;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.web.api.access.NewTokenResponse;
+import dev.weir.web.api.access.OidcAuthorizationRequest;
+import dev.weir.web.api.access.OidcAuthorizationResponse;
+import dev.weir.web.api.access.OidcStatusResponse;
+import dev.weir.web.api.access.OidcTokenRequest;
+import dev.weir.web.session.OpenedSession;
+import dev.weir.web.session.PendingSignIn;
+import dev.weir.web.session.SingleSignOnService;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint for single sign-on with OpenID Connect. None of its operations needs a token. */
+@Path(OidcEndpoint.PATH)
+@Produces(MediaType.APPLICATION_JSON)
+@Singleton
+@RunOnVirtualThread
+@Tag(name = OidcEndpoint.TAG)
+public class OidcEndpoint {
+  static final String PATH = "/api/v1/oidc";
+  public static final String TAG = "Single sign-on";
+
+  private static final String NO_STORE = "no-store";
+
+  private final SingleSignOnService signOn;
+  private final String publicUrl;
+
+  public OidcEndpoint(SingleSignOnService signOn, WebConfig config) {
+    this.signOn = signOn;
+    this.publicUrl = config.publicUrl();
+  }
+
+  /** Returns whether single sign-on is set up, and why the last attempt failed. */
+  @GET
+  @Operation(operationId = "readOidcStatus", summary = "Returns whether single sign-on is set up")
+  @APIResponse(
+      responseCode = "200",
+      description = "The state of single sign-on",
+      content = @Content(schema = @Schema(implementation = OidcStatusResponse.class)))
+  public Response read(@Context UriInfo uri, @Context HttpHeaders headers) {
+    SignInCookies cookies = cookies(uri, headers);
+    return Response.ok(new OidcStatusResponse(signOn.isEnabled(), cookies.findFailure()))
+        .header(HttpHeaders.CACHE_CONTROL, NO_STORE)
+        .cookie(cookies.clearFailure())
+        .build();
+  }
+
+  /** Redirects a browser to the provider. */
+  @GET
+  @Path("/start")
+  @Operation(hidden = true)
+  public Response start(
+      @Context UriInfo uri,
+      @Context HttpHeaders headers,
+      @QueryParam("next") @Nullable String next) {
+    SignInCookies cookies = cookies(uri, headers);
+    String page = PendingSignIn.pageOrHome(next);
+    try {
+      OidcAuthorizationResponse started = signOn.begin(callbackUri(uri, headers));
+      return redirect(started.authorizationUrl())
+          .cookie(cookies.clearAbandoned())
+          .cookie(
+              cookies.setPending(started.state(), new PendingSignIn(started.codeVerifier(), page)))
+          .build();
+    } catch (WeirException e) {
+      return failed(cookies, page, e).build();
+    }
+  }
+
+  /**
+   * Opens the session and redirects to the requested page. The browser withholds the
+   * SameSite=Strict session cookie from that navigation, which loads only static files, and sends
+   * it with the page's own requests.
+   */
+  @GET
+  @Path("/callback")
+  @Operation(hidden = true)
+  public Response callback(
+      @Context UriInfo uri,
+      @Context HttpHeaders headers,
+      @QueryParam("state") @Nullable String state) {
+    SignInCookies cookies = cookies(uri, headers);
+    PendingSignIn pending = cookies.findPending(state);
+    String page = pending == null ? "/" : pending.next();
+    String query = Objects.requireNonNullElse(uri.getRequestUri().getRawQuery(), "");
+    try {
+      OpenedSession opened = signOn.openSession(callbackUri(uri, headers), pending, query);
+      return redirect(page)
+          .cookie(cookies.clearPending(state))
+          .cookie(SessionCookie.set(opened, cookies.secure()))
+          .build();
+    } catch (WeirException e) {
+      return failed(cookies, page, e).cookie(cookies.clearPending(state)).build();
+    }
+  }
+
+  /** Starts the sign-in of a command-line client. */
+  @POST
+  @Path("/authorizations")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Operation(
+      operationId = "createOidcAuthorization",
+      summary = "Starts a sign-in whose callback goes to a loopback address")
+  public OidcAuthorizationResponse authorize(
+      @RequestBody(required = true) OidcAuthorizationRequest request) {
+    return signOn.beginOnLoopback(request);
+  }
+
+  /** Completes the sign-in of a command-line client. */
+  @POST
+  @Path("/tokens")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Operation(
+      operationId = "createOidcToken",
+      summary = "Completes a sign-in and returns a token for one session lifetime")
+  @APIResponse(
+      responseCode = "201",
+      description = "The new token, including its secret",
+      content = @Content(schema = @Schema(implementation = NewTokenResponse.class)))
+  public Response createToken(@RequestBody(required = true) OidcTokenRequest request) {
+    return Response.status(Response.Status.CREATED)
+        .entity(signOn.createToken(request))
+        .header(HttpHeaders.CACHE_CONTROL, NO_STORE)
+        .build();
+  }
+
+  /**
+   * Returns the callback on the host that the browser used, because only that host receives the
+   * cookie. The provider accepts only registered callbacks, so the Host header needs no check.
+   */
+  private String callbackUri(UriInfo uri, HttpHeaders headers) {
+    return (isSecure(uri, headers) ? "https://" : "http://")
+        + uri.getRequestUri().getRawAuthority()
+        + PATH
+        + "/callback";
+  }
+
+  /** Also relies on the public URL, for a proxy that sends no {@code X-Forwarded-Proto}. */
+  private boolean isSecure(UriInfo uri, HttpHeaders headers) {
+    return SessionCookie.isSecure(uri, headers)
+        || publicUrl.equalsIgnoreCase("https://" + uri.getRequestUri().getRawAuthority());
+  }
+
+  private SignInCookies cookies(UriInfo uri, HttpHeaders headers) {
+    return new SignInCookies(headers.getCookies(), isSecure(uri, headers));
+  }
+
+  private static Response.ResponseBuilder failed(
+      SignInCookies cookies, String page, WeirException failure) {
+    return redirect("/login?next=" + URLEncoder.encode(page, StandardCharsets.UTF_8))
+        .cookie(cookies.setFailure(failure));
+  }
+
+  /** Sets the header as text: JAX-RS would resolve a path against the address behind the proxy. */
+  private static Response.ResponseBuilder redirect(String location) {
+    return Response.status(Response.Status.SEE_OTHER)
+        .header(HttpHeaders.LOCATION, location)
+        .header(HttpHeaders.CACHE_CONTROL, NO_STORE);
+  }
+}

@@ -1,0 +1,34 @@
+package dev.weir.web.server.compute;
+
+import dev.weir.web.api.console.ClusterSummary;
+import dev.weir.web.console.ClusterService;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+
+/** REST endpoint for the ComputeClusters on which statements can run. */
+@Path("/api/v1/clusters")
+@Produces(MediaType.APPLICATION_JSON)
+@Singleton
+@RunOnVirtualThread
+@Tag(name = "Console")
+public class ClusterEndpoint {
+  private final ClusterService clusters;
+
+  public ClusterEndpoint(ClusterService clusters) {
+    this.clusters = clusters;
+  }
+
+  /** Lists all clusters, sorted by name. */
+  @GET
+  @Operation(operationId = "listClusters", summary = "Lists the ComputeClusters, sorted by name")
+  public List<ClusterSummary> list() {
+    return clusters.list();
+  }
+}

@@ -1,0 +1,150 @@
+package dev.weir.web.server.dashboard;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.weir.web.api.content.VersionResponse;
+import dev.weir.web.api.model.ModelResponse;
+import dev.weir.web.api.model.ModelSummary;
+import dev.weir.web.api.model.SourceFields;
+import dev.weir.web.model.ModelService;
+import dev.weir.web.server.http.Callers;
+import dev.weir.web.server.http.IfMatch;
+import io.smallrye.common.annotation.RunOnVirtualThread;
+import jakarta.inject.Singleton;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint for models. */
+@Path("/api/v1/models")
+@Produces(MediaType.APPLICATION_JSON)
+@Singleton
+@RunOnVirtualThread
+@Tag(name = "Models")
+public class ModelEndpoint {
+  private final ModelService models;
+
+  public ModelEndpoint(ModelService models) {
+    this.models = models;
+  }
+
+  /** Lists models, sorted by title. */
+  @GET
+  @Operation(operationId = "listModels", summary = "Lists models, sorted by title")
+  public List<ModelSummary> list(@Context ContainerRequestContext request) {
+    return models.list(Callers.of(request));
+  }
+
+  /** Returns a model, checked against its tables. */
+  @GET
+  @Path("/{slug}")
+  @Operation(operationId = "readModel", summary = "Returns a model, checked against its tables")
+  public ModelResponse read(
+      @Context ContainerRequestContext request, @PathParam("slug") String slug) {
+    return models.read(Callers.of(request), slug, !Callers.isReconciler(request));
+  }
+
+  /** Validates and stores a model; stores nothing if it is invalid. */
+  @PUT
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/{slug}")
+  @Operation(
+      operationId = "putModel",
+      summary = "Validates and stores a model; stores nothing if it is invalid")
+  public ModelResponse put(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @HeaderParam("If-Match") @Nullable String version,
+      @RequestBody(
+              required = true,
+              description = "The Model resource",
+              content = @Content(schema = @Schema(ref = "#/components/schemas/Model")))
+          String resource) {
+    return models.put(Callers.of(request), slug, resource, IfMatch.parse(version));
+  }
+
+  /** Validates a model without storing it. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Path("/{slug}/check")
+  @Operation(operationId = "checkModel", summary = "Validates a model without storing it")
+  @APIResponse(responseCode = "204", description = "The model is valid")
+  public void check(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @RequestBody(
+              required = true,
+              description = "The Model resource",
+              content = @Content(schema = @Schema(ref = "#/components/schemas/Model")))
+          String resource) {
+    models.check(Callers.of(request), slug, resource);
+  }
+
+  /** Deletes a model; one that dashboards use requires force=true. */
+  @DELETE
+  @Path("/{slug}")
+  @Operation(
+      operationId = "deleteModel",
+      summary = "Deletes a model; one that dashboards use requires force=true")
+  public void delete(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @QueryParam("force") @DefaultValue("false") boolean force) {
+    models.delete(Callers.of(request), slug, force);
+  }
+
+  /** Lists the model's versions, newest first. */
+  @GET
+  @Path("/{slug}/versions")
+  @Operation(
+      operationId = "listModelVersions",
+      summary = "Lists the model's versions, newest first")
+  public List<VersionResponse> versions(
+      @Context ContainerRequestContext request, @PathParam("slug") String slug) {
+    return models.listVersions(Callers.of(request), slug);
+  }
+
+  /** Returns a saved version of the model. */
+  @GET
+  @Path("/{slug}/versions/{version}")
+  @Operation(operationId = "readModelVersion", summary = "Returns a saved version of the model")
+  @APIResponse(
+      responseCode = "200",
+      description = "The Model resource",
+      content = @Content(schema = @Schema(ref = "#/components/schemas/Model")))
+  public JsonNode version(
+      @Context ContainerRequestContext request,
+      @PathParam("slug") String slug,
+      @PathParam("version") long version) {
+    return models.readVersion(Callers.of(request), slug, version);
+  }
+
+  /** Lists the model's fields with their types, and its measures. */
+  @GET
+  @Path("/{slug}/fields")
+  @Operation(
+      operationId = "listModelFields",
+      summary = "Lists the model's fields with their types, and its measures")
+  public SourceFields fields(
+      @Context ContainerRequestContext request, @PathParam("slug") String slug) {
+    return models.listFields(Callers.of(request), slug);
+  }
+}

@@ -1,0 +1,5 @@
+/** HTTP endpoints for notebooks. */
+@NullMarked
+package dev.weir.web.server.notebook;
+
+import org.jspecify.annotations.NullMarked;
