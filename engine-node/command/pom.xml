@@ -10,7 +10,6 @@
     <dependency><groupId>dev.weir</groupId><artifactId>engine-analyzer</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-federation</artifactId></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-execution</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-write</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>

@@ -11,7 +11,6 @@
     <dependency><groupId>dev.weir</groupId><artifactId>engine-federation</artifactId></dependency>
     <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-format-structures</artifactId></dependency>
     <dependency><groupId>org.apache.arrow</groupId><artifactId>arrow-c-data</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.weir</groupId><artifactId>engine-trino</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
