@@ -50,7 +50,7 @@
 
   <subpackage name="formats">
     <allow pkg="dev.weir.formats"/>
-    <allow pkg="(org.duckdb|org.apache.commons.compress)" regex="true"/>
+    <allow pkg="org.apache.commons.compress"/>
     <allow pkg="(com.fasterxml.aalto|javax.xml.stream|io.airlift.compress.zstd|org.mozilla.universalchardet)" regex="true"/>
   </subpackage>
 

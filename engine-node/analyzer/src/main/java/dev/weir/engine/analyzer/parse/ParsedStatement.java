@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.parse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.SourcePosition;
+import dev.weir.sql.EditedText;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

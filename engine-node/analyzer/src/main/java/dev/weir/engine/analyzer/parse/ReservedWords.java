@@ -1,5 +1,6 @@
 package dev.weir.engine.analyzer.parse;
 
+import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.UserFunctions;
 import java.util.ArrayDeque;
 import java.util.Deque;

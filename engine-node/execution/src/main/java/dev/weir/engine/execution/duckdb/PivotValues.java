@@ -1,8 +1,8 @@
 package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.EditedText;
 import dev.weir.engine.analyzer.parse.PivotLists;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
 import java.sql.ResultSet;
 import java.sql.SQLException;

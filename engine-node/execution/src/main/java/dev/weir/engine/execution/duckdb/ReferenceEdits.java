@@ -2,8 +2,8 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.EditedText.Edit;
 import dev.weir.engine.analyzer.parse.TableReference;
+import dev.weir.sql.EditedText.Edit;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;

@@ -1,4 +1,4 @@
-package dev.weir.engine.analyzer.parse;
+package dev.weir.sql;
 
 import java.util.ArrayList;
 import java.util.Comparator;
