@@ -63,6 +63,8 @@ class MetricsReferenceIT {
         .filter(line -> !line.startsWith("| `weir_backup_"))
         // PostgresServerIT checks these.
         .filter(line -> !line.startsWith("| `weir_postgres_"))
+        // PeriodicTaskTest checks these.
+        .filter(line -> !line.startsWith("| `weir_task_"))
         // StreamLogIT checks these.
         .filter(line -> !line.startsWith("| `weir_log_"))
         // BucketStreamIT checks these, because only a running Stream has samples.

@@ -1,0 +1,5 @@
+/** Periodic background work and retries. */
+@NullMarked
+package dev.weir.contracts.task;
+
+import org.jspecify.annotations.NullMarked;
