@@ -6,6 +6,7 @@ import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.Origin;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.contracts.query.StatementDescription;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -84,7 +85,8 @@ public record CellStatement(
                     .collect(Collectors.joining(", ")));
     List<Parameter> used = new ArrayList<>();
     String sql =
-        StatementText.replaceTokens(text, token -> toPositional(token, spec.parameters(), used));
+        EditedText.replaceTokens(
+            text, token -> toPositional(token.text(), spec.parameters(), used));
     List<@Nullable Object> parameters = new ArrayList<>();
     Map<String, @Nullable String> values = new LinkedHashMap<>();
     for (Parameter parameter : used) {
@@ -132,7 +134,7 @@ public record CellStatement(
     for (int i = 0; i < parameters.size(); i++) {
       literals.put("$" + (i + 1), literal(parameters.get(i)));
     }
-    return StatementText.replaceTokens(sql, token -> literals.getOrDefault(token, token));
+    return EditedText.replaceTokens(sql, token -> literals.get(token.text()));
   }
 
   private static String literal(@Nullable Object value) {

@@ -1,9 +1,11 @@
 package dev.weir.crds.notebook;
 
+import dev.weir.sql.EditedText;
 import dev.weir.sql.MainKeyword;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Finds the parameters, table references and WITH names in the text of a statement. */
@@ -81,7 +82,7 @@ final class StatementText {
   private StatementText(String sql) {
     Token keyword = MainKeyword.of(sql);
     joinsWithUsing = keyword.isWord("MERGE") || keyword.isWord("DELETE");
-    List<Token> tokens = SqlLexer.tokenize(sql);
+    TokenSpan tokens = TokenSpan.of(sql);
     for (int i = 0; i < tokens.size(); i++) {
       followWith(tokens.get(i));
       scanToken(tokens.get(i), i + 1 < tokens.size() ? tokens.get(i + 1).text() : ";");
@@ -111,16 +112,16 @@ final class StatementText {
    * the alias.
    */
   static String redirect(String sql, Map<String, String> names) {
-    StringBuilder text = new StringBuilder(sql);
-    for (Reference reference : new StatementText(sql).references.reversed()) {
+    List<EditedText.Edit> edits = new ArrayList<>();
+    for (Reference reference : new StatementText(sql).references) {
       String name = names.get(reference.name());
       Token token = reference.token();
       if (name != null) {
         String alias = reference.aliased() ? "" : " AS " + token.text();
-        text.replace(token.start(), token.end(), SqlText.name(name) + alias);
+        edits.add(new EditedText.Edit(token, SqlText.name(name) + alias));
       }
     }
-    return text.toString();
+    return EditedText.of(sql, edits).text();
   }
 
   private void followWith(Token token) {
@@ -198,17 +199,6 @@ final class StatementText {
     return (token.isName() ? token.value() : token.text()).toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the statement with {@code replacement} applied to each token. */
-  static String replaceTokens(String sql, UnaryOperator<String> replacement) {
-    StringBuilder text = new StringBuilder();
-    int end = 0;
-    for (Token token : SqlLexer.tokenize(sql)) {
-      text.append(sql, end, token.start()).append(replacement.apply(token.text()));
-      end = token.end();
-    }
-    return text.append(sql, end, sql.length()).toString();
-  }
-
   /** Returns the statement on one line, without comments or a trailing semicolon. */
   static String inOneLine(String sql) {
     StringBuilder line = new StringBuilder();
@@ -229,18 +219,10 @@ final class StatementText {
    * @param definitions comma-separated {@code name AS (statement)} clauses
    */
   static String withTables(String sql, String definitions) {
-    int begin = 0;
-    boolean with = false;
-    for (Token each : SqlLexer.tokenize(sql, 0, 2)) {
-      if (each.isWord(with ? "RECURSIVE" : "WITH")) {
-        begin = each.end();
-        with = true;
-      } else {
-        begin = with ? begin : each.start();
-        break;
-      }
-    }
+    TokenSpan head = TokenSpan.of(sql, 0, 2);
+    boolean with = head.is(0, "WITH");
+    int at = with ? head.get(head.is(1, "RECURSIVE") ? 1 : 0).end() : head.at(0).start();
     String inserted = with ? " " + definitions + "," : "WITH " + definitions + " ";
-    return sql.substring(0, begin) + inserted + sql.substring(begin);
+    return EditedText.of(sql, List.of(new EditedText.Edit(at, at, inserted))).text();
   }
 }

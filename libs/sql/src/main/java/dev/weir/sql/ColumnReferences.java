@@ -1,5 +1,6 @@
 package dev.weir.sql;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,21 +21,23 @@ public final class ColumnReferences {
   /** Returns the identifiers in lowercase. They can include keywords and names of struct fields. */
   public static Set<String> of(String expression) {
     Set<String> names = new TreeSet<>();
-    find(expression).forEach(token -> names.add(fold(token.value())));
+    TokenSpan tokens = TokenSpan.of(expression);
+    find(tokens).forEach(i -> names.add(fold(tokens.get(i).value())));
     return names;
   }
 
   /** Replaces column names, all at once. The keys of {@code newNames} are lowercase. */
   public static String rename(String expression, Map<String, String> newNames) {
-    StringBuilder renamed = new StringBuilder(expression);
-    for (Token token : find(expression).reversed()) {
-      String name = newNames.get(fold(token.value()));
-      boolean structField = expression.substring(0, token.start()).stripTrailing().endsWith(".");
-      if (name != null && !structField && !name.equalsIgnoreCase(token.value())) {
-        renamed.replace(token.start(), token.end(), SqlText.name(name));
+    TokenSpan tokens = TokenSpan.of(expression);
+    List<EditedText.Edit> edits = new ArrayList<>();
+    for (int i : find(tokens).toArray()) {
+      String name = newNames.get(fold(tokens.get(i).value()));
+      boolean structField = tokens.is(i - 1, ".");
+      if (name != null && !structField && !tokens.get(i).isNamed(name)) {
+        edits.add(new EditedText.Edit(tokens.get(i), SqlText.name(name)));
       }
     }
-    return renamed.toString();
+    return EditedText.of(expression, edits).text();
   }
 
   /** Returns whether a name occurs as a word, even in a string, which can select a struct field. */
@@ -50,14 +53,11 @@ public final class ColumnReferences {
     return name.toLowerCase(Locale.ROOT);
   }
 
-  private static List<Token> find(String expression) {
-    List<Token> tokens = SqlLexer.tokenize(expression);
+  private static IntStream find(TokenSpan tokens) {
     return IntStream.range(0, tokens.size())
-        .filter(i -> tokens.get(i).isName() && RESERVED.stream().noneMatch(tokens.get(i)::isWord))
-        .filter(i -> i + 1 == tokens.size() || !followsFunctionOrType(tokens.get(i + 1)))
-        .filter(i -> i < 2 || !precedeTypeOrUnit(tokens.get(i - 2), tokens.get(i - 1)))
-        .mapToObj(tokens::get)
-        .toList();
+        .filter(i -> tokens.get(i).isName() && !tokens.get(i).isWordIn(RESERVED))
+        .filter(i -> !followsFunctionOrType(tokens.at(i + 1)))
+        .filter(i -> i < 2 || !precedeTypeOrUnit(tokens.get(i - 2), tokens.get(i - 1)));
   }
 
   private static boolean followsFunctionOrType(Token next) {

@@ -3,6 +3,8 @@ package dev.weir.sql;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Text with some ranges replaced. It maps positions in the edited text back to the original, so
@@ -17,7 +19,12 @@ public final class EditedText {
    * @param end end index, exclusive; equal to {@code start} for an insertion
    * @param replacement the new text
    */
-  public record Edit(int start, int end, String replacement) {}
+  public record Edit(int start, int end, String replacement) {
+    /** The replacement of one token. */
+    public Edit(Token token, String replacement) {
+      this(token.start(), token.end(), replacement);
+    }
+  }
 
   private final String text;
   private final List<Edit> edits;
@@ -44,6 +51,23 @@ public final class EditedText {
     }
     edited.append(original, copied, original.length());
     return new EditedText(edited.toString(), List.copyOf(ordered));
+  }
+
+  /**
+   * Replaces single tokens, and retains the comments and whitespace between them.
+   *
+   * @param replacements called once for each token, in order; returns null to retain the token
+   */
+  public static String replaceTokens(String sql, Function<Token, @Nullable String> replacements) {
+    List<Edit> edits = new ArrayList<>();
+    SqlLexer lexer = new SqlLexer(sql);
+    for (Token token = lexer.next(); token.kind() != Token.Kind.END; token = lexer.next()) {
+      String replacement = replacements.apply(token);
+      if (replacement != null) {
+        edits.add(new Edit(token, replacement));
+      }
+    }
+    return of(sql, edits).text();
   }
 
   /**

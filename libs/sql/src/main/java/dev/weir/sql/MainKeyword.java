@@ -12,27 +12,23 @@ public final class MainKeyword {
    * not be valid; the result is the END token if nothing follows.
    */
   public static Token of(String sql) {
-    SqlLexer lexer = new SqlLexer(sql);
-    Token token = lexer.next();
-    while (token.isSymbol('(') || token.isSymbol(';') || token.isWord("WITH")) {
-      token = token.isWord("WITH") ? skipDefinitions(lexer) : lexer.next();
+    TokenCursor tokens = new TokenCursor(sql, 0, false);
+    while (tokens.peek().isSymbolIn("(;") || tokens.peek().isWord("WITH")) {
+      if (tokens.next().isWord("WITH")) {
+        skipDefinitions(tokens);
+      }
     }
-    return token;
+    return tokens.peek();
   }
 
   /** Skips {@code name [(columns)] [USING KEY (columns)] AS (query), …}. */
-  private static Token skipDefinitions(SqlLexer lexer) {
-    int depth = 0;
-    boolean closed = false;
-    Token token = lexer.next();
-    while (token.kind() != Token.Kind.END) {
-      if (closed && !token.isSymbol(',') && !token.isWord("AS") && !token.isWord("USING")) {
-        break;
+  private static void skipDefinitions(TokenCursor tokens) {
+    int outer = tokens.depth();
+    while (tokens.hasNext()) {
+      boolean closed = tokens.next().isSymbol(')') && tokens.depth() == outer;
+      if (closed && !tokens.accept(',') && !tokens.accept("AS") && !tokens.accept("USING")) {
+        return;
       }
-      depth += token.isSymbol('(') ? 1 : token.isSymbol(')') ? -1 : 0;
-      closed = depth == 0 && token.isSymbol(')');
-      token = lexer.next();
     }
-    return token;
   }
 }

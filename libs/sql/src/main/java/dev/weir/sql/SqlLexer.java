@@ -3,6 +3,7 @@ package dev.weir.sql;
 import dev.weir.sql.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Splits SQL text into tokens, with DuckDB's rules for strings, quoted identifiers, comments and
@@ -27,26 +28,10 @@ public final class SqlLexer {
     this.position = offset;
   }
 
-  /** Returns all tokens, excluding comments and the {@link Kind#END} token. */
-  public static List<Token> tokenize(String sql) {
-    return tokenize(sql, 0, Integer.MAX_VALUE);
-  }
-
-  /**
-   * Returns at most {@code limit} tokens starting at {@code offset}, excluding comments and the
-   * {@link Kind#END} token.
-   */
-  public static List<Token> tokenize(String sql, int offset, int limit) {
-    SqlLexer lexer = new SqlLexer(sql, offset);
-    List<Token> tokens = new ArrayList<>();
-    while (tokens.size() < limit) {
-      Token token = lexer.next();
-      if (token.kind() == Kind.END) {
-        break;
-      }
-      tokens.add(token);
-    }
-    return tokens;
+  /** Returns the tokens on demand, excluding comments and the {@link Kind#END} token. */
+  public static Stream<Token> stream(String sql) {
+    SqlLexer lexer = new SqlLexer(sql);
+    return Stream.iterate(lexer.next(), token -> token.kind() != Kind.END, token -> lexer.next());
   }
 
   /**

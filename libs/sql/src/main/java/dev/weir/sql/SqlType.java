@@ -18,9 +18,6 @@ public record SqlType(String name, String kind, List<Integer> numbers, List<Memb
   /** A component of a nested type. The name is empty for elements and unnamed fields. */
   public record Member(String name, SqlType type) {}
 
-  /** A type inside a statement, and the offset after its last token. */
-  public record Declaration(SqlType type, int end) {}
-
   /** Copies the lists. */
   public SqlType {
     numbers = List.copyOf(numbers);
@@ -34,7 +31,7 @@ public record SqlType(String name, String kind, List<Integer> numbers, List<Memb
    */
   public static SqlType parseLenient(String name) {
     try {
-      return new TypeParser(name, 0, true).readAll();
+      return new TypeParser(new TokenCursor(name), true).readAll();
     } catch (SqlSyntaxException e) {
       return new SqlType(name, name, List.of(), List.of());
     }
@@ -46,16 +43,7 @@ public record SqlType(String name, String kind, List<Integer> numbers, List<Memb
    * @throws SqlSyntaxException if {@code name} is not exactly one type
    */
   public static SqlType parse(String name) {
-    return new TypeParser(name, 0, false).readAll();
-  }
-
-  /**
-   * Parses the type that starts at {@code offset} of a statement.
-   *
-   * @throws SqlSyntaxException if there is none
-   */
-  public static Declaration parseAt(String sql, int offset) {
-    return new TypeParser(sql, offset, false).readDeclaration();
+    return new TypeParser(new TokenCursor(name), false).readAll();
   }
 
   /** Returns the type of the field or element at {@code index} of this nested type. */

@@ -1,5 +1,8 @@
 package dev.weir.sql;
 
+import java.util.Collection;
+import java.util.Locale;
+
 /**
  * A token of SQL text. It refers to its source instead of copying from it, because a VALUES list
  * can have millions of tokens. Immutable.
@@ -59,16 +62,53 @@ public record Token(Kind kind, String source, int start, int end) {
     return source.substring(start + 1, end - 1).replace(single + single, single);
   }
 
+  /** The {@link #value} in upper case, in which parsers compare and print keywords. */
+  public String upper() {
+    return value().toUpperCase(Locale.ROOT);
+  }
+
+  /** The {@link #value} as PostgreSQL reads it: an unquoted word is folded to lower case. */
+  public String folded() {
+    return kind == Kind.WORD ? text().toLowerCase(Locale.ROOT) : value();
+  }
+
   /** Whether this is the unquoted {@code word}, ignoring case. */
   public boolean isWord(String word) {
-    return kind == Kind.WORD
-        && end - start == word.length()
-        && source.regionMatches(true, start, word, 0, word.length());
+    return kind == Kind.WORD && is(word);
+  }
+
+  /** Whether this is one of the unquoted {@code words}, ignoring case. */
+  public boolean isWordIn(Collection<String> words) {
+    return kind == Kind.WORD && words.stream().anyMatch(this::is);
+  }
+
+  /** Whether the token is written as {@code text}, ignoring case. */
+  public boolean is(String text) {
+    return end - start == text.length()
+        && source.regionMatches(true, start, text, 0, text.length());
   }
 
   /** Whether this is the given punctuation or operator character. */
   public boolean isSymbol(char symbol) {
     return kind == Kind.SYMBOL && source.charAt(start) == symbol;
+  }
+
+  /** Whether this is one of the given punctuation or operator characters. */
+  public boolean isSymbolIn(String symbols) {
+    return kind == Kind.SYMBOL && symbols.indexOf(source.charAt(start)) >= 0;
+  }
+
+  public boolean isOpeningBracket() {
+    return isSymbolIn("([{");
+  }
+
+  public boolean isClosingBracket() {
+    return isSymbolIn(")]}");
+  }
+
+  /** Whether this is the identifier {@code name}, ignoring case and quotes. */
+  public boolean isNamed(String name) {
+    return isName() && value().equalsIgnoreCase(name);
   }
 
   /** Returns whether this token can be an identifier. */

@@ -87,7 +87,7 @@ class SqlLexerDifferentialTest {
         .forEach(
             codePoint -> {
               String sql = "SELECT" + Character.toString(codePoint) + "42 AS n";
-              assertThat(SqlLexer.tokenize(sql).get(1).text().equals("42"))
+              assertThat(TokenSpan.of(sql).get(1).text().equals("42"))
                   .as("U+%04X", codePoint)
                   .isEqualTo(query(sql, false).isPresent());
             });
@@ -98,7 +98,7 @@ class SqlLexerDifferentialTest {
   void shouldEndNumbersWhereDuckDbDoes(String text) {
     // DuckDB reads the text after the number as a column alias, which must equal the lexer's last
     // token.
-    assertThat(query("SELECT " + text, true)).contains(SqlLexer.tokenize(text).getLast().text());
+    assertThat(query("SELECT " + text, true)).contains(TokenSpan.of(text).getLast().text());
   }
 
   private static String randomText(Random random) {

@@ -44,14 +44,12 @@ class SqlLexerTest {
 
   @Test
   void shouldSkipCommentsAndStopAtTheLimit() {
-    assertThat(SqlLexer.tokenize("a b /* c */ d e", 1, 2))
-        .map(Token::text)
-        .containsExactly("b", "d");
+    assertThat(TokenSpan.of("a b /* c */ d e", 1, 2)).map(Token::text).containsExactly("b", "d");
   }
 
   @Test
   void shouldLocateAnUnterminatedToken() {
-    Token last = SqlLexer.tokenize("SELECT $tag$ x").getLast();
+    Token last = TokenSpan.of("SELECT $tag$ x").getLast();
 
     assertThatThrownBy(last::validate)
         .isInstanceOfSatisfying(

@@ -30,10 +30,10 @@ class SqlTypeTest {
   void shouldFindTheEndOfATypeInAStatement() {
     String sql = "at timestamp(3) /* UTC */ with  time zone NOT NULL";
 
-    SqlType.Declaration declaration = SqlType.parseAt(sql, 3);
+    TokenCursor tokens = new TokenCursor(sql).fork(1);
 
-    assertThat(declaration.type().kind()).isEqualTo("TIMESTAMP WITH TIME ZONE");
-    assertThat(sql.substring(declaration.end())).isEqualTo(" NOT NULL");
+    assertThat(tokens.type().kind()).isEqualTo("TIMESTAMP WITH TIME ZONE");
+    assertThat(sql.substring(tokens.previous().end())).isEqualTo(" NOT NULL");
   }
 
   @Test

@@ -158,7 +158,7 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
       case TableCommand.CreateTableAs create -> create.query().text();
       case TableCommand.CreateView create -> create.query().text();
       case ShowCommand.DescribeQuery describe -> describe.query().text();
-      case DataCommand.Insert insert when WritePlanner.mayReadTables(sql) ->
+      case DataCommand.Insert insert when mayReadTables(insert) ->
           select(insert.with(), null, expressions(insert));
       case DataCommand.Delete delete ->
           select(delete.with(), delete.using(), Stream.ofNullable(delete.where()));
@@ -173,6 +173,11 @@ record StatementTables(TableAccess access, SessionOpener sessions) {
                   merge.clauses().stream().flatMap(StatementTables::expressions)));
       default -> null;
     };
+  }
+
+  /** Returns false only if the statement certainly has no query other than VALUES. */
+  static boolean mayReadTables(DataCommand.Insert insert) {
+    return insert.with() != null || expressions(insert).anyMatch(SqlSlice::mayReadTables);
   }
 
   private static String select(

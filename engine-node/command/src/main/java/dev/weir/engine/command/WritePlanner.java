@@ -18,8 +18,6 @@ import dev.weir.engine.write.commit.VerifiedCommits;
 import dev.weir.engine.write.maintenance.MaintenanceSize;
 import dev.weir.engine.write.table.CatalogProvider;
 import dev.weir.engine.write.table.TableAccess;
-import dev.weir.sql.SqlLexer;
-import dev.weir.sql.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -39,19 +37,6 @@ final class WritePlanner {
 
   /** Maximum total size of the files that automatic maintenance processes in the gateway. */
   static final long GATEWAY_MAINTENANCE_BYTES_MAX = 16L << 20;
-
-  /** The keywords, apart from FROM, with which a query can read a table. */
-  private static final List<String> QUERY_KEYWORDS =
-      List.of(
-          "SELECT",
-          "TABLE",
-          "PIVOT",
-          "UNPIVOT",
-          "PIVOT_WIDER",
-          "PIVOT_LONGER",
-          "DESCRIBE",
-          "SUMMARIZE",
-          "SHOW");
 
   private static final Set<Privilege> WRITE_PRIVILEGES =
       Set.of(Privilege.INSERT, Privilege.UPDATE, Privilege.DELETE, Privilege.DROP);
@@ -117,7 +102,7 @@ final class WritePlanner {
   }
 
   private static boolean isSmallInsert(Command command, QueryContext context, List<Upload> files) {
-    if (!(command instanceof DataCommand.Insert)) {
+    if (!(command instanceof DataCommand.Insert insert)) {
       return false;
     }
     String sql = context.request().sql();
@@ -125,7 +110,7 @@ final class WritePlanner {
         sizeOf(sql)
             + context.request().parameters().stream().mapToLong(WritePlanner::sizeOf).sum()
             + files.stream().mapToLong(Upload::bytes).sum();
-    return bytes <= GATEWAY_INSERT_BYTES_MAX && !mayReadTables(sql);
+    return bytes <= GATEWAY_INSERT_BYTES_MAX && !StatementTables.mayReadTables(insert);
   }
 
   private static long sizeOf(@Nullable Object value) {
@@ -134,30 +119,6 @@ final class WritePlanner {
       case byte[] bytes -> bytes.length;
       case null, default -> Long.BYTES;
     };
-  }
-
-  /** Returns false only if the statement certainly has no query other than VALUES. */
-  static boolean mayReadTables(String sql) {
-    List<Token> tokens = SqlLexer.tokenize(sql);
-    for (int i = 0; i < tokens.size(); i++) {
-      Token token = tokens.get(i);
-      if (QUERY_KEYWORDS.stream().anyMatch(token::isWord)
-          || (token.isWord("FROM") && !isOperand(tokens, i))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Returns whether a FROM belongs to IS DISTINCT FROM or to EXTRACT(part FROM value). */
-  private static boolean isOperand(List<Token> tokens, int from) {
-    if (from < 3) {
-      return false;
-    }
-    Token second = tokens.get(from - 2);
-    return (tokens.get(from - 1).isWord("DISTINCT")
-            && (second.isWord("IS") || second.isWord("NOT")))
-        || (second.isSymbol('(') && tokens.get(from - 3).isWord("EXTRACT"));
   }
 
   /** A coarse check; the executor checks the exact privileges and the row policies. */

@@ -2,6 +2,8 @@ package dev.weir.engine.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.weir.engine.analyzer.command.CommandParser;
+import dev.weir.engine.analyzer.command.DataCommand;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,10 +15,11 @@ class WritePlannerTest {
         "INSERT INTO t (\"from\", \"table\") VALUES (?, TIMESTAMP WITH TIME ZONE '2025-01-01')",
         "INSERT INTO t VALUES (extract(year FROM now()))",
         "INSERT INTO t VALUES (1) ON CONFLICT DO UPDATE SET n = 1 WHERE n IS DISTINCT FROM 1",
+        "INSERT INTO t VALUES (substring('abc' FROM 2))",
         "INSERT INTO t DEFAULT VALUES"
       })
   void shouldRecognizeAnInsertOfValuesOnly(String sql) {
-    assertThat(WritePlanner.mayReadTables(sql)).isFalse();
+    assertThat(mayReadTables(sql)).isFalse();
   }
 
   @ParameterizedTest
@@ -31,6 +34,11 @@ class WritePlannerTest {
         "INSERT INTO t VALUES (1) ON CONFLICT DO UPDATE SET n = (SELECT max(n) FROM u)"
       })
   void shouldFindAQuery(String sql) {
-    assertThat(WritePlanner.mayReadTables(sql)).isTrue();
+    assertThat(mayReadTables(sql)).isTrue();
+  }
+
+  private static boolean mayReadTables(String sql) {
+    return StatementTables.mayReadTables(
+        (DataCommand.Insert) CommandParser.parse(sql).orElseThrow());
   }
 }

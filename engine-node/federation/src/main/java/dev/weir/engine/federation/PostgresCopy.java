@@ -1,6 +1,6 @@
 package dev.weir.engine.federation;
 
-import dev.weir.sql.SqlLexer;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
 import java.math.BigDecimal;
@@ -46,17 +46,12 @@ final class PostgresCopy implements ExternalRows {
 
   /** Returns the COPY statement for a query, with its parameters inlined as literals. */
   static String statement(ExternalQuery query) {
-    StringBuilder sql = new StringBuilder("COPY (");
     Iterator<Object> parameters = query.parameters().iterator();
-    int end = 0;
-    for (Token token : SqlLexer.tokenize(query.sql())) {
-      if (token.kind() == Token.Kind.PARAMETER) {
-        sql.append(query.sql(), end, token.start()).append(literal(parameters.next()));
-        end = token.end();
-      }
-    }
-    sql.append(query.sql(), end, query.sql().length());
-    return sql.append(") TO STDOUT (FORMAT binary)").toString();
+    String sql =
+        EditedText.replaceTokens(
+            query.sql(),
+            token -> token.kind() == Token.Kind.PARAMETER ? literal(parameters.next()) : null);
+    return "COPY (" + sql + ") TO STDOUT (FORMAT binary)";
   }
 
   private static String literal(Object value) {

@@ -1,8 +1,7 @@
 package dev.weir.engine.federation;
 
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
-import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -125,17 +124,6 @@ final class TrinoJson {
 
   /** Splits at the commas that are not in parentheses or quotes. */
   private static List<String> split(String list) {
-    List<String> parts = new ArrayList<>();
-    int depth = 0;
-    int start = 0;
-    for (Token token : SqlLexer.tokenize(list)) {
-      depth += token.isSymbol('(') ? 1 : token.isSymbol(')') ? -1 : 0;
-      if (token.isSymbol(',') && depth == 0) {
-        parts.add(list.substring(start, token.start()).strip());
-        start = token.end();
-      }
-    }
-    parts.add(list.substring(start).strip());
-    return parts;
+    return TokenSpan.of(list).splitAtCommas().stream().map(TokenSpan::text).toList();
   }
 }

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryRequest;
 import dev.weir.engine.analyzer.parse.SourceText;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import java.util.ArrayList;
@@ -33,31 +34,27 @@ record NamedParameters(String sql, List<Token> names) {
     }
     Map<String, Integer> numbers = new LinkedHashMap<>();
     List<Token> names = new ArrayList<>();
-    StringBuilder text = new StringBuilder();
-    boolean positional = false;
-    int copied = 0;
-    SqlLexer lexer = new SqlLexer(sql);
-    for (Token token = lexer.next(); token.kind() != Token.Kind.END; token = lexer.next()) {
+    List<Token> parameters =
+        SqlLexer.stream(sql).filter(token -> token.kind() == Token.Kind.PARAMETER).toList();
+    List<EditedText.Edit> edits = new ArrayList<>();
+    for (Token token : parameters) {
       if (isNamed(token)) {
         if (numbers.putIfAbsent(key(token), numbers.size() + 1) == null) {
           names.add(token);
         }
         String number = "$" + numbers.get(key(token));
-        text.append(sql, copied, token.start()).append(number);
-        text.repeat(' ', Math.max(0, token.length() - number.length()));
-        copied = token.end();
-      } else {
-        positional |= token.kind() == Token.Kind.PARAMETER;
+        String padding = " ".repeat(Math.max(0, token.length() - number.length()));
+        edits.add(new EditedText.Edit(token, number + padding));
       }
     }
     if (names.isEmpty()) {
       return new NamedParameters(sql, List.of());
     }
-    if (positional) {
+    if (edits.size() < parameters.size()) {
       throw noValue(
           names.getFirst(), "A statement can have named or positional parameters, but not both.");
     }
-    return new NamedParameters(text.append(sql, copied, sql.length()).toString(), names);
+    return new NamedParameters(EditedText.of(sql, edits).text(), names);
   }
 
   /** Returns the request with the numbered statement. */
@@ -81,7 +78,7 @@ record NamedParameters(String sql, List<Token> names) {
   }
 
   private static boolean isNamed(Token token) {
-    return token.kind() == Token.Kind.PARAMETER && token.text().matches("\\$\\D.*");
+    return token.text().matches("\\$\\D.*");
   }
 
   private static String key(Token token) {

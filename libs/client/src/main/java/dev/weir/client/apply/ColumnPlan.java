@@ -2,9 +2,8 @@ package dev.weir.client.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.weir.crds.table.Column;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
-import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +35,7 @@ record ColumnPlan(String table, Column column, boolean required) {
 
   /** Returns the default as the table stores it, or null if the column has none. */
   private static @Nullable String defaultSql(Column column) {
-    String text = Objects.requireNonNullElse(column.initial(), "NULL");
-    List<Token> tokens =
-        SqlLexer.tokenize(text, 0, Integer.MAX_VALUE).stream()
-            .filter(token -> token.kind() != Token.Kind.END)
-            .toList();
+    TokenSpan tokens = TokenSpan.of(Objects.requireNonNullElse(column.initial(), "NULL"));
     if (tokens.isEmpty()) {
       // Left to the warehouse to reject: an empty string is written ''.
       return "()";
@@ -48,11 +43,8 @@ record ColumnPlan(String table, Column column, boolean required) {
     if (tokens.size() == 1 && tokens.getFirst().isWord("NULL")) {
       return null;
     }
-    String expression = text.substring(tokens.getFirst().start(), tokens.getLast().end());
-    boolean ambiguous =
-        tokens.stream()
-            .anyMatch(token -> token.isSymbol(',') || OPTIONS.stream().anyMatch(token::isWord));
-    return ambiguous ? "(" + expression + ")" : expression;
+    boolean ambiguous = tokens.stream().anyMatch(token -> token.is(",") || token.isWordIn(OPTIONS));
+    return ambiguous ? "(" + tokens.text() + ")" : tokens.text();
   }
 
   /** Plans a column that the table does not have. */

@@ -5,9 +5,8 @@ import dev.weir.crds.table.DynamicSpec;
 import dev.weir.crds.table.DynamicStatus;
 import dev.weir.crds.table.Table;
 import dev.weir.crds.table.TableStatus;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
-import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -43,13 +42,7 @@ final class DynamicTablePlan {
 
   /** Returns the query as a warehouse stores it: without outer comments and final semicolons. */
   static String query(DynamicSpec spec) {
-    List<Token> tokens =
-        SqlLexer.tokenize(spec.query(), 0, Integer.MAX_VALUE).stream()
-            .filter(token -> token.kind() != Token.Kind.END && !token.isSymbol(';'))
-            .toList();
-    return tokens.isEmpty()
-        ? ""
-        : spec.query().substring(tokens.getFirst().start(), tokens.getLast().end());
+    return TokenSpan.of(spec.query()).withoutSemicolons().text();
   }
 
   /** Returns the statements that change the schedule of an existing dynamic table. */

@@ -2,14 +2,11 @@ package dev.weir.content.query;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.crds.Patterns;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -54,39 +51,38 @@ record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
    * @throws WeirException BAD_REQUEST unless the text is one expression
    */
   static SqlExpression parse(String text, Resolver resolver) {
-    List<Token> tokens = SqlLexer.tokenize(text);
+    TokenSpan tokens = TokenSpan.of(text);
     requireSingleExpression(tokens);
     return new Rewriter(tokens, resolver).rewrite();
   }
 
-  private static void requireSingleExpression(List<Token> tokens) {
-    int depth = 0;
+  private static void requireSingleExpression(TokenSpan tokens) {
+    int stray = tokens.find(i -> tokens.is(i, ",") || tokens.get(i).isClosingBracket());
     for (int i = 0; i < tokens.size(); i++) {
       Token token = tokens.get(i);
-      depth += nesting(token);
-      if (depth < 0 || (depth == 0 && token.isSymbol(',')) || isForbidden(tokens, i)) {
+      if (i == stray || isForbidden(tokens, i)) {
         throw notSingle(
             token.kind() == Token.Kind.UNTERMINATED
                 ? "an unclosed quote or comment"
                 : "'" + token.text() + "'");
       }
     }
-    if (depth != 0 || tokens.isEmpty()) {
-      throw notSingle(tokens.isEmpty() ? "no SQL" : "an unclosed parenthesis");
+    if (tokens.isEmpty() || !tokens.isBalanced()) {
+      throw notSingle(tokens.isEmpty() ? "no SQL" : "an unmatched bracket");
     }
   }
 
-  private static boolean isForbidden(List<Token> tokens, int index) {
+  private static boolean isForbidden(TokenSpan tokens, int index) {
     Token token = tokens.get(index);
-    boolean startsOperand = index == 0 || isSymbolIn(tokens.get(index - 1), "(,.");
-    boolean called = index + 1 < tokens.size() && tokens.get(index + 1).isSymbol('(');
+    boolean startsOperand = index == 0 || tokens.get(index - 1).isSymbolIn("(,.");
+    boolean called = tokens.is(index + 1, "(");
     return switch (token.kind()) {
       case UNTERMINATED, PARAMETER -> true;
-      case SYMBOL -> isSymbolIn(token, ";#") || (startsOperand && token.isSymbol('*'));
+      case SYMBOL -> token.isSymbolIn(";#") || (startsOperand && token.isSymbol('*'));
       case QUOTED_NAME -> called;
       case WORD ->
-          FORBIDDEN_WORDS.contains(lower(token))
-              || (called && FORBIDDEN_FUNCTIONS.contains(lower(token)))
+          token.isWordIn(FORBIDDEN_WORDS)
+              || (called && token.isWordIn(FORBIDDEN_FUNCTIONS))
               || (startsOperand && (token.isWord("from") || token.isWord("with")));
       default -> false;
     };
@@ -98,43 +94,27 @@ record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
         "Write one expression, without subqueries, window functions, parameters or '*'. Put a column name that is a keyword in double quotes.");
   }
 
-  private static int nesting(Token token) {
-    if (isSymbolIn(token, "([{")) {
-      return 1;
-    }
-    return isSymbolIn(token, ")]}") ? -1 : 0;
-  }
-
-  private static boolean isSymbolIn(Token token, String symbols) {
-    return token.kind() == Token.Kind.SYMBOL && symbols.contains(token.text());
-  }
-
-  private static String lower(Token token) {
-    return token.text().toLowerCase(Locale.ROOT);
-  }
-
   private static Set<String> words(String text) {
     return Set.of(text.split(" "));
   }
 
   /** Copies the tokens of one expression, replacing the names that are in operand position. */
   private static final class Rewriter {
-    private final List<Token> tokens;
+    private final TokenSpan tokens;
     private final Resolver resolver;
     private final StringBuilder sql = new StringBuilder();
 
     /** For each open CASE, whether the current token is in a condition. */
     private final Deque<Boolean> cases = new ArrayDeque<>();
 
-    /** The nesting depth of each {@code if(} whose first argument is still open. */
-    private final Deque<Integer> conditions = new ArrayDeque<>();
+    /** The index after the first argument of the enclosing calls of {@code if}. */
+    private int conditionEnd;
 
-    private int depth;
     private boolean afterOperand;
     private boolean readsBase;
     private boolean readsJoined;
 
-    Rewriter(List<Token> tokens, Resolver resolver) {
+    Rewriter(TokenSpan tokens, Resolver resolver) {
       this.tokens = tokens;
       this.resolver = resolver;
     }
@@ -162,22 +142,24 @@ record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
       if (!token.isName() || afterOperand || isKeyword(token)) {
         return false;
       }
-      boolean typeOrMember = isSymbolIn(at(index - 1), ".:") || at(index - 1).isWord("as");
-      boolean datePart = at(index - 2).isWord("extract") && at(index - 1).isSymbol('(');
+      boolean typeOrMember =
+          tokens.at(index - 1).isSymbolIn(".:") || tokens.at(index - 1).isWord("as");
+      boolean datePart = tokens.is(index - 2, "extract", "(");
       boolean callOrLiteral =
-          at(index + 1).isSymbol('(') || at(index + 1).kind() == Token.Kind.STRING;
+          tokens.at(index + 1).isSymbol('(') || tokens.at(index + 1).kind() == Token.Kind.STRING;
       return !typeOrMember && !datePart && !callOrLiteral;
     }
 
     private static boolean isKeyword(Token token) {
-      return OPERAND_WORDS.contains(lower(token)) || OPERATOR_WORDS.contains(lower(token));
+      return token.isWordIn(OPERAND_WORDS) || token.isWordIn(OPERATOR_WORDS);
     }
 
     private int copyReference(int index) {
       String name = tokens.get(index).value();
-      boolean qualified = at(index + 1).isSymbol('.') && at(index + 2).isName();
-      SqlExpression resolved = resolver.resolve(name, qualified ? at(index + 2).value() : null);
-      if (!cases.contains(true) && conditions.isEmpty()) {
+      boolean qualified = tokens.at(index + 1).isSymbol('.') && tokens.at(index + 2).isName();
+      SqlExpression resolved =
+          resolver.resolve(name, qualified ? tokens.at(index + 2).value() : null);
+      if (!cases.contains(true) && index >= conditionEnd) {
         readsBase |= resolved == null || resolved.readsBase();
         readsJoined |= resolved != null && resolved.readsJoined();
       }
@@ -188,23 +170,22 @@ record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
 
     private int copy(int index) {
       Token token = tokens.get(index);
-      trackConditions(token, at(index - 1));
+      trackConditions(token, index);
       sql.append(text(token));
       afterOperand =
           switch (token.kind()) {
-            case SYMBOL -> nesting(token) < 0;
-            case WORD -> OPERAND_WORDS.contains(lower(token));
+            case SYMBOL -> token.isClosingBracket();
+            case WORD -> token.isWordIn(OPERAND_WORDS);
             default -> true;
           };
       return 1;
     }
 
-    private void trackConditions(Token token, Token previous) {
-      depth += nesting(token);
-      if (token.isSymbol('(') && previous.isWord("if")) {
-        conditions.push(depth);
-      } else if (token.isSymbol(',') && Objects.equals(conditions.peek(), depth)) {
-        conditions.pop();
+    private void trackConditions(Token token, int index) {
+      if (tokens.is(index - 1, "if", "(")) {
+        TokenSpan arguments = tokens.inside(index);
+        conditionEnd =
+            Math.max(conditionEnd, index + 1 + arguments.find(i -> arguments.is(i, ",")));
       } else if (token.isWord("case")) {
         cases.push(true);
       } else if (token.isWord("end")) {
@@ -213,12 +194,6 @@ record SqlExpression(String sql, boolean readsBase, boolean readsJoined) {
         cases.poll();
         cases.push(token.isWord("when"));
       }
-    }
-
-    private Token at(int index) {
-      return index >= 0 && index < tokens.size()
-          ? tokens.get(index)
-          : new Token(Token.Kind.END, "", 0, 0);
     }
 
     private static String text(Token token) {

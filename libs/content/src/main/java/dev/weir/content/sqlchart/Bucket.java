@@ -1,6 +1,7 @@
 package dev.weir.content.sqlchart;
 
 import dev.weir.crds.query.Grain;
+import dev.weir.sql.TokenSpan;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ record Bucket(ColumnReference column, @Nullable Grain grain, @Nullable Double bi
           "monthname ( _ )", Grain.MONTH_OF_YEAR);
 
   /** Recognizes an expression; empty for any other form. */
-  static Optional<Bucket> of(Tokens expression) {
+  static Optional<Bucket> of(TokenSpan expression) {
     return ColumnReference.of(expression)
         .map(column -> new Bucket(column, null, null))
         .or(() -> withGrain(expression))
@@ -33,13 +34,13 @@ record Bucket(ColumnReference column, @Nullable Grain grain, @Nullable Double bi
     return grain == null && binWidth == null;
   }
 
-  private static Optional<Bucket> withGrain(Tokens expression) {
+  private static Optional<Bucket> withGrain(TokenSpan expression) {
     return GRAINS.entrySet().stream()
         .flatMap(form -> withGrain(expression, form.getKey(), form.getValue()).stream())
         .findFirst();
   }
 
-  private static Optional<Bucket> withGrain(Tokens expression, String pattern, Grain grain) {
+  private static Optional<Bucket> withGrain(TokenSpan expression, String pattern, Grain grain) {
     return expression
         .match(pattern)
         .flatMap(parts -> ColumnReference.of(parts.getFirst()))
@@ -47,7 +48,7 @@ record Bucket(ColumnReference column, @Nullable Grain grain, @Nullable Double bi
   }
 
   /** Requires a whole width: with a fraction, SQL and structured queries round differently. */
-  private static Optional<Bucket> withBins(Tokens expression) {
+  private static Optional<Bucket> withBins(TokenSpan expression) {
     return expression
         .match("floor ( _ / _ ) * _")
         .filter(parts -> parts.get(1).sameAs(parts.get(2)))

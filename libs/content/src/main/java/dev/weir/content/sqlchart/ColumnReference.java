@@ -1,5 +1,6 @@
 package dev.weir.content.sqlchart;
 
+import dev.weir.sql.TokenSpan;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,11 +24,11 @@ record ColumnReference(@Nullable String qualifier, String name) {
           "LOCALTIME",
           "LOCALTIMESTAMP");
 
-  static Optional<ColumnReference> of(Tokens tokens) {
-    if (tokens.size() == 1 && tokens.isName(0) && !tokens.contains(KEYWORDS)) {
+  static Optional<ColumnReference> of(TokenSpan tokens) {
+    if (tokens.size() == 1 && tokens.at(0).isName() && !tokens.containsWord(KEYWORDS)) {
       return Optional.of(new ColumnReference(null, tokens.get(0).value()));
     }
-    return tokens.size() == 3 && tokens.isName(0) && tokens.is(1, ".") && tokens.isName(2)
+    return tokens.size() == 3 && tokens.at(0).isName() && tokens.is(1, ".") && tokens.at(2).isName()
         ? Optional.of(new ColumnReference(tokens.get(0).value(), tokens.get(2).value()))
         : Optional.empty();
   }

@@ -3,6 +3,7 @@ package dev.weir.content.sqlchart;
 import dev.weir.crds.query.FilterOperator;
 import dev.weir.crds.query.QueryFilter;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +31,13 @@ final class Conditions {
 
   /** Returns filters that select the same rows as the WHERE clause; empty if there are none. */
   static Optional<List<QueryFilter>> convert(Select select) {
-    Tokens where = select.clause("WHERE");
+    TokenSpan where = select.clause("WHERE");
     List<QueryFilter> filters = new ArrayList<>();
-    List<Tokens> conjuncts =
+    List<TokenSpan> conjuncts =
         where.isEmpty()
             ? List.of()
             : where.split(i -> where.is(i, "AND") && !closesBetween(where, i));
-    for (Tokens conjunct : conjuncts) {
+    for (TokenSpan conjunct : conjuncts) {
       Optional<QueryFilter> filter = convert(conjunct, select);
       if (filter.isEmpty()) {
         return Optional.empty();
@@ -46,18 +47,18 @@ final class Conditions {
     return Optional.of(filters);
   }
 
-  private static boolean closesBetween(Tokens where, int and) {
+  private static boolean closesBetween(TokenSpan where, int and) {
     // A literal has one or two tokens.
     return where.is(and - 2, "BETWEEN") || where.is(and - 3, "BETWEEN");
   }
 
-  private static Optional<QueryFilter> convert(Tokens conjunct, Select select) {
+  private static Optional<QueryFilter> convert(TokenSpan conjunct, Select select) {
     int length = Math.min(conjunct.size(), conjunct.is(1, ".") ? 3 : 1);
     Optional<ColumnReference> column =
         ColumnReference.of(conjunct.slice(0, length))
             .filter(found -> Relation.of(found, select).isPresent());
     for (String operator : OPERATORS) {
-      Optional<List<Tokens>> operands = conjunct.from(length).match(operator);
+      Optional<List<TokenSpan>> operands = conjunct.from(length).match(operator);
       if (operands.isPresent()) {
         if (operator.matches("[<>] (= )?_|BETWEEN.*") && hasQuotedNumber(conjunct)) {
           return Optional.empty();
@@ -71,8 +72,8 @@ final class Conditions {
   }
 
   /** A structured query would compare such a bound as a number, which SQL does not. */
-  private static boolean hasQuotedNumber(Tokens tokens) {
-    return tokens.list().stream()
+  private static boolean hasQuotedNumber(TokenSpan tokens) {
+    return tokens.stream()
         .anyMatch(
             token ->
                 token.kind() == Token.Kind.STRING
@@ -104,7 +105,7 @@ final class Conditions {
         field, null, null, null, FilterOperator.RANGE, List.of(), null, min, max);
   }
 
-  private static Optional<List<String>> literals(List<Tokens> operands) {
+  private static Optional<List<String>> literals(List<TokenSpan> operands) {
     List<Optional<String>> values =
         operands.stream()
             .flatMap(operand -> operand.splitAtCommas().stream())
@@ -115,8 +116,8 @@ final class Conditions {
         : Optional.empty();
   }
 
-  private static Optional<String> literal(Tokens tokens) {
-    Tokens value = tokens.size() == 2 && tokens.is(0, "DATE") ? tokens.from(1) : tokens;
+  private static Optional<String> literal(TokenSpan tokens) {
+    TokenSpan value = tokens.size() == 2 && tokens.is(0, "DATE") ? tokens.from(1) : tokens;
     if (value.size() == 1 && value.get(0).kind() == Token.Kind.STRING) {
       return Optional.of(value.get(0).value());
     }

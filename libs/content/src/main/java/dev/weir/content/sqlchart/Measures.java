@@ -2,6 +2,7 @@ package dev.weir.content.sqlchart;
 
 import dev.weir.crds.query.Aggregate;
 import dev.weir.crds.query.QueryMeasure;
+import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,11 +50,10 @@ final class Measures {
   private Measures() {}
 
   /** Returns whether an expression aggregates exactly the rows of its group. */
-  static boolean aggregatesGroup(Tokens expression) {
-    return !expression.contains(OTHER_ROWS)
+  static boolean aggregatesGroup(TokenSpan expression) {
+    return !expression.containsWord(OTHER_ROWS)
         && IntStream.range(0, expression.size())
-            .anyMatch(
-                i -> expression.is(i + 1, "(") && expression.slice(i, i + 1).contains(FUNCTIONS));
+            .anyMatch(i -> expression.is(i + 1, "(") && expression.get(i).isWordIn(FUNCTIONS));
   }
 
   /** Converts an entry of a select list; empty unless it is a plain aggregate of a column. */

@@ -1,5 +1,6 @@
 package dev.weir.content.sqlchart;
 
+import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +32,7 @@ record Relation(String name, @Nullable String table, Select.@Nullable Subquery s
 
   /** Returns the only entry of a FROM clause; empty if it has several, or an unsupported one. */
   static Optional<Relation> only(Select select) {
-    List<Tokens> entries = entries(select);
+    List<TokenSpan> entries = entries(select);
     return entries.size() == 1 || isRankingJoin(select)
         ? parse(entries.getFirst(), select)
         : Optional.empty();
@@ -48,8 +49,8 @@ record Relation(String name, @Nullable String table, Select.@Nullable Subquery s
         .findFirst();
   }
 
-  private static List<Tokens> entries(Select select) {
-    Tokens from = select.clause("FROM");
+  private static List<TokenSpan> entries(Select select) {
+    TokenSpan from = select.clause("FROM");
     return from.split(i -> from.is(i, ",") || from.is(i, "JOIN"));
   }
 
@@ -70,18 +71,18 @@ record Relation(String name, @Nullable String table, Select.@Nullable Subquery s
         .isPresent();
   }
 
-  private static Optional<Relation> parse(Tokens entry, Select select) {
+  private static Optional<Relation> parse(TokenSpan entry, Select select) {
     boolean nested = entry.is(0, "(");
-    boolean qualified = entry.is(1, ".") && entry.isName(2);
+    boolean qualified = entry.is(1, ".") && entry.at(2).isName();
     int end = nested ? entry.closing(0) + 1 : qualified ? 3 : 1;
-    if (end == 0 || (!nested && !entry.isName(0))) {
+    if (end == 0 || (!nested && !entry.at(0).isName())) {
       return Optional.empty();
     }
-    Tokens rest = entry.from(entry.is(end, "AS") ? end + 1 : end);
-    boolean aliased = rest.isName(0) && !isJoinWord(rest, 0);
+    TokenSpan rest = entry.from(entry.is(end, "AS") ? end + 1 : end);
+    boolean aliased = rest.at(0).isName() && !rest.get(0).isWordIn(JOIN_WORDS);
     int next = aliased ? 1 : 0;
     // Anything else is a function call, a longer name or a list of column aliases.
-    if (next < rest.size() && !isJoinWord(rest, next)) {
+    if (next < rest.size() && !rest.get(next).isWordIn(JOIN_WORDS)) {
       return Optional.empty();
     }
     String own = nested ? "" : entry.get(end - 1).value();
@@ -96,9 +97,5 @@ record Relation(String name, @Nullable String table, Select.@Nullable Subquery s
     return own.contains(".")
         ? Optional.empty()
         : Optional.of(new Relation(name, qualified ? entry.get(0).value() + "." + own : own, null));
-  }
-
-  private static boolean isJoinWord(Tokens tokens, int index) {
-    return tokens.slice(index, index + 1).contains(JOIN_WORDS);
   }
 }

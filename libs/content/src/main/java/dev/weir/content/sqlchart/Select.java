@@ -1,5 +1,6 @@
 package dev.weir.content.sqlchart;
 
+import dev.weir.sql.TokenSpan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param clauses the content of each clause by its first keyword, in upper case
  * @param scope the common table expressions that the SELECT can read, by lower-case name
  */
-record Select(Map<String, Tokens> clauses, Map<String, Subquery> scope) {
+record Select(Map<String, TokenSpan> clauses, Map<String, Subquery> scope) {
   private static final Set<String> CLAUSES =
       Set.of(
           "SELECT", "FROM", "WHERE", "GROUP", "HAVING", "WINDOW", "QUALIFY", "ORDER", "LIMIT",
@@ -35,15 +36,15 @@ record Select(Map<String, Tokens> clauses, Map<String, Subquery> scope) {
           "AT");
 
   /** A query that is not parsed yet, with the common table expressions that it can read. */
-  record Subquery(Tokens tokens, Map<String, Subquery> scope) {
+  record Subquery(TokenSpan tokens, Map<String, Subquery> scope) {
     /** Parses the query; empty if it is not a SELECT of the supported form. */
     Optional<Select> parse() {
       Map<String, Subquery> visible = scope;
-      Tokens rest = tokens;
+      TokenSpan rest = tokens;
       for (boolean more = rest.is(0, "WITH"); more; more = rest.is(0, ",")) {
         int open = rest.is(3, "MATERIALIZED") ? 4 : 3;
         int close = rest.closing(open);
-        if (!rest.isName(1) || !rest.is(2, "AS") || close < 0) {
+        if (!rest.at(1).isName() || !rest.is(2, "AS") || !rest.is(close, ")")) {
           return Optional.empty();
         }
         Map<String, Subquery> extended = new HashMap<>(visible);
@@ -61,13 +62,13 @@ record Select(Map<String, Tokens> clauses, Map<String, Subquery> scope) {
    *
    * @param alias null if the entry has none
    */
-  record Item(Tokens expression, @Nullable String alias) {
-    static Item of(Tokens tokens) {
+  record Item(TokenSpan expression, @Nullable String alias) {
+    static Item of(TokenSpan tokens) {
       int last = tokens.size() - 1;
-      if (tokens.isName(last) && tokens.is(last - 1, "AS")) {
+      if (tokens.at(last).isName() && tokens.is(last - 1, "AS")) {
         return new Item(tokens.slice(0, last - 1), tokens.get(last).value());
       }
-      return tokens.isName(last) && (tokens.isName(last - 1) || tokens.is(last - 1, ")"))
+      return tokens.at(last).isName() && (tokens.at(last - 1).isName() || tokens.is(last - 1, ")"))
           ? new Item(tokens.slice(0, last), tokens.get(last).value())
           : new Item(tokens, null);
     }
@@ -79,13 +80,13 @@ record Select(Map<String, Tokens> clauses, Map<String, Subquery> scope) {
     }
   }
 
-  private static Optional<Select> split(Tokens tokens, Map<String, Subquery> scope) {
+  private static Optional<Select> split(TokenSpan tokens, Map<String, Subquery> scope) {
     if (!tokens.is(0, "SELECT") && !tokens.is(0, "FROM")) {
       return Optional.empty();
     }
-    Map<String, Tokens> clauses = new HashMap<>();
+    Map<String, TokenSpan> clauses = new HashMap<>();
     int end = tokens.size();
-    for (int i : tokens.topLevel().reversed()) {
+    for (int i : tokens.topLevel().boxed().toList().reversed()) {
       String word = tokens.get(i).text().toUpperCase(Locale.ROOT);
       boolean keyword = !tokens.is(i - 1, ".") && !tokens.is(i - 1, "AS");
       if (keyword && UNSUPPORTED.contains(word)) {
@@ -107,8 +108,8 @@ record Select(Map<String, Tokens> clauses, Map<String, Subquery> scope) {
   }
 
   /** Returns the content of a clause; empty if the SELECT does not have it. */
-  Tokens clause(String keyword) {
-    return clauses.getOrDefault(keyword, Tokens.EMPTY);
+  TokenSpan clause(String keyword) {
+    return clauses.getOrDefault(keyword, TokenSpan.of(""));
   }
 
   boolean isDistinct() {
@@ -138,7 +139,7 @@ record Select(Map<String, Tokens> clauses, Map<String, Subquery> scope) {
                     e.is(0, "*")
                         || (e.is(1, ".") && e.is(2, "*"))
                         || (e.is(1, ":") && !e.is(2, ":"))
-                        || e.contains(Set.of("COLUMNS", "UNNEST")));
+                        || e.containsWord(Set.of("COLUMNS", "UNNEST")));
     List<Item> named =
         items.stream()
             .filter(item -> item.name().filter(name::equalsIgnoreCase).isPresent())

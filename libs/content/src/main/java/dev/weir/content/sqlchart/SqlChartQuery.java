@@ -5,6 +5,7 @@ import dev.weir.crds.query.QueryFilter;
 import dev.weir.crds.query.QueryMeasure;
 import dev.weir.crds.query.StructuredQuery;
 import dev.weir.sql.SqlSyntaxException;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public record SqlChartQuery(
 
   /** Analyzes a statement. */
   public static SqlChartQuery of(String sql) {
-    Tokens tokens = Tokens.of(sql);
+    TokenSpan tokens = TokenSpan.of(sql).withoutSemicolons();
     try {
       return Optional.of(new Select.Subquery(tokens, Map.of()))
           .filter(unused -> tokens.size() <= TOKENS_MAX)
@@ -112,7 +113,7 @@ public record SqlChartQuery(
     if (!others.stream().allMatch(item -> Measures.aggregatesGroup(item.expression()))) {
       return "The chart's SQL has a computed column, a window function or a filtered aggregate.";
     }
-    Tokens keys = select.clause("GROUP");
+    TokenSpan keys = select.clause("GROUP");
     boolean known =
         keys.match("ALL").isPresent()
             || keys.splitAtCommas().stream()
@@ -120,7 +121,7 @@ public record SqlChartQuery(
     return known ? null : "The chart's SQL groups by a value that the chart does not show.";
   }
 
-  private static boolean isKey(Tokens key, Select.Item item, Select select) {
+  private static boolean isKey(TokenSpan key, Select.Item item, Select select) {
     if (key.sameAs(item.expression())
         || key.compact().equals(String.valueOf(select.items().indexOf(item) + 1))) {
       return true;
@@ -132,7 +133,7 @@ public record SqlChartQuery(
             .anyMatch(bucket -> bucket.column().name().equalsIgnoreCase(item.alias()));
     return !shadowed
         && key.size() == 1
-        && key.isName(0)
+        && key.at(0).isName()
         && key.get(0).value().equalsIgnoreCase(item.alias());
   }
 }

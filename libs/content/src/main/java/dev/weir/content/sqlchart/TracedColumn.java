@@ -1,6 +1,7 @@
 package dev.weir.content.sqlchart;
 
 import dev.weir.crds.query.QueryDimension;
+import dev.weir.sql.TokenSpan;
 import java.util.Optional;
 
 /**
@@ -13,7 +14,7 @@ record TracedColumn(String table, Bucket bucket) {
   private static final int DEPTH_MAX = 20;
 
   /** Traces an expression of a SELECT through its subqueries; empty if a step computes it. */
-  static Optional<TracedColumn> of(Tokens expression, Select select) {
+  static Optional<TracedColumn> of(TokenSpan expression, Select select) {
     return Bucket.of(expression).flatMap(bucket -> trace(bucket, select, 0));
   }
 

@@ -2,8 +2,9 @@ package dev.weir.contracts.script;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlLexer;
+import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.Token;
-import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,12 +61,9 @@ public final class SqlScript {
 
   /** Returns whether a semicolon ends the script's last statement, or the script has none. */
   public static boolean isComplete(String script) {
-    SqlLexer lexer = new SqlLexer(script);
-    boolean complete = true;
-    for (Token token = lexer.next(); token.kind() != Kind.END; token = lexer.next()) {
-      complete = token.isSymbol(';');
-    }
-    return complete;
+    return SqlLexer.stream(script)
+        .map(token -> token.isSymbol(';'))
+        .reduce(true, (a, last) -> last);
   }
 
   /**
@@ -74,23 +72,21 @@ public final class SqlScript {
    * @throws WeirException SYNTAX_ERROR for an unterminated string, quoted identifier or comment
    */
   public static List<Statement> split(String script) {
-    StatementSource text = new StatementSource(script);
-    SqlLexer lexer = new SqlLexer(script);
+    TokenCursor tokens = new TokenCursor(script);
     List<Statement> statements = new ArrayList<>();
-    int start = -1;
-    int end = -1;
-    Token token;
-    do {
-      token = text.validate(lexer.next());
-      boolean separates = token.kind() == Kind.END || token.isSymbol(';');
-      if (!separates) {
-        start = start < 0 ? token.start() : start;
-        end = token.end();
-      } else if (start >= 0) {
-        statements.add(new Statement(script.substring(start, end), start));
-        start = -1;
+    try {
+      while (tokens.hasNext()) {
+        if (!tokens.accept(';')) {
+          int start = tokens.peek().start();
+          while (!tokens.atEnd()) {
+            tokens.next();
+          }
+          statements.add(new Statement(tokens.textFrom(start), start));
+        }
       }
-    } while (token.kind() != Kind.END);
+    } catch (SqlSyntaxException e) {
+      throw new StatementSource(script).syntaxError(e);
+    }
     return statements;
   }
 }

@@ -4,7 +4,6 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.SourcePosition;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlSyntaxException;
-import dev.weir.sql.Token;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,25 +43,10 @@ public record StatementSource(String sql) {
     return error(ErrorCode.SYNTAX_ERROR, offset, length, message, hint);
   }
 
-  /**
-   * Converts an error that the lexer or the type parser found in this statement to a SYNTAX_ERROR.
-   */
+  /** Converts an error that a token cursor found in this statement to a SYNTAX_ERROR. */
   public WeirException syntaxError(SqlSyntaxException error) {
     return syntaxError(
         error.offset(), error.length(), String.valueOf(error.getMessage()), error.hint());
-  }
-
-  /**
-   * Checks that a token of this statement is well-formed, and returns it.
-   *
-   * @throws WeirException SYNTAX_ERROR if it is malformed
-   */
-  public Token validate(Token token) {
-    try {
-      return token.validate();
-    } catch (SqlSyntaxException e) {
-      throw syntaxError(e);
-    }
   }
 
   /** Creates an error at the given offset. */

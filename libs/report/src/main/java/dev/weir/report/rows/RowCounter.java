@@ -3,7 +3,7 @@ package dev.weir.report.rows;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.QueryGateway;
 import dev.weir.contracts.query.QueryRequest;
-import dev.weir.sql.SqlLexer;
+import dev.weir.sql.TokenSpan;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,10 +52,6 @@ public final class RowCounter {
   }
 
   private static String withoutTerminator(String sql) {
-    return SqlLexer.tokenize(sql).reversed().stream()
-        .filter(token -> !token.isSymbol(';'))
-        .findFirst()
-        .map(last -> sql.substring(0, last.end()))
-        .orElse("");
+    return TokenSpan.of(sql).withoutSemicolons().text();
   }
 }

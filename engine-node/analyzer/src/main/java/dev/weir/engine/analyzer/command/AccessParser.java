@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -21,7 +22,7 @@ final class AccessParser {
 
   private AccessParser() {}
 
-  static Command createOrDrop(TokenReader reader) {
+  static Command createOrDrop(TokenCursor reader) {
     boolean create = reader.expectOneOf("CREATE", "DROP").equals("CREATE");
     boolean role = reader.expectOneOf("ROLE", "USER").equals("ROLE");
     boolean guarded = create ? reader.accept("IF", "NOT", "EXISTS") : reader.accept("IF", "EXISTS");
@@ -48,7 +49,7 @@ final class AccessParser {
    * Parses {@code GRANT SELECT, INSERT ON t TO ROLE r}, {@code GRANT ROLE r TO USER u} and the
    * corresponding REVOKE statements.
    */
-  static Command grantOrRevoke(TokenReader reader) {
+  static Command grantOrRevoke(TokenCursor reader) {
     boolean grant = reader.expectOneOf("GRANT", "REVOKE").equals("GRANT");
     if (reader.accept("ROLE")) {
       String role = reader.name("the name of a role");
@@ -64,7 +65,7 @@ final class AccessParser {
             && (reader.accept("NAMESPACE") || reader.accept("SCHEMA") || reader.accept("DATABASE"));
     List<String> object = List.of();
     if (namespace) {
-      object = List.of(reader.namespace().levels());
+      object = List.of(NameParser.namespace(reader).levels());
     } else if (!everything) {
       reader.accept("TABLE");
       object = reader.levels("a table, NAMESPACE name, or *");
@@ -86,7 +87,7 @@ final class AccessParser {
         grant, privileges, object, !everything && !namespace, List.copyOf(roles));
   }
 
-  private static Set<Privilege> privileges(TokenReader reader) {
+  private static Set<Privilege> privileges(TokenCursor reader) {
     if (reader.accept("ALL")) {
       reader.accept("PRIVILEGES");
       return ALL;

@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.engine.analyzer.command.TableCommand.Dependents;
 import dev.weir.sql.SqlType;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.iceberg.catalog.Namespace;
@@ -16,18 +17,18 @@ final class AlterParser {
 
   private AlterParser() {}
 
-  static Command drop(TokenReader reader) {
+  static Command drop(TokenCursor reader) {
     reader.expect("DROP");
     Token keyword = reader.peek();
     if (reader.accept("SCHEMA") || reader.accept("NAMESPACE") || reader.accept("DATABASE")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
-      Namespace namespace = reader.namespace();
+      Namespace namespace = NameParser.namespace(reader);
       return new TableCommand.DropNamespace(
           namespace, ifExists, dependents(reader) == Dependents.CASCADE);
     }
     if (reader.accept("TABLE") || reader.accept("VIEW")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
-      TableIdentifier name = reader.tableName("the name of a table or view");
+      TableIdentifier name = NameParser.table(reader, "the name of a table or view");
       boolean view = keyword.isWord("VIEW");
       boolean purge = !view && reader.accept("PURGE");
       Dependents dependents = dependents(reader);
@@ -37,14 +38,14 @@ final class AlterParser {
     throw CommandParser.notSupported(
         reader,
         keyword,
-        "DROP " + TokenReader.upper(keyword.value()) + " is not supported",
+        "DROP " + keyword.upper() + " is not supported",
         "DROP supports NAMESPACE, TABLE, VIEW, ROLE and USER.");
   }
 
-  static Command optimize(TokenReader reader) {
+  static Command optimize(TokenCursor reader) {
     reader.expect("OPTIMIZE");
     reader.accept("TABLE");
-    TableIdentifier table = reader.tableName("the name of the table");
+    TableIdentifier table = NameParser.table(reader, "the name of the table");
     if (!reader.accept("TIER")) {
       return new TableCommand.Optimize(table, null);
     }
@@ -56,26 +57,26 @@ final class AlterParser {
     throw reader.unexpected("SMALL, MEDIUM, LARGE or FINAL");
   }
 
-  private static Dependents dependents(TokenReader reader) {
+  private static Dependents dependents(TokenCursor reader) {
     if (reader.accept("CASCADE")) {
       return Dependents.CASCADE;
     }
     return reader.accept("RESTRICT") ? Dependents.RESTRICT : Dependents.IGNORE;
   }
 
-  static Command comment(TokenReader reader) {
+  static Command comment(TokenCursor reader) {
     reader.expect("COMMENT");
     reader.expect("ON");
     String kind = reader.expectOneOf("TABLE", "VIEW", "COLUMN", "NAMESPACE", "SCHEMA", "DATABASE");
     return switch (kind) {
       case "TABLE", "VIEW" ->
           new TableCommand.CommentRelation(
-              reader.tableName("the name of a table or view"),
+              NameParser.table(reader, "the name of a table or view"),
               kind.equals("VIEW"),
               commentText(reader));
       case "COLUMN" -> {
         Token start = reader.peek();
-        TableIdentifier column = reader.tableName("the name of a column");
+        TableIdentifier column = NameParser.table(reader, "the name of a column");
         if (!column.hasNamespace()) {
           throw reader.error(
               start,
@@ -85,16 +86,17 @@ final class AlterParser {
         yield new TableCommand.CommentColumn(
             TableIdentifier.of(column.namespace().levels()), column.name(), commentText(reader));
       }
-      default -> new TableCommand.CommentNamespace(reader.namespace(), commentText(reader));
+      default ->
+          new TableCommand.CommentNamespace(NameParser.namespace(reader), commentText(reader));
     };
   }
 
-  private static String commentText(TokenReader reader) {
+  private static String commentText(TokenCursor reader) {
     reader.expect("IS");
     return reader.accept("NULL") ? "" : reader.string("NULL or the comment");
   }
 
-  private static void rejectCascade(TokenReader reader) {
+  private static void rejectCascade(TokenCursor reader) {
     Token token = reader.peek();
     if (token.isWord("CASCADE")) {
       throw CommandParser.notSupported(
@@ -106,11 +108,11 @@ final class AlterParser {
     reader.accept("RESTRICT");
   }
 
-  static Command alter(TokenReader reader) {
+  static Command alter(TokenCursor reader) {
     reader.expect("ALTER");
     boolean view = reader.expectOneOf("TABLE", "VIEW").equals("VIEW");
     boolean ifExists = reader.accept("IF", "EXISTS");
-    TableIdentifier name = reader.tableName("the name of a table or view");
+    TableIdentifier name = NameParser.table(reader, "the name of a table or view");
     Token first = reader.peek();
     TableCommand change = change(reader, name, view);
     if (reader.peek().isSymbol(',')) {
@@ -129,7 +131,7 @@ final class AlterParser {
     return ifExists ? new TableCommand.AlterIfExists(name, change) : change;
   }
 
-  private static TableCommand combinable(TokenReader reader, Token at, TableCommand change) {
+  private static TableCommand combinable(TokenCursor reader, Token at, TableCommand change) {
     if (change instanceof TableCommand.DropColumn
         || (change instanceof TableCommand.AddColumn add
             && !add.column().required()
@@ -143,7 +145,7 @@ final class AlterParser {
         "Use one statement per change, in a transaction if they must commit together.");
   }
 
-  private static TableCommand change(TokenReader reader, TableIdentifier name, boolean view) {
+  private static TableCommand change(TokenCursor reader, TableIdentifier name, boolean view) {
     Token keyword = reader.peek();
     if (reader.accept("RENAME", "TO")) {
       return new TableCommand.RenameRelation(name, newName(reader, name), view);
@@ -193,7 +195,7 @@ final class AlterParser {
   }
 
   private static TableCommand alterColumn(
-      TokenReader reader, TableIdentifier table, String column) {
+      TokenCursor reader, TableIdentifier table, String column) {
     if (reader.accept("COMMENT")) {
       return new TableCommand.CommentColumn(table, column, reader.string("the comment"));
     }
@@ -227,8 +229,8 @@ final class AlterParser {
   }
 
   // Parses the target of RENAME TO. An unqualified new name stays in the namespace of the old name.
-  private static TableIdentifier newName(TokenReader reader, TableIdentifier old) {
-    TableIdentifier name = reader.tableName("the new name");
+  private static TableIdentifier newName(TokenCursor reader, TableIdentifier old) {
+    TableIdentifier name = NameParser.table(reader, "the new name");
     return name.namespace().isEmpty() ? TableIdentifier.of(old.namespace(), name.name()) : name;
   }
 }

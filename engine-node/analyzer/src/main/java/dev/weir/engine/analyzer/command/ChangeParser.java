@@ -3,8 +3,9 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.DataCommand.With;
 import dev.weir.sql.MainKeyword;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,14 +22,15 @@ final class ChangeParser {
    *
    * @return null if the clause belongs to a query
    */
-  static @Nullable Command with(TokenReader reader) {
-    Token main = MainKeyword.of(reader.statement().sql());
+  static @Nullable Command with(TokenCursor reader) {
+    Token main = MainKeyword.of(reader.sql());
     if (Stream.of("INSERT", "UPDATE", "DELETE", "MERGE").noneMatch(main::isWord)) {
       return null;
     }
-    SqlSlice clause = reader.sliceUntil("a WITH clause", token -> token.start() == main.start());
+    SqlSlice clause =
+        SqlSlice.readUntil(reader, "a WITH clause", token -> token.start() == main.start());
     With with = new With(clause, definedNames(clause));
-    return switch (TokenReader.upper(main.value())) {
+    return switch (main.upper()) {
       case "INSERT" -> DataParser.insert(reader, with);
       case "UPDATE" -> update(reader, with);
       case "DELETE" -> delete(reader, with);
@@ -49,7 +51,7 @@ final class ChangeParser {
     return List.copyOf(names);
   }
 
-  static Command delete(TokenReader reader, @Nullable With with) {
+  static Command delete(TokenCursor reader, @Nullable With with) {
     reader.expect("DELETE");
     reader.expect("FROM");
     TableIdentifier table = target(reader, with);
@@ -58,7 +60,7 @@ final class ChangeParser {
     return new DataCommand.Delete(table, alias, using, where(reader), with);
   }
 
-  static Command update(TokenReader reader, @Nullable With with) {
+  static Command update(TokenCursor reader, @Nullable With with) {
     reader.expect("UPDATE");
     TableIdentifier table = target(reader, with);
     String alias = alias(reader);
@@ -69,9 +71,9 @@ final class ChangeParser {
   }
 
   /** Parses the name of the table whose rows are changed, which the WITH clause must not hide. */
-  static TableIdentifier target(TokenReader reader, @Nullable With with) {
+  static TableIdentifier target(TokenCursor reader, @Nullable With with) {
     Token first = reader.peek();
-    TableIdentifier table = reader.tableName("the name of the table");
+    TableIdentifier table = NameParser.table(reader, "the name of the table");
     if (with != null
         && !table.hasNamespace()
         && with.names().stream().anyMatch(table.name()::equalsIgnoreCase)) {
@@ -84,7 +86,7 @@ final class ChangeParser {
     return table;
   }
 
-  static @Nullable String alias(TokenReader reader) {
+  static @Nullable String alias(TokenCursor reader) {
     if (reader.accept("AS")) {
       return reader.name("an alias");
     }
@@ -93,12 +95,12 @@ final class ChangeParser {
     return token.isName() && !clause ? reader.next().value() : null;
   }
 
-  private static SqlSlice tables(TokenReader reader) {
-    return reader.sliceUntil("a table or a subquery", ClauseEnd.ofTables(token -> false));
+  private static SqlSlice tables(TokenCursor reader) {
+    return SqlSlice.readUntil(reader, "a table or a subquery", ClauseEnd.ofTables(token -> false));
   }
 
   /** Parses the assignments after SET. */
-  static List<Assignment> assignments(TokenReader reader) {
+  static List<Assignment> assignments(TokenCursor reader) {
     List<Assignment> assignments = new ArrayList<>();
     do {
       if (reader.peek().isSymbol('(')) {
@@ -114,7 +116,7 @@ final class ChangeParser {
     return List.copyOf(assignments);
   }
 
-  private static String column(TokenReader reader) {
+  private static String column(TokenCursor reader) {
     Token first = reader.peek();
     String column = reader.name("the name of a column");
     if (reader.peek().isSymbol('.')) {
@@ -127,7 +129,7 @@ final class ChangeParser {
   }
 
   /** Parses {@code (a, b) = (1, 2)}. */
-  private static List<Assignment> rowAssignment(TokenReader reader) {
+  private static List<Assignment> rowAssignment(TokenCursor reader) {
     Token first = reader.peek();
     List<String> columns = reader.nameList("the name of a column");
     reader.expect('=');
@@ -152,7 +154,7 @@ final class ChangeParser {
   }
 
   /** Parses {@code (value, …)}. */
-  static List<SqlSlice> row(TokenReader reader) {
+  static List<SqlSlice> row(TokenCursor reader) {
     reader.expect('(');
     List<SqlSlice> values = new ArrayList<>();
     do {
@@ -163,9 +165,10 @@ final class ChangeParser {
   }
 
   /** Consumes an expression up to RETURNING or one of the given keywords and symbols. */
-  static SqlSlice expression(TokenReader reader, String... ends) {
+  static SqlSlice expression(TokenCursor reader, String... ends) {
     SqlSlice expression =
-        reader.sliceUntil(
+        SqlSlice.readUntil(
+            reader,
             "an expression",
             new ClauseEnd(
                 token ->
@@ -185,24 +188,12 @@ final class ChangeParser {
    * generated query they would expand to several columns and shift the values after them.
    */
   private static void rejectExpansion(SqlSlice expression) {
-    List<Token> tokens = SqlLexer.tokenize(expression.text());
-    int depth = 0;
-    int queryDepth = Integer.MAX_VALUE;
-    for (int i = 0; i < tokens.size(); i++) {
+    TokenSpan tokens = expression.tokens();
+    int star = tokens.find(i -> tokens.is(i, "*") && (i == 0 || tokens.is(i - 1, ".")));
+    int end = tokens.startsQuery(0) ? 0 : tokens.size();
+    for (int i = 0; i < end; i = tokens.startsQuery(i + 1) ? tokens.after(i) : i + 1) {
       Token token = tokens.get(i);
-      depth += token.isSymbol('(') ? 1 : token.isSymbol(')') ? -1 : 0;
-      boolean opens = i == 0 || tokens.get(i - 1).isSymbol('(');
-      if (depth < queryDepth) {
-        queryDepth = opens && DataParser.startsQuery(token) ? depth : Integer.MAX_VALUE;
-      }
-      boolean star =
-          token.isSymbol('*') && (i == 0 || (depth == 0 && tokens.get(i - 1).isSymbol('.')));
-      boolean columns =
-          token.isWord("COLUMNS")
-              && i + 1 < tokens.size()
-              && tokens.get(i + 1).isSymbol('(')
-              && (i < 2 || !tokens.get(i - 1).isSymbol('*') || !tokens.get(i - 2).isSymbol('('));
-      if (depth < queryDepth && (star || columns)) {
+      if (i == star || (tokens.is(i, "COLUMNS", "(") && !tokens.is(i - 2, "(", "*"))) {
         throw expression
             .statement()
             .syntaxError(
@@ -214,9 +205,11 @@ final class ChangeParser {
     }
   }
 
-  private static @Nullable SqlSlice where(TokenReader reader) {
+  private static @Nullable SqlSlice where(TokenCursor reader) {
     SqlSlice where =
-        reader.accept("WHERE") ? reader.sliceUntil("a condition", DataParser::isReturning) : null;
+        reader.accept("WHERE")
+            ? SqlSlice.readUntil(reader, "a condition", DataParser::isReturning)
+            : null;
     DataParser.rejectReturning(reader);
     return where;
   }

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 /**
  * Recognizes the token that ends a clause. Keywords inside CASE … END and names after a dot do not
  * end it. An instance must see the tokens of one clause in order, as it does in {@link
- * TokenReader#sliceUntil}.
+ * SqlSlice#readUntil}.
  */
 final class ClauseEnd implements Predicate<Token> {
   /**
@@ -42,8 +42,7 @@ final class ClauseEnd implements Predicate<Token> {
 
   /** Returns the end of a list of tables, which {@code ends} may place earlier. */
   static ClauseEnd ofTables(Predicate<Token> ends) {
-    return new ClauseEnd(
-        token -> ends.test(token) || AFTER_TABLES.stream().anyMatch(token::isWord));
+    return new ClauseEnd(token -> ends.test(token) || token.isWordIn(AFTER_TABLES));
   }
 
   @Override

@@ -2,7 +2,10 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.script.StatementSource;
+import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +62,14 @@ public final class CommandParser {
 
   /** Implements {@link CommandRunner#parse}. */
   public static Optional<Command> parse(String sql) {
-    TokenReader reader = new TokenReader(sql);
+    try {
+      return parse(new TokenCursor(sql));
+    } catch (SqlSyntaxException e) {
+      throw new StatementSource(sql).syntaxError(e);
+    }
+  }
+
+  private static Optional<Command> parse(TokenCursor reader) {
     while (reader.accept(';')) {
       // Leading semicolons are harmless.
     }
@@ -70,14 +80,14 @@ public final class CommandParser {
     if (first.kind() != Token.Kind.WORD) {
       return Optional.empty();
     }
-    Command command = parse(reader, first, TokenReader.upper(first.value()));
+    Command command = parse(reader, first, first.upper());
     if (command != null) {
       reader.expectEnd();
     }
     return Optional.ofNullable(command);
   }
 
-  private static @Nullable Command parse(TokenReader reader, Token first, String head) {
+  private static @Nullable Command parse(TokenCursor reader, Token first, String head) {
     if (LogParser.isNext(reader)) {
       return LogParser.parse(reader);
     }
@@ -120,7 +130,7 @@ public final class CommandParser {
     };
   }
 
-  private static Command changeCatalog(TokenReader reader, String head) {
+  private static Command changeCatalog(TokenCursor reader, String head) {
     if (!head.equals("ALTER") && ConnectionParser.isNext(reader)) {
       return ConnectionParser.createOrDrop(reader);
     }
@@ -138,7 +148,7 @@ public final class CommandParser {
     };
   }
 
-  private static Command use(TokenReader reader) {
+  private static Command use(TokenCursor reader) {
     Token first = reader.next();
     if (!reader.accept("CLUSTER")) {
       throw notSupported(
@@ -151,7 +161,7 @@ public final class CommandParser {
   }
 
   /** Parses a cluster name. Resource names are lower case, so an unquoted name is lowercased. */
-  private static Command cluster(TokenReader reader) {
+  private static Command cluster(TokenCursor reader) {
     Token name = reader.next();
     boolean quoted = name.kind() == Token.Kind.STRING || name.kind() == Token.Kind.QUOTED_NAME;
     if (quoted && !name.value().isEmpty()) {
@@ -166,7 +176,7 @@ public final class CommandParser {
     return new UseClusterCommand(name.value().toLowerCase(Locale.ROOT));
   }
 
-  private static Command set(TokenReader reader) {
+  private static Command set(TokenCursor reader) {
     Token first = reader.next();
     for (String scope : new String[] {"SESSION", "LOCAL", "GLOBAL"}) {
       reader.accept(scope);
@@ -205,9 +215,8 @@ public final class CommandParser {
   }
 
   static WeirException notSupported(
-      TokenReader reader, Token at, String message, @Nullable String hint) {
-    return reader
-        .statement()
+      TokenCursor reader, Token at, String message, @Nullable String hint) {
+    return new StatementSource(reader.sql())
         .error(ErrorCode.STATEMENT_NOT_SUPPORTED, at.start(), at.length(), message, hint);
   }
 }

@@ -2,18 +2,19 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.engine.analyzer.command.ConnectionCommand.CredentialSource;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 
 /** Parses statements about connections. Stateless. */
 final class ConnectionParser {
   private ConnectionParser() {}
 
   /** Returns whether the CREATE or DROP statement at the cursor refers to a connection. */
-  static boolean isNext(TokenReader reader) {
+  static boolean isNext(TokenCursor reader) {
     int ahead = reader.peek(1).isWord("OR") && reader.peek(2).isWord("REPLACE") ? 3 : 1;
     return reader.peek(ahead).isWord("CONNECTION");
   }
 
-  static Command createOrDrop(TokenReader reader) {
+  static Command createOrDrop(TokenCursor reader) {
     if (reader.accept("DROP", "CONNECTION")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
       return new ConnectionCommand.DropConnection(name(reader), ifExists);
@@ -27,7 +28,7 @@ final class ConnectionParser {
         name, reader.string("settings as JSON"), orReplace, credentials(reader));
   }
 
-  static Command test(TokenReader reader) {
+  static Command test(TokenCursor reader) {
     reader.expect("TEST");
     reader.expect("CONNECTION");
     String name = name(reader);
@@ -38,7 +39,7 @@ final class ConnectionParser {
   }
 
   /** Parses the optional {@code CREDENTIALS (?, ?)} or {@code KEEP CREDENTIALS}. */
-  private static CredentialSource credentials(TokenReader reader) {
+  private static CredentialSource credentials(TokenCursor reader) {
     if (reader.accept("KEEP", "CREDENTIALS")) {
       return CredentialSource.STORED;
     }
@@ -53,7 +54,7 @@ final class ConnectionParser {
     return CredentialSource.PARAMETERS;
   }
 
-  private static void placeholder(TokenReader reader) {
+  private static void placeholder(TokenCursor reader) {
     Token token = reader.next();
     if (token.kind() != Token.Kind.PARAMETER || !token.value().equals("?")) {
       throw reader.error(
@@ -63,7 +64,7 @@ final class ConnectionParser {
     }
   }
 
-  private static String name(TokenReader reader) {
+  private static String name(TokenCursor reader) {
     return reader.name("the name of a connection");
   }
 }

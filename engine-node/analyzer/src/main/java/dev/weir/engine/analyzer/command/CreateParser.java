@@ -9,6 +9,7 @@ import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlType;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ final class CreateParser {
 
   private CreateParser() {}
 
-  static Command create(TokenReader reader) {
+  static Command create(TokenCursor reader) {
     reader.expect("CREATE");
     boolean orReplace = reader.accept("OR", "REPLACE");
     if (SessionParser.acceptTemporaryTable(reader)) {
@@ -32,7 +33,8 @@ final class CreateParser {
     Token keyword = reader.peek();
     if (reader.accept("SCHEMA") || reader.accept("NAMESPACE") || reader.accept("DATABASE")) {
       boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
-      return new TableCommand.CreateNamespace(reader.namespace(), ifNotExists, comment(reader));
+      return new TableCommand.CreateNamespace(
+          NameParser.namespace(reader), ifNotExists, comment(reader));
     }
     if (reader.accept("TABLE")) {
       return table(reader, orReplace, false);
@@ -43,14 +45,16 @@ final class CreateParser {
     throw CommandParser.notSupported(
         reader,
         keyword,
-        "CREATE " + TokenReader.upper(keyword.value()) + " is not supported",
+        "CREATE " + keyword.upper() + " is not supported",
         "CREATE supports NAMESPACE, TABLE, VIEW, ROLE, USER, STREAM and CONNECTION.");
   }
 
-  private static Command table(TokenReader reader, boolean orReplace, boolean temporary) {
+  private static Command table(TokenCursor reader, boolean orReplace, boolean temporary) {
     boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
     TableIdentifier name =
-        temporary ? SessionParser.temporaryName(reader) : reader.tableName("the name of the table");
+        temporary
+            ? SessionParser.temporaryName(reader)
+            : NameParser.table(reader, "the name of the table");
     Clauses clauses = new Clauses();
     List<ColumnDefinition> columns = new ArrayList<>();
     TableIdentifier like = null;
@@ -83,7 +87,7 @@ final class CreateParser {
         throw reader.unexpected(
             "the end of the statement (CREATE TABLE AS takes its columns from the query)");
       }
-      SqlSlice query = reader.sliceUntil("a query", token -> isWithData(reader));
+      SqlSlice query = SqlSlice.readUntil(reader, "a query", token -> isWithData(reader));
       boolean withData = !reader.accept("WITH", "NO", "DATA");
       if (withData) {
         reader.accept("WITH", "DATA");
@@ -99,7 +103,7 @@ final class CreateParser {
   }
 
   /** Returns whether {@code WITH [NO] DATA} ends the statement. A CTE can be named data too. */
-  private static boolean isWithData(TokenReader reader) {
+  private static boolean isWithData(TokenCursor reader) {
     if (!reader.peek().isWord("WITH")) {
       return false;
     }
@@ -112,7 +116,7 @@ final class CreateParser {
    * Consumes {@code [CONSTRAINT name] PRIMARY KEY} before a column list, and rejects other table
    * constraints. The keywords are not reserved, so a column can have one as its name.
    */
-  static boolean acceptKeyConstraint(TokenReader reader) {
+  static boolean acceptKeyConstraint(TokenCursor reader) {
     int start = reader.peek().isWord("CONSTRAINT") && !isType(reader, 1) ? 2 : 0;
     Token first = reader.peek(start);
     if (first.isWord("PRIMARY") && reader.peek(start + 1).isWord("KEY")) {
@@ -128,23 +132,22 @@ final class CreateParser {
       throw CommandParser.notSupported(
           reader,
           first,
-          (foreign ? "FOREIGN KEY" : TokenReader.upper(first.value()))
-              + " constraints are not supported",
+          (foreign ? "FOREIGN KEY" : first.upper()) + " constraints are not supported",
           "Weir enforces PRIMARY KEY and NOT NULL. Remove the constraint.");
     }
     return false;
   }
 
-  private static boolean isLike(TokenReader reader, boolean first) {
+  private static boolean isLike(TokenCursor reader, boolean first) {
     return reader.peek().isWord("LIKE")
         && (!isType(reader, 1)
             || reader.peek(2).isSymbol('.')
             || (first && reader.peek(2).isSymbol(')')));
   }
 
-  private static boolean isType(TokenReader reader, int ahead) {
+  private static boolean isType(TokenCursor reader, int ahead) {
     try {
-      SqlType type = SqlType.parseAt(reader.statement().sql(), reader.peek(ahead).start()).type();
+      SqlType type = reader.fork(ahead).type();
       var unused = IcebergTypeMapping.declared("", type, new AtomicInteger());
       return true;
     } catch (SqlSyntaxException | WeirException other) {
@@ -152,9 +155,9 @@ final class CreateParser {
     }
   }
 
-  private static TableIdentifier like(TokenReader reader) {
+  private static TableIdentifier like(TokenCursor reader) {
     reader.expect("LIKE");
-    TableIdentifier source = reader.tableName("the name of a table or view");
+    TableIdentifier source = NameParser.table(reader, "the name of a table or view");
     while (reader.accept("INCLUDING")) {
       reader.expectOneOf("ALL", "COMMENTS", "CONSTRAINTS", "DEFAULTS", "INDEXES", "PROPERTIES");
     }
@@ -168,12 +171,12 @@ final class CreateParser {
     return source;
   }
 
-  private static @Nullable String comment(TokenReader reader) {
+  private static @Nullable String comment(TokenCursor reader) {
     return reader.accept("COMMENT") ? reader.string("the comment") : null;
   }
 
   /** Parses {@code name TYPE [NOT NULL | NULL | DEFAULT value | PRIMARY KEY | COMMENT 'text']…}. */
-  static ColumnDefinition column(TokenReader reader, @Nullable Clauses clauses) {
+  static ColumnDefinition column(TokenCursor reader, @Nullable Clauses clauses) {
     String name = reader.name("the name of a column");
     SqlType type = reader.type();
     boolean required = false;
@@ -197,7 +200,7 @@ final class CreateParser {
         throw CommandParser.notSupported(
             reader,
             option,
-            TokenReader.upper(option.value()) + " is not supported for columns",
+            option.upper() + " is not supported for columns",
             "A column definition supports a type, NOT NULL, DEFAULT and COMMENT.");
       } else {
         return new ColumnDefinition(name, type, required, comment, defaultSql);
@@ -213,19 +216,19 @@ final class CreateParser {
         || option.isWord("GENERATED");
   }
 
-  private static Command view(TokenReader reader, boolean orReplace) {
+  private static Command view(TokenCursor reader, boolean orReplace) {
     boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
-    TableIdentifier name = reader.tableName("the name of the view");
+    TableIdentifier name = NameParser.table(reader, "the name of the view");
     List<String> columns =
         reader.peek().isSymbol('(') ? reader.nameList("the name of a column") : List.of();
     String comment = comment(reader);
     reader.expect("AS");
     return new TableCommand.CreateView(
-        name, ifNotExists, orReplace, columns, comment, reader.sliceToEnd("a query"));
+        name, ifNotExists, orReplace, columns, comment, SqlSlice.readToEnd(reader, "a query"));
   }
 
   /** Parses {@code (name = value, …)} and lowercases the names. */
-  static Map<String, String> options(TokenReader reader) {
+  static Map<String, String> options(TokenCursor reader) {
     Map<String, String> options = new LinkedHashMap<>();
     reader.expect('(');
     do {
@@ -253,18 +256,18 @@ final class CreateParser {
     private final List<SortColumn> sortOrder = new ArrayList<>();
     private final Map<String, String> options = new LinkedHashMap<>();
 
-    void primaryKey(TokenReader reader) {
+    void primaryKey(TokenCursor reader) {
       Token at = reader.peek();
       checkNoPrimaryKey(reader, at);
       primaryKey = reader.nameList("the name of a column");
     }
 
-    void keyColumn(TokenReader reader, Token at, String column) {
+    void keyColumn(TokenCursor reader, Token at, String column) {
       checkNoPrimaryKey(reader, at);
       primaryKey = List.of(column);
     }
 
-    private void checkNoPrimaryKey(TokenReader reader, Token at) {
+    private void checkNoPrimaryKey(TokenCursor reader, Token at) {
       if (!primaryKey.isEmpty()) {
         throw reader.error(
             at,
@@ -273,7 +276,7 @@ final class CreateParser {
       }
     }
 
-    void read(TokenReader reader) {
+    void read(TokenCursor reader) {
       while (true) {
         if (reader.accept("PRIMARY", "KEY")) {
           primaryKey(reader);
@@ -291,7 +294,7 @@ final class CreateParser {
       }
     }
 
-    private void partitioning(TokenReader reader) {
+    private void partitioning(TokenCursor reader) {
       boolean parenthesized = reader.accept('(');
       do {
         partitioning.add(PartitionParser.read(reader));
@@ -301,7 +304,7 @@ final class CreateParser {
       }
     }
 
-    private void sortOrder(TokenReader reader) {
+    private void sortOrder(TokenCursor reader) {
       boolean parenthesized = reader.accept('(');
       do {
         String name = reader.name("the name of a column");

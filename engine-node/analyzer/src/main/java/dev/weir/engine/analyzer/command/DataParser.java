@@ -5,6 +5,7 @@ import dev.weir.engine.analyzer.command.DataCommand.Conflict;
 import dev.weir.engine.analyzer.command.DataCommand.Mapping;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ final class DataParser {
 
   private DataParser() {}
 
-  static Command insert(TokenReader reader, DataCommand.@Nullable With with) {
+  static Command insert(TokenCursor reader, DataCommand.@Nullable With with) {
     reader.expect("INSERT");
     boolean orReplace = reader.accept("OR", "REPLACE");
     boolean orIgnore = reader.accept("OR", "IGNORE");
@@ -33,7 +34,7 @@ final class DataParser {
           "Use INSERT OR REPLACE INTO, or add an ON CONFLICT clause after the rows.");
     }
     reader.expect("INTO");
-    TableIdentifier table = reader.tableName("the name of the table");
+    TableIdentifier table = NameParser.table(reader, "the name of the table");
     String alias = reader.accept("AS") ? reader.name("an alias") : null;
     Mapping mapping = byName(reader) ? Mapping.BY_NAME : Mapping.BY_POSITION;
     List<String> columns = List.of();
@@ -56,7 +57,8 @@ final class DataParser {
       throw reader.unexpected("VALUES or a query");
     }
     SqlSlice slice =
-        reader.sliceUntil(
+        SqlSlice.readUntil(
+            reader,
             "VALUES or a query",
             token ->
                 defaults
@@ -86,7 +88,7 @@ final class DataParser {
   }
 
   /** Parses an optional BY NAME or BY POSITION. */
-  static boolean byName(TokenReader reader) {
+  static boolean byName(TokenCursor reader) {
     return reader.accept("BY") && reader.expectOneOf("NAME", "POSITION").equals("NAME");
   }
 
@@ -94,7 +96,7 @@ final class DataParser {
    * Returns whether ON CONFLICT follows, as opposed to a join condition on a table named
    * "conflict".
    */
-  private static boolean isConflict(TokenReader reader) {
+  private static boolean isConflict(TokenCursor reader) {
     return reader.peek().isWord("ON")
         && reader.peek(1).isWord("CONFLICT")
         && !reader.peek(2).isSymbol('.');
@@ -103,7 +105,7 @@ final class DataParser {
   /**
    * Parses {@code [(a, b)] DO NOTHING} or {@code [(a, b)] DO UPDATE SET a = …, b = … [WHERE …]}.
    */
-  private static Conflict conflict(TokenReader reader) {
+  private static Conflict conflict(TokenCursor reader) {
     Token target = reader.peek();
     if (target.isWord("ON")) {
       throw CommandParser.notSupported(
@@ -121,19 +123,21 @@ final class DataParser {
     reader.expect("SET");
     List<Assignment> assignments = ChangeParser.assignments(reader);
     SqlSlice where =
-        reader.accept("WHERE") ? reader.sliceUntil("a condition", DataParser::isReturning) : null;
+        reader.accept("WHERE")
+            ? SqlSlice.readUntil(reader, "a condition", DataParser::isReturning)
+            : null;
     return new Conflict(target.start(), key, assignments, where);
   }
 
   static boolean startsQuery(Token token) {
-    return token.kind() == Kind.WORD && QUERY_KEYWORDS.contains(TokenReader.upper(token.value()));
+    return token.kind() == Kind.WORD && QUERY_KEYWORDS.contains(token.upper());
   }
 
   static boolean isReturning(Token token) {
     return token.isWord("RETURNING");
   }
 
-  static void rejectReturning(TokenReader reader) {
+  static void rejectReturning(TokenCursor reader) {
     if (reader.peek().isWord("RETURNING")) {
       throw CommandParser.notSupported(
           reader,
@@ -143,13 +147,13 @@ final class DataParser {
     }
   }
 
-  static Command copy(TokenReader reader) {
+  static Command copy(TokenCursor reader) {
     reader.expect("COPY");
     Token first = reader.peek();
     if (first.isSymbol('(')) {
       throw copyTo(reader, first);
     }
-    TableIdentifier table = reader.tableName("the name of the table");
+    TableIdentifier table = NameParser.table(reader, "the name of the table");
     List<String> columns =
         reader.peek().isSymbol('(') ? reader.nameList("the name of a column") : List.of();
     if (reader.peek().isWord("TO")) {
@@ -173,7 +177,7 @@ final class DataParser {
     return new DataCommand.Copy(table, columns, List.copyOf(files), options);
   }
 
-  private static RuntimeException copyTo(TokenReader reader, Token at) {
+  private static RuntimeException copyTo(TokenCursor reader, Token at) {
     return CommandParser.notSupported(
         reader,
         at,
@@ -181,7 +185,7 @@ final class DataParser {
         "Run a SELECT and save its result: ./weir sql \"SELECT …\" --format csv.");
   }
 
-  private static void option(TokenReader reader, Map<String, String> options) {
+  private static void option(TokenCursor reader, Map<String, String> options) {
     Token at = reader.peek();
     String name = reader.name("the name of an option").toLowerCase(Locale.ROOT);
     reader.accept('=');
@@ -195,9 +199,9 @@ final class DataParser {
     }
   }
 
-  static Command truncate(TokenReader reader) {
+  static Command truncate(TokenCursor reader) {
     reader.expect("TRUNCATE");
     reader.accept("TABLE");
-    return new DataCommand.Truncate(reader.tableName("the name of the table"));
+    return new DataCommand.Truncate(NameParser.table(reader, "the name of the table"));
   }
 }

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.List;
 
 /** Finds the end of the expression of a DEFAULT clause. Single-use. */
@@ -18,8 +19,8 @@ final class DefaultParser {
   private DefaultParser() {}
 
   /** Consumes the expression and returns its text. */
-  static String read(TokenReader reader) {
-    return reader.sliceUntil("a default value", new DefaultParser()::ends).text();
+  static String read(TokenCursor reader) {
+    return SqlSlice.readUntil(reader, "a default value", new DefaultParser()::ends).text();
   }
 
   /** Called once for each token outside brackets, in order. */
@@ -32,9 +33,8 @@ final class DefaultParser {
       return true;
     }
     openCases += token.isWord("CASE") ? 1 : token.isWord("END") ? -1 : 0;
-    boolean bracket = token.isSymbol('(') || token.isSymbol('[') || token.isSymbol('{');
     expectsOperand =
-        (token.kind() == Token.Kind.SYMBOL && !bracket)
+        (token.kind() == Token.Kind.SYMBOL && !token.isOpeningBracket())
             || OPERATORS.stream().anyMatch(token::isWord);
     return false;
   }

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.Set;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
@@ -14,13 +15,13 @@ final class DynamicTableParser {
 
   private DynamicTableParser() {}
 
-  static boolean isNext(TokenReader reader) {
+  static boolean isNext(TokenCursor reader) {
     return VERBS.stream().anyMatch(reader.peek()::isWord)
         && reader.peek(reader.peek(1).isWord("OR") ? 3 : 1).isWord("DYNAMIC");
   }
 
-  static Command parse(TokenReader reader) {
-    return switch (TokenReader.upper(reader.next().value())) {
+  static Command parse(TokenCursor reader) {
+    return switch (reader.next().upper()) {
       case "CREATE" -> create(reader);
       case "ALTER" -> alter(reader);
       case "DROP" -> drop(reader);
@@ -28,16 +29,16 @@ final class DynamicTableParser {
     };
   }
 
-  private static void expectDynamic(TokenReader reader, String noun) {
+  private static void expectDynamic(TokenCursor reader, String noun) {
     reader.expect("DYNAMIC");
     reader.expect(noun);
   }
 
-  private static Command create(TokenReader reader) {
+  private static Command create(TokenCursor reader) {
     boolean orReplace = reader.accept("OR", "REPLACE");
     expectDynamic(reader, "TABLE");
     boolean ifNotExists = reader.accept("IF", "NOT", "EXISTS");
-    TableIdentifier name = reader.tableName(NAME);
+    TableIdentifier name = NameParser.table(reader, NAME);
     CreateParser.Clauses clauses = new CreateParser.Clauses();
     Token start = reader.peek();
     clauses.read(reader);
@@ -51,10 +52,10 @@ final class DynamicTableParser {
           reader, start, "a dynamic table cannot have a primary key", "Use ORDER BY to sort it.");
     }
     reader.expect("AS");
-    SqlSlice query = reader.sliceToEnd("a query");
+    SqlSlice query = SqlSlice.readToEnd(reader, "a query");
     if (!query.parameters().isEmpty()) {
       SqlSlice.Parameter first = query.parameters().getFirst();
-      throw reader
+      throw query
           .statement()
           .error(
               ErrorCode.STATEMENT_NOT_SUPPORTED,
@@ -73,12 +74,12 @@ final class DynamicTableParser {
         query);
   }
 
-  private static Command alter(TokenReader reader) {
+  private static Command alter(TokenCursor reader) {
     if (reader.accept("DYNAMIC", "REFRESH")) {
       return new DynamicTableCommand.RunRefresh(reader.string("the task"));
     }
     expectDynamic(reader, "TABLE");
-    TableIdentifier name = reader.tableName(NAME);
+    TableIdentifier name = NameParser.table(reader, NAME);
     String action = reader.expectOneOf("SET", "SUSPEND", "RESUME", "REFRESH");
     if (action.equals("REFRESH")) {
       return new DynamicTableCommand.Refresh(name);
@@ -93,25 +94,26 @@ final class DynamicTableParser {
     return new DynamicTableCommand.Alter(name, settings.targetLag(), settings.cluster(), null);
   }
 
-  private static Command drop(TokenReader reader) {
+  private static Command drop(TokenCursor reader) {
     expectDynamic(reader, "TABLE");
     boolean ifExists = reader.accept("IF", "EXISTS");
-    TableIdentifier name = reader.tableName(NAME);
+    TableIdentifier name = NameParser.table(reader, NAME);
     return new DynamicTableCommand.Drop(
         new TableCommand.DropRelation(
             name, false, ifExists, TableCommand.Dependents.IGNORE, reader.accept("PURGE")));
   }
 
-  private static Command show(TokenReader reader) {
+  private static Command show(TokenCursor reader) {
     expectDynamic(reader, "TABLES");
-    Namespace namespace = reader.accept("FROM") || reader.accept("IN") ? reader.namespace() : null;
+    Namespace namespace =
+        reader.accept("FROM") || reader.accept("IN") ? NameParser.namespace(reader) : null;
     String like = reader.accept("LIKE") ? reader.string("a pattern such as 'order%'") : null;
     return new DynamicTableCommand.Show(namespace, like);
   }
 
   /** The TARGET_LAG and CLUSTER clauses; null if absent. */
   private record Settings(@Nullable String targetLag, @Nullable String cluster) {
-    static Settings read(TokenReader reader) {
+    static Settings read(TokenCursor reader) {
       String targetLag = null;
       String cluster = null;
       while (true) {

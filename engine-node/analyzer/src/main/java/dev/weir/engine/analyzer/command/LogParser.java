@@ -1,20 +1,21 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Parses SHOW BACKLOG, SHOW CHANNELS and DISCARD RECORD. Stateless. */
 final class LogParser {
   private LogParser() {}
 
-  static boolean isNext(TokenReader reader) {
+  static boolean isNext(TokenCursor reader) {
     Token subject = reader.peek(1);
     return reader.peek().isWord("SHOW")
         ? subject.isWord("BACKLOG") || subject.isWord("CHANNELS")
         : reader.peek().isWord("DISCARD") && subject.isWord("RECORD");
   }
 
-  static LogCommand parse(TokenReader reader) {
+  static LogCommand parse(TokenCursor reader) {
     if (reader.accept("SHOW", "BACKLOG")) {
       return new LogCommand.ShowBacklog(table(reader));
     }
@@ -33,8 +34,8 @@ final class LogParser {
     return new LogCommand.DiscardRecord(table(reader), Long.parseLong(sequence.value()));
   }
 
-  private static TableIdentifier table(TokenReader reader) {
+  private static TableIdentifier table(TokenCursor reader) {
     reader.expectOneOf("FROM", "IN");
-    return reader.tableName("the name of a table");
+    return NameParser.table(reader, "the name of a table");
   }
 }

@@ -4,6 +4,7 @@ import dev.weir.engine.analyzer.command.DataCommand.With;
 import dev.weir.engine.analyzer.command.MergeClause.Action;
 import dev.weir.engine.analyzer.command.MergeClause.Match;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -18,14 +19,15 @@ final class MergeParser {
 
   private MergeParser() {}
 
-  static Command merge(TokenReader reader, @Nullable With with) {
+  static Command merge(TokenCursor reader, @Nullable With with) {
     reader.expect("MERGE");
     reader.expect("INTO");
     TableIdentifier table = ChangeParser.target(reader, with);
     String alias = ChangeParser.alias(reader);
     reader.expect("USING");
     SqlSlice source =
-        reader.sliceUntil("a table or a subquery", ClauseEnd.ofTables(new SourceEnd(reader)));
+        SqlSlice.readUntil(
+            reader, "a table or a subquery", ClauseEnd.ofTables(new SourceEnd(reader)));
     boolean on = reader.expectOneOf("ON", "USING").equals("ON");
     SqlSlice condition = on ? ChangeParser.expression(reader, "WHEN") : null;
     List<String> using = on ? List.of() : reader.nameList("the name of a column");
@@ -40,10 +42,10 @@ final class MergeParser {
 
   /** Recognizes the ON or USING of the MERGE, which follows those of any joins in the source. */
   private static final class SourceEnd implements Predicate<Token> {
-    private final TokenReader reader;
+    private final TokenCursor reader;
     private int conditionsDue;
 
-    SourceEnd(TokenReader reader) {
+    SourceEnd(TokenCursor reader) {
       this.reader = reader;
     }
 
@@ -60,7 +62,7 @@ final class MergeParser {
     }
   }
 
-  private static MergeClause clause(TokenReader reader, List<MergeClause> earlier) {
+  private static MergeClause clause(TokenCursor reader, List<MergeClause> earlier) {
     Token when = reader.peek();
     reader.expect("WHEN");
     if (earlier.size() == CLAUSES_MAX) {
@@ -96,7 +98,7 @@ final class MergeParser {
     return clause;
   }
 
-  private static Match match(TokenReader reader) {
+  private static Match match(TokenCursor reader) {
     boolean not = reader.accept("NOT");
     reader.expect("MATCHED");
     if (!not) {
@@ -107,7 +109,7 @@ final class MergeParser {
         : Match.NOT_MATCHED;
   }
 
-  private static Action action(TokenReader reader) {
+  private static Action action(TokenCursor reader) {
     return switch (reader.expectOneOf("UPDATE", "DELETE", "INSERT", "DO", "ERROR")) {
       case "UPDATE" -> update(reader);
       case "DELETE" -> new MergeClause.Delete();
@@ -124,7 +126,7 @@ final class MergeParser {
     };
   }
 
-  private static Action update(TokenReader reader) {
+  private static Action update(TokenCursor reader) {
     if (!reader.accept("SET")) {
       return new MergeClause.CopyRow(false, DataParser.byName(reader));
     }
@@ -133,7 +135,7 @@ final class MergeParser {
         : new MergeClause.Update(ChangeParser.assignments(reader));
   }
 
-  private static Action insert(TokenReader reader) {
+  private static Action insert(TokenCursor reader) {
     if (reader.accept("DEFAULT", "VALUES")) {
       return new MergeClause.Insert(List.of(), List.of());
     }

@@ -4,6 +4,7 @@ import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.PartitionTransform;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TokenCursor;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
@@ -21,7 +22,7 @@ final class PartitionParser {
 
   private PartitionParser() {}
 
-  static PartitionColumn read(TokenReader reader) {
+  static PartitionColumn read(TokenCursor reader) {
     Token first = reader.peek();
     String name = reader.name("the name of a column");
     if (!reader.accept('(')) {
@@ -57,7 +58,7 @@ final class PartitionParser {
         .findFirst();
   }
 
-  private static int width(TokenReader reader) {
+  private static int width(TokenCursor reader) {
     Token number = reader.peek();
     if (number.kind() == Kind.NUMBER && number.value().matches("[0-9]{1,7}")) {
       int width = Integer.parseInt(number.value());

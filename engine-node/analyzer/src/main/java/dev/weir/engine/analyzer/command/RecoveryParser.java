@@ -1,24 +1,25 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Parses RESTORE TABLE, UNDROP TABLE and PURGE TABLE. Stateless. */
 final class RecoveryParser {
   private RecoveryParser() {}
 
-  static Command undropOrPurge(TokenReader reader) {
+  static Command undropOrPurge(TokenCursor reader) {
     boolean undrop = reader.expectOneOf("UNDROP", "PURGE").equals("UNDROP");
     reader.expect("TABLE");
-    TableIdentifier table = reader.tableName("the name of the dropped table");
+    TableIdentifier table = NameParser.table(reader, "the name of the dropped table");
     return undrop ? new TableCommand.Undrop(table) : new TableCommand.Purge(table);
   }
 
   /** Accepts {@code TO VERSION n}, {@code TO VERSION AS OF n} and {@code TO AS OF VERSION n}. */
-  static Command restore(TokenReader reader) {
+  static Command restore(TokenCursor reader) {
     reader.expect("RESTORE");
     reader.accept("TABLE");
-    TableIdentifier table = reader.tableName("the name of the table");
+    TableIdentifier table = NameParser.table(reader, "the name of the table");
     reader.accept("TO");
     if (reader.accept("AT")) {
       reader.expect('(');
@@ -38,14 +39,14 @@ final class RecoveryParser {
     return target(reader, table, byTime);
   }
 
-  private static Command target(TokenReader reader, TableIdentifier table, boolean byTime) {
+  private static Command target(TokenCursor reader, TableIdentifier table, boolean byTime) {
     return new TableCommand.Restore(table, byTime, snapshot(reader, byTime));
   }
 
   /**
    * Parses a snapshot ID, the quoted name of a tag or branch or, if {@code byTime}, a timestamp.
    */
-  static String snapshot(TokenReader reader, boolean byTime) {
+  static String snapshot(TokenCursor reader, boolean byTime) {
     if (byTime) {
       if (!reader.accept("TIMESTAMP")) {
         reader.accept("TIMESTAMPTZ");

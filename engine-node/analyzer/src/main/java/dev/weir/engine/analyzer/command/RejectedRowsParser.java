@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /** Parses {@code SHOW REJECTED ROWS FROM table [LIMIT n] [OFFSET n]}. Stateless. */
@@ -11,16 +12,16 @@ final class RejectedRowsParser {
   private RejectedRowsParser() {}
 
   /** Parses the statement after {@code SHOW REJECTED}. */
-  static ShowCommand parse(TokenReader reader) {
+  static ShowCommand parse(TokenCursor reader) {
     reader.expect("ROWS");
     reader.expectOneOf("FROM", "IN");
-    TableIdentifier table = reader.tableName("the name of a table");
+    TableIdentifier table = NameParser.table(reader, "the name of a table");
     int limit = reader.accept("LIMIT") ? number(reader, LIMIT_MAX) : LIMIT_MAX;
     int offset = reader.accept("OFFSET") ? number(reader, Integer.MAX_VALUE) : 0;
     return new ShowCommand.ShowRejectedRows(table, limit, offset);
   }
 
-  private static int number(TokenReader reader, int max) {
+  private static int number(TokenCursor reader, int max) {
     Token number = reader.next();
     if (!number.text().matches("[0-9]{1,10}") || Long.parseLong(number.text()) > max) {
       throw reader.error(

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.contracts.meta.Scopes;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.List;
 import org.apache.iceberg.catalog.TableIdentifier;
 
@@ -12,7 +13,7 @@ import org.apache.iceberg.catalog.TableIdentifier;
 final class SessionParser {
   private SessionParser() {}
 
-  static Command begin(TokenReader reader) {
+  static Command begin(TokenCursor reader) {
     if (reader.next().isWord("START")) {
       reader.expect("TRANSACTION");
     } else {
@@ -32,7 +33,7 @@ final class SessionParser {
     return SessionCommand.BEGIN;
   }
 
-  static Command end(TokenReader reader, SessionCommand command) {
+  static Command end(TokenCursor reader, SessionCommand command) {
     reader.next();
     skipNoiseWord(reader);
     if (reader.peek().isWord("TO")) {
@@ -42,7 +43,7 @@ final class SessionParser {
     return command;
   }
 
-  static Command discard(TokenReader reader) {
+  static Command discard(TokenCursor reader) {
     Token first = reader.next();
     if (!reader.accept("TEMP") && !reader.accept("TEMPORARY")) {
       throw CommandParser.notSupported(
@@ -55,7 +56,7 @@ final class SessionParser {
   }
 
   /** Consumes {@code [LOCAL] TEMP[ORARY] TABLE} if it is next. */
-  static boolean acceptTemporaryTable(TokenReader reader) {
+  static boolean acceptTemporaryTable(TokenCursor reader) {
     Token first = reader.peek();
     if (!reader.accept("TEMP")
         && !reader.accept("TEMPORARY")
@@ -74,9 +75,9 @@ final class SessionParser {
   }
 
   /** Parses the name of a new temporary table and qualifies it. */
-  static TableIdentifier temporaryName(TokenReader reader) {
+  static TableIdentifier temporaryName(TokenCursor reader) {
     Token first = reader.peek();
-    TableIdentifier name = reader.tableName("the name of the table");
+    TableIdentifier name = NameParser.table(reader, "the name of the table");
     if (name.hasNamespace() && !Scopes.isTemporary(List.of(name.namespace().levels()))) {
       throw CommandParser.notSupported(
           reader,
@@ -87,7 +88,7 @@ final class SessionParser {
     return TableIdentifier.of(Scopes.TEMPORARY, name.name());
   }
 
-  private static void skipNoiseWord(TokenReader reader) {
+  private static void skipNoiseWord(TokenCursor reader) {
     if (!reader.accept("TRANSACTION")) {
       reader.accept("WORK");
     }

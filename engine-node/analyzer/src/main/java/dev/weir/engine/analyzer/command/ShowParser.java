@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.command;
 
 import dev.weir.engine.analyzer.command.ShowCommand.Subject;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.Set;
 import org.apache.iceberg.catalog.Namespace;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ final class ShowParser {
 
   private ShowParser() {}
 
-  static Command show(TokenReader reader) {
+  static Command show(TokenCursor reader) {
     reader.expect("SHOW");
     Token keyword = reader.peek();
     if (reader.accept("ALL", "TABLES")) {
@@ -23,9 +24,9 @@ final class ShowParser {
       return new ShowCommand.ShowDropped(namespace(reader), like(reader));
     }
     if (reader.accept("CREATE", "NAMESPACE") || reader.accept("CREATE", "SCHEMA")) {
-      return new ShowCommand.ShowCreateNamespace(reader.namespace());
+      return new ShowCommand.ShowCreateNamespace(NameParser.namespace(reader));
     }
-    return switch (TokenReader.upper(reader.next().value())) {
+    return switch (reader.next().upper()) {
       case "TABLES" -> new ShowCommand.ShowTables(namespace(reader), false, like(reader));
       case "SCHEMAS", "NAMESPACES", "DATABASES" -> new ShowCommand.ShowList(Subject.NAMESPACES);
       case "USERS" -> new ShowCommand.ShowList(Subject.USERS);
@@ -37,21 +38,21 @@ final class ShowParser {
       case "STREAMS" -> new StreamCommand.ShowStreams(like(reader));
       case "COLUMNS" -> {
         reader.expectOneOf("FROM", "IN");
-        yield new ShowCommand.ShowColumns(reader.tableName("the name of a table or view"));
+        yield new ShowCommand.ShowColumns(NameParser.table(reader, "the name of a table or view"));
       }
       case "CREATE" -> {
         reader.expectOneOf("TABLE", "VIEW");
-        yield new ShowCommand.ShowCreate(reader.tableName("the name of a table or view"));
+        yield new ShowCommand.ShowCreate(NameParser.table(reader, "the name of a table or view"));
       }
       case "REJECTED" -> RejectedRowsParser.parse(reader);
       case "SNAPSHOTS" -> {
         reader.expectOneOf("FROM", "IN");
-        yield new ShowCommand.ShowSnapshots(reader.tableName("the name of a table"));
+        yield new ShowCommand.ShowSnapshots(NameParser.table(reader, "the name of a table"));
       }
       case "TAGS", "BRANCHES" -> {
         reader.expectOneOf("FROM", "IN");
         yield new ShowCommand.ShowRefs(
-            reader.tableName("the name of a table"), keyword.isWord("BRANCHES"));
+            NameParser.table(reader, "the name of a table"), keyword.isWord("BRANCHES"));
       }
       case "FILES", "PARTITIONS" -> {
         if (keyword.isWord("FILES")) {
@@ -60,36 +61,35 @@ final class ShowParser {
           boolean unused = reader.accept("FROM") || reader.accept("IN");
         }
         yield new ShowCommand.ShowFiles(
-            reader.tableName("the name of a table"), keyword.isWord("PARTITIONS"));
+            NameParser.table(reader, "the name of a table"), keyword.isWord("PARTITIONS"));
       }
       default ->
           throw CommandParser.notSupported(
               reader,
               keyword,
-              "SHOW " + TokenReader.upper(keyword.value()) + " is not supported",
+              "SHOW " + keyword.upper() + " is not supported",
               "SHOW supports TABLES, DROPPED TABLES, NAMESPACES, COLUMNS FROM, CREATE TABLE, SNAPSHOTS "
                   + "FROM, TAGS FROM, BRANCHES FROM, FILES FROM, PARTITIONS FROM, BACKLOG FROM, CHANNELS FROM, REJECTED ROWS FROM, USERS, ROLES, GRANTS, USAGE, CLUSTERS"
                   + ", STREAMS and CONNECTIONS.");
     };
   }
 
-  private static @Nullable Namespace namespace(TokenReader reader) {
-    return reader.accept("FROM") || reader.accept("IN") ? reader.namespace() : null;
+  private static @Nullable Namespace namespace(TokenCursor reader) {
+    return reader.accept("FROM") || reader.accept("IN") ? NameParser.namespace(reader) : null;
   }
 
-  private static @Nullable String like(TokenReader reader) {
+  private static @Nullable String like(TokenCursor reader) {
     return reader.accept("LIKE") ? reader.string("a pattern such as 'order%'") : null;
   }
 
-  static Command describe(TokenReader reader) {
+  static Command describe(TokenCursor reader) {
     reader.next();
     Token first = reader.peek();
     if (first.isSymbol('(')
-        || (first.kind() == Token.Kind.WORD
-            && QUERY_KEYWORDS.contains(TokenReader.upper(first.value())))) {
-      return new ShowCommand.DescribeQuery(reader.sliceToEnd("a query"));
+        || (first.kind() == Token.Kind.WORD && QUERY_KEYWORDS.contains(first.upper()))) {
+      return new ShowCommand.DescribeQuery(SqlSlice.readToEnd(reader, "a query"));
     }
     reader.accept("TABLE");
-    return new ShowCommand.ShowColumns(reader.tableName("the name of a table or view"));
+    return new ShowCommand.ShowColumns(NameParser.table(reader, "the name of a table or view"));
   }
 }

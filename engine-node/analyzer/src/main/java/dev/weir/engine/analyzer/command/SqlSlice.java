@@ -3,10 +3,14 @@ package dev.weir.engine.analyzer.command;
 import dev.weir.contracts.script.StatementSource;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A query or expression within a command, which is passed to DuckDB unparsed. The slice holds the
@@ -20,6 +24,52 @@ import java.util.List;
  */
 public record SqlSlice(
     StatementSource statement, int offset, String text, List<Parameter> parameters) {
+  /** The keywords that combine two queries. */
+  public static final List<String> SET_OPERATORS = List.of("UNION", "EXCEPT", "INTERSECT");
+
+  /** Consumes the rest of the statement. */
+  static SqlSlice readToEnd(TokenCursor reader, String description) {
+    SqlSlice slice = readUntil(reader, description, token -> false);
+    reader.expectEnd();
+    return slice;
+  }
+
+  /**
+   * Consumes text as {@link TokenCursor#skipUntil} does.
+   *
+   * @param description describes the expected text, for the error that is raised if there is none
+   */
+  static SqlSlice readUntil(TokenCursor reader, String description, Predicate<Token> stop) {
+    int start = reader.peek().start();
+    List<Parameter> parameters = new ArrayList<>();
+    reader.skipUntil(
+        // FROM in "a IS DISTINCT FROM b" does not start a clause.
+        token -> stop.test(token) && !(token.is("FROM") && reader.previous().is("DISTINCT")),
+        token -> {
+          if (token.kind() == Token.Kind.PARAMETER) {
+            parameters.add(
+                new Parameter(token.start() - start, token.length(), number(reader) - 1));
+          }
+        });
+    if (reader.peek().start() == start) {
+      throw reader.unexpected(description);
+    }
+    return new SqlSlice(
+        new StatementSource(reader.sql()), start, reader.textFrom(start), List.copyOf(parameters));
+  }
+
+  /** Returns the one-based number of the parameter that was just consumed. */
+  private static int number(TokenCursor reader) {
+    Token token = reader.previous();
+    String digits = token.text().substring(1);
+    if (digits.length() > 5 || !digits.chars().allMatch(Character::isDigit)) {
+      throw reader.error(
+          token,
+          "a parameter placeholder must be ? or $1, not " + token.text(),
+          "Number the parameters: $1, $2.");
+    }
+    return digits.isEmpty() ? reader.placeholders() : Integer.parseInt(digits);
+  }
 
   /**
    * Returns the part of this SQL text from {@code start} to {@code end} (exclusive), with the
@@ -37,20 +87,31 @@ public record SqlSlice(
     return new SqlSlice(statement, offset + start, text.substring(start, end), inside);
   }
 
-  /**
-   * Returns the tokens outside brackets, with each bracketed part reduced to its opening bracket.
-   */
+  /** Returns the part that one or more of the {@link #tokens} cover. */
+  public SqlSlice subSlice(TokenSpan part) {
+    return subSlice(part.getFirst().start(), part.getLast().end());
+  }
+
+  /** Tokenizes the text. The tokens' offsets are relative to the slice. */
+  public TokenSpan tokens() {
+    return TokenSpan.of(text);
+  }
+
+  /** Returns the {@linkplain TokenSpan#topLevel top-level} tokens. */
   public List<Token> outerTokens() {
-    List<Token> outer = new ArrayList<>();
-    int depth = 0;
-    for (Token token : SqlLexer.tokenize(text)) {
-      if (depth == 0) {
-        outer.add(token);
-      }
-      char symbol = token.kind() == Token.Kind.SYMBOL ? text.charAt(token.start()) : ' ';
-      depth += "([{".indexOf(symbol) >= 0 ? 1 : ")]}".indexOf(symbol) >= 0 ? -1 : 0;
-    }
-    return outer;
+    TokenSpan tokens = tokens();
+    return tokens.topLevel().mapToObj(tokens::get).toList();
+  }
+
+  /**
+   * Returns false only if the text certainly has no query other than VALUES. It uses no syntax
+   * tree, because every small INSERT is tested, and parsing costs far more than tokenizing.
+   */
+  public boolean mayReadTables() {
+    TokenSpan tokens = tokens();
+    return tokens.containsWord(SET_OPERATORS)
+        || IntStream.range(0, tokens.size())
+            .anyMatch(i -> tokens.startsQuery(i) && !tokens.is(i, "VALUES"));
   }
 
   /** Returns whether the text is the keyword DEFAULT, possibly in parentheses. */

@@ -1,16 +1,18 @@
 package dev.weir.engine.analyzer.command;
 
+import dev.weir.sql.TokenCursor;
+
 /** Parses CREATE STREAM and DROP STREAM. Stateless. */
 final class StreamParser {
   private StreamParser() {}
 
   /** Returns whether the CREATE or DROP statement at the cursor refers to a Stream. */
-  static boolean isNext(TokenReader reader) {
+  static boolean isNext(TokenCursor reader) {
     int ahead = reader.peek(1).isWord("OR") && reader.peek(2).isWord("REPLACE") ? 3 : 1;
     return reader.peek(ahead).isWord("STREAM");
   }
 
-  static Command createOrDrop(TokenReader reader) {
+  static Command createOrDrop(TokenCursor reader) {
     if (reader.accept("DROP", "STREAM")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
       return new StreamCommand.DropStream(name(reader), ifExists, reader.accept("FORCE"));
@@ -23,7 +25,7 @@ final class StreamParser {
     return new StreamCommand.CreateStream(name, reader.string("settings as JSON"), orReplace);
   }
 
-  private static String name(TokenReader reader) {
+  private static String name(TokenCursor reader) {
     return reader.name("the name of a stream");
   }
 }

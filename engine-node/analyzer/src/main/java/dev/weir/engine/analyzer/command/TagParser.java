@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.time.Duration;
 import org.apache.iceberg.catalog.TableIdentifier;
 
@@ -12,7 +13,7 @@ final class TagParser {
   private TagParser() {}
 
   /** Returns whether such a clause follows. {@code DROP tag} alone drops a column named tag. */
-  static boolean isNext(TokenReader reader) {
+  static boolean isNext(TokenCursor reader) {
     if (reader.peek().isWord("DROP") && reader.peek(1).isWord("TAG")) {
       Token name = reader.peek(2);
       return name.isName() && !name.isWord("CASCADE") && !name.isWord("RESTRICT");
@@ -20,7 +21,7 @@ final class TagParser {
     return reader.peek().isWord("CREATE");
   }
 
-  static TableCommand parse(TokenReader reader, TableIdentifier table) {
+  static TableCommand parse(TokenCursor reader, TableIdentifier table) {
     if (reader.accept("DROP", "TAG")) {
       boolean ifExists = reader.accept("IF", "EXISTS");
       return new TableCommand.DropTag(table, reader.name("the name of a tag"), ifExists);
@@ -48,7 +49,7 @@ final class TagParser {
         table, name, ifNotExists, orReplace, byTime, target, retention);
   }
 
-  private static Duration retention(TokenReader reader) {
+  private static Duration retention(TokenCursor reader) {
     Token count = reader.peek();
     if (count.kind() != Token.Kind.NUMBER || !count.value().matches("[1-9][0-9]{0,5}")) {
       throw reader.unexpected("a whole number from 1 to 999999");

@@ -1,6 +1,7 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.time.Duration;
 import org.apache.iceberg.catalog.TableIdentifier;
 
@@ -18,23 +19,23 @@ final class VacuumParser {
   private VacuumParser() {}
 
   /** Returns whether the statement is Weir's VACUUM rather than DuckDB's. */
-  static boolean isNext(TokenReader reader) {
+  static boolean isNext(TokenCursor reader) {
     return reader.peek().isWord("VACUUM")
         && (reader.peek(1).isWord("TABLE") || reader.peek(1).isWord("WAREHOUSE"));
   }
 
-  static Command vacuum(TokenReader reader) {
+  static Command vacuum(TokenCursor reader) {
     reader.expect("VACUUM");
     TableIdentifier table = null;
     if (!reader.accept("WAREHOUSE")) {
       reader.expect("TABLE");
-      table = reader.tableName("the name of the table");
+      table = NameParser.table(reader, "the name of the table");
     }
     Duration retention = reader.accept("RETAIN") ? retention(reader) : RETENTION_DEFAULT;
     return new TableCommand.Vacuum(table, retention, reader.accept("DRY", "RUN"));
   }
 
-  private static Duration retention(TokenReader reader) {
+  private static Duration retention(TokenCursor reader) {
     Token hours = reader.peek();
     if (hours.kind() != Token.Kind.NUMBER || !hours.value().matches("[0-9]{1,6}")) {
       throw reader.unexpected("a whole number of hours");

@@ -2,6 +2,7 @@ package dev.weir.engine.analyzer.parse;
 
 import dev.weir.sql.EditedText;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,13 +17,13 @@ final class CatalogPrefix {
   private CatalogPrefix() {}
 
   /** Does nothing if the statement has a table, alias or column that is named like the catalog. */
-  static void remove(List<Token> tokens, List<EditedText.Edit> edits) {
+  static void remove(TokenSpan tokens, List<EditedText.Edit> edits) {
     List<EditedText.Edit> removals = new ArrayList<>();
     for (int i = 0; i < tokens.size(); i++) {
       Token token = tokens.get(i);
-      if (token.isName() && token.value().equalsIgnoreCase(CATALOG)) {
+      if (token.isNamed(CATALOG)) {
         int parts = parts(tokens, i);
-        if (parts == 1 || (i > 0 && tokens.get(i - 1).isSymbol('.'))) {
+        if (parts == 1 || tokens.is(i - 1, ".")) {
           return;
         }
         if (parts >= PARTS_MIN) {
@@ -34,11 +35,9 @@ final class CatalogPrefix {
   }
 
   /** Returns the number of parts of the dotted name that starts at {@code first}. */
-  private static int parts(List<Token> tokens, int first) {
+  private static int parts(TokenSpan tokens, int first) {
     int last = first;
-    while (last + 2 < tokens.size()
-        && tokens.get(last + 1).isSymbol('.')
-        && tokens.get(last + 2).isName()) {
+    while (tokens.is(last + 1, ".") && tokens.at(last + 2).isName()) {
       last += 2;
     }
     return (last - first) / 2 + 1;

@@ -3,6 +3,7 @@ package dev.weir.engine.analyzer.parse;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TokenSpan;
 import java.util.List;
 
 /**
@@ -15,14 +16,10 @@ final class DefaultNamespace {
 
   private DefaultNamespace() {}
 
-  static void quote(List<Token> tokens, List<EditedText.Edit> edits) {
+  static void quote(TokenSpan tokens, List<EditedText.Edit> edits) {
     for (int i = 0; i + 2 < tokens.size(); i++) {
-      Token word = tokens.get(i);
-      if (word.isWord(WORD)
-          && tokens.get(i + 1).isSymbol('.')
-          && continuesName(tokens.get(i + 2))
-          && !mayBeAlias(tokens, i)) {
-        ReservedWords.quote(word, edits);
+      if (tokens.is(i, WORD, ".") && continuesName(tokens.get(i + 2)) && !mayBeAlias(tokens, i)) {
+        ReservedWords.quote(tokens.get(i), edits);
       }
     }
   }
@@ -35,7 +32,7 @@ final class DefaultNamespace {
    * Returns whether the token may be the table alias after AS OF TIMESTAMP '…'. Such a token must
    * not be quoted, because the time travel rewrite already moves that text.
    */
-  private static boolean mayBeAlias(List<Token> tokens, int at) {
-    return at > 0 && (tokens.get(at - 1).kind() == Kind.STRING || tokens.get(at - 1).isWord("AS"));
+  private static boolean mayBeAlias(TokenSpan tokens, int at) {
+    return tokens.at(at - 1).kind() == Kind.STRING || tokens.is(at - 1, "AS");
   }
 }

@@ -1,12 +1,11 @@
 package dev.weir.engine.analyzer.parse;
 
 import dev.weir.sql.EditedText;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -71,16 +70,16 @@ public record Dialect(Mode mode, EditedText query) {
    *     may be a column name.
    */
   static Dialect read(String sql, boolean rejected) {
-    List<Token> head = SqlLexer.tokenize(sql, 0, 2);
+    TokenSpan head = TokenSpan.of(sql, 0, 2);
     Mode mode = Mode.RUN;
     int queryStart = 0;
-    if (!head.isEmpty() && head.getFirst().isWord("EXPLAIN")) {
+    if (head.is(0, "EXPLAIN")) {
       Token last = head.getFirst();
       mode = Mode.EXPLAIN;
-      if (head.size() > 1 && head.get(1).isWord("ANALYZE")) {
+      if (head.is(1, "ANALYZE")) {
         last = head.get(1);
         mode = Mode.EXPLAIN_ANALYZE;
-      } else if (head.size() > 1 && head.get(1).isWord("PIPELINE")) {
+      } else if (head.is(1, "PIPELINE")) {
         last = head.get(1);
         mode = Mode.EXPLAIN_PIPELINE;
       }
@@ -94,9 +93,9 @@ public record Dialect(Mode mode, EditedText query) {
     boolean defaultNamespace = mentions(sql, "default");
     boolean catalog = mentions(sql, "weir.") || mentions(sql, "weir\".");
     if (timeTravel || defaultNamespace || catalog || rejected) {
-      List<Token> tokens = SqlLexer.tokenize(sql, queryStart, Integer.MAX_VALUE);
+      TokenSpan tokens = TokenSpan.of(sql, queryStart, Integer.MAX_VALUE);
       if (timeTravel) {
-        addTimeTravel(sql, tokens, edits);
+        addTimeTravel(tokens, edits);
       }
       if (defaultNamespace) {
         DefaultNamespace.quote(tokens, edits);
@@ -105,8 +104,8 @@ public record Dialect(Mode mode, EditedText query) {
         CatalogPrefix.remove(tokens, edits);
       }
       if (rejected) {
-        PivotLists.add(sql, tokens, edits);
-        quoteAt(sql, tokens, edits);
+        PivotLists.add(tokens, edits);
+        quoteAt(tokens, edits);
       }
     }
     return new Dialect(mode, EditedText.of(sql, edits));
@@ -128,35 +127,26 @@ public record Dialect(Mode mode, EditedText query) {
   }
 
   /** Quotes AT as an identifier unless a parenthesis or TIME ZONE follows it. */
-  private static void quoteAt(String sql, List<Token> tokens, List<EditedText.Edit> edits) {
+  private static void quoteAt(TokenSpan tokens, List<EditedText.Edit> edits) {
     for (int i = 0; i < tokens.size(); i++) {
-      boolean word =
-          i + 1 < tokens.size()
-              && (sql.charAt(tokens.get(i + 1).start()) == '(' || tokens.get(i + 1).isWord("TIME"));
-      if (!word && tokens.get(i).isWord("AT")) {
+      if (tokens.is(i, "AT") && !tokens.is(i + 1, "(") && !tokens.is(i + 1, "TIME")) {
         ReservedWords.quote(tokens.get(i), edits);
       }
     }
   }
 
-  private static void addTimeTravel(String sql, List<Token> tokens, List<EditedText.Edit> edits) {
+  private static void addTimeTravel(TokenSpan tokens, List<EditedText.Edit> edits) {
     for (int i = 0; i + 3 < tokens.size(); i++) {
       Token literal = tokens.get(i + 3);
-      if (tokens.get(i).isWord("AS")
-          && tokens.get(i + 1).isWord("OF")
-          && tokens.get(i + 2).isWord("TIMESTAMP")
-          && literal.kind() == Kind.STRING) {
+      if (tokens.is(i, "AS", "OF", "TIMESTAMP") && literal.kind() == Kind.STRING) {
         // Move the table alias: DuckDB expects it before its AT clause, whereas users write it
         // after the AS OF clause.
-        int next = i + 4;
-        if (next < tokens.size() && tokens.get(next).isWord("AS")) {
-          next++;
-        }
+        Token next = tokens.at(tokens.is(i + 4, "AS") ? i + 5 : i + 4);
         String alias = "";
         int end = literal.end();
-        if (next < tokens.size() && isAlias(sql, tokens.get(next))) {
-          end = tokens.get(next).end();
-          alias = "AS " + sql.substring(tokens.get(next).start(), end) + " ";
+        if (next.isName() && !next.isWordIn(AFTER_TABLES)) {
+          end = next.end();
+          alias = "AS " + next.text() + " ";
         }
         edits.add(
             new EditedText.Edit(
@@ -164,12 +154,5 @@ public record Dialect(Mode mode, EditedText query) {
         edits.add(new EditedText.Edit(literal.end(), end, ")"));
       }
     }
-  }
-
-  private static boolean isAlias(String sql, Token token) {
-    return token.kind() == Kind.QUOTED_NAME
-        || (token.kind() == Kind.WORD
-            && !AFTER_TABLES.contains(
-                sql.substring(token.start(), token.end()).toUpperCase(Locale.ROOT)));
   }
 }

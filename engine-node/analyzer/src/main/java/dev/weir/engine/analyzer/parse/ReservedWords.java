@@ -1,9 +1,9 @@
 package dev.weir.engine.analyzer.parse;
 
 import dev.weir.sql.EditedText;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -80,7 +80,7 @@ final class ReservedWords {
       if (word == null) {
         break;
       }
-      names.add(sql.substring(word.start(), word.end()));
+      names.add(word.text());
     }
     return names.isEmpty()
         ? null
@@ -94,7 +94,7 @@ final class ReservedWords {
    * where an error only means that the statement is incomplete.
    */
   private static List<Token> around(String sql, int position) {
-    List<Token> tokens = SqlLexer.tokenize(sql);
+    TokenSpan tokens = TokenSpan.of(sql);
     int at = tokens.size() - 1;
     while (at > 0 && tokens.get(at).start() > position) {
       at--;
@@ -102,7 +102,7 @@ final class ReservedWords {
     List<Token> words = new ArrayList<>();
     for (int i = Math.min(at, tokens.size() - 2); i >= Math.max(0, at - 1); i--) {
       Token token = tokens.get(i);
-      if (token.kind() == Kind.WORD && contains(sql.substring(token.start(), token.end()))) {
+      if (token.kind() == Kind.WORD && contains(token.text())) {
         words.add(token);
       }
     }

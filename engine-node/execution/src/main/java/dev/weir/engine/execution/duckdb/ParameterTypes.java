@@ -1,7 +1,6 @@
 package dev.weir.engine.execution.duckdb;
 
-import dev.weir.sql.SqlLexer;
-import dev.weir.sql.Token;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.Token.Kind;
 import java.sql.ParameterMetaData;
 import java.sql.PreparedStatement;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
@@ -112,21 +112,16 @@ public final class ParameterTypes {
   }
 
   private static String replaceParameters(String sql, IntFunction<String> parameters) {
-    StringBuilder text = new StringBuilder();
-    int from = 0;
-    int plain = 0;
-    for (Token token : SqlLexer.tokenize(sql)) {
-      int number = 0;
-      if (token.kind() == Kind.PARAMETER && token.text().equals("?")) {
-        number = ++plain;
-      } else if (token.kind() == Kind.PARAMETER && token.text().matches(".[0-9]+")) {
-        number = Integer.parseInt(token.text().substring(1));
-      }
-      if (number > 0) {
-        text.append(sql, from, token.start()).append(parameters.apply(number));
-        from = token.end();
-      }
-    }
-    return text.append(sql, from, sql.length()).toString();
+    AtomicInteger plain = new AtomicInteger();
+    return EditedText.replaceTokens(
+        sql,
+        token -> {
+          if (token.is("?")) {
+            return parameters.apply(plain.incrementAndGet());
+          }
+          return token.kind() == Kind.PARAMETER && token.text().matches(".0*[1-9][0-9]*")
+              ? parameters.apply(Integer.parseInt(token.text().substring(1)))
+              : null;
+        });
   }
 }

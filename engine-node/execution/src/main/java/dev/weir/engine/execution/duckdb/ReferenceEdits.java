@@ -4,10 +4,8 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.TableReference;
 import dev.weir.sql.EditedText.Edit;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
-import dev.weir.sql.Token;
-import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TokenSpan;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +34,7 @@ final class ReferenceEdits {
           "this statement form cannot refer to " + String.join(".", reference.path()),
           "Replace the name with a subquery: (SELECT * FROM name).");
     }
-    List<Token> tokens = SqlLexer.tokenize(text, reference.start(), TOKENS_MAX);
+    TokenSpan tokens = TokenSpan.of(text, reference.start(), TOKENS_MAX);
     int last = 2 * reference.path().size() - 2;
     if (tokens.size() <= last) {
       throw new IllegalStateException("no table name at offset " + reference.start());
@@ -49,43 +47,18 @@ final class ReferenceEdits {
             : "";
     edits.add(new Edit(reference.start(), tokens.get(last).end(), replacement));
     if (pinned) {
-      int at = indexOfAt(text, tokens, last + 1, reference.start() + reference.length());
-      edits.add(new Edit(tokens.get(at).start(), closing(text, tokens, at + 1).end(), alias));
+      // The clause is the reference's last AT outside parentheses. The alias, if any, precedes it.
+      int end = reference.start() + reference.length();
+      int at =
+          tokens
+              .topLevel()
+              .filter(i -> i > last && tokens.get(i).start() < end && tokens.is(i, "AT", "("))
+              .filter(i -> tokens.closing(i + 1) >= 0)
+              .max()
+              .orElseThrow(ReferenceEdits::tooLong);
+      edits.add(new Edit(tokens.get(at).start(), tokens.get(tokens.closing(at + 1)).end(), alias));
     }
     return edits;
-  }
-
-  /** Finds the reference's last AT keyword outside parentheses. The alias, if any, precedes it. */
-  private static int indexOfAt(String text, List<Token> tokens, int from, int end) {
-    int found = -1;
-    int depth = 0;
-    for (int i = from; i + 1 < tokens.size() && tokens.get(i).start() < end; i++) {
-      Token token = tokens.get(i);
-      char first = text.charAt(token.start());
-      depth += token.kind() != Kind.SYMBOL ? 0 : first == '(' ? 1 : first == ')' ? -1 : 0;
-      if (depth == 0 && token.isWord("AT") && text.charAt(tokens.get(i + 1).start()) == '(') {
-        found = i;
-      }
-    }
-    if (found < 0) {
-      throw tooLong();
-    }
-    return found;
-  }
-
-  private static Token closing(String text, List<Token> tokens, int open) {
-    int depth = 0;
-    for (int i = open; i < tokens.size(); i++) {
-      Token token = tokens.get(i);
-      if (token.kind() == Kind.SYMBOL) {
-        char symbol = text.charAt(token.start());
-        depth += symbol == '(' ? 1 : symbol == ')' ? -1 : 0;
-        if (depth == 0) {
-          return token;
-        }
-      }
-    }
-    throw tooLong();
   }
 
   private static WeirException tooLong() {

@@ -3,7 +3,7 @@ package dev.weir.engine.execution.explain;
 import dev.weir.engine.execution.duckdb.DeletedRows;
 import dev.weir.engine.execution.duckdb.HotDatabase;
 import dev.weir.engine.execution.duckdb.StreamedTable;
-import dev.weir.sql.SqlLexer;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.Token;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -133,12 +133,7 @@ final class ScanMatcher {
   }
 
   private static String withoutStrings(String filter) {
-    StringBuilder text = new StringBuilder(filter);
-    for (Token token : SqlLexer.tokenize(filter).reversed()) {
-      if (token.kind() == Token.Kind.STRING) {
-        text.replace(token.start(), token.end(), "''");
-      }
-    }
-    return text.toString();
+    return EditedText.replaceTokens(
+        filter, token -> token.kind() == Token.Kind.STRING ? "''" : null);
   }
 }

@@ -32,7 +32,7 @@ record RowFilter(String predicate, Map<String, Integer> columns) {
    */
   static RowFilter of(String predicate, Schema schema) {
     List<String> names =
-        SqlLexer.tokenize(predicate).stream().filter(Token::isName).map(Token::value).toList();
+        SqlLexer.stream(predicate).filter(Token::isName).map(Token::value).toList();
     boolean all = names.stream().anyMatch("COLUMNS"::equalsIgnoreCase);
     Map<String, Integer> columns = new TreeMap<>();
     for (NestedField column : schema.columns()) {

@@ -1,9 +1,9 @@
 package dev.weir.engine.write.dml;
 
 import dev.weir.engine.analyzer.command.SqlSlice;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TokenSpan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +38,7 @@ final class BareParameters {
     Map<Integer, SqlSlice.Parameter> parameters =
         query.parameters().stream()
             .collect(Collectors.toMap(SqlSlice.Parameter::offset, Function.identity()));
-    List<Token> tokens = SqlLexer.tokenize(sql);
+    TokenSpan tokens = TokenSpan.of(sql);
     int level = tokens.getFirst().isWord("VALUES") ? 1 : 0;
     Map<Integer, Integer> columns = new HashMap<>();
     boolean inList = level == 1;
@@ -70,7 +70,7 @@ final class BareParameters {
 
   /** Returns whether the next token ends the value. */
   private static boolean endsValue(String sql, int end) {
-    List<Token> next = SqlLexer.tokenize(sql, end, 1);
+    List<Token> next = TokenSpan.of(sql, end, 1);
     if (next.isEmpty()) {
       return true;
     }

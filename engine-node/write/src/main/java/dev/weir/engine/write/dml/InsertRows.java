@@ -100,7 +100,7 @@ public final class InsertRows {
 
   /** Returns the query of a batch execution, which has one row for each parameter row. */
   public ComposedSql batchQuery(ParameterRows rows) {
-    SqlSlice row = SingleRow.of(query);
+    SqlSlice row = ValuesList.singleRow(query);
     if (row == null) {
       return addTo(new ComposedSql());
     }

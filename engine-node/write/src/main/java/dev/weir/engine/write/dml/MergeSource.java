@@ -7,9 +7,9 @@ import dev.weir.engine.analyzer.command.SqlSlice;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.session.SessionOpener;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,7 +72,7 @@ record MergeSource(SqlSlice text, @Nullable String alias, boolean materialized) 
   }
 
   private static void requireRepeatable(SqlSlice text) {
-    List<Token> tokens = SqlLexer.tokenize(text.text());
+    TokenSpan tokens = TokenSpan.of(text.text());
     for (int i = 0; i + 1 < tokens.size(); i++) {
       Token token = tokens.get(i);
       boolean call = token.isName() && tokens.get(i + 1).isSymbol('(');
@@ -123,7 +123,7 @@ record MergeSource(SqlSlice text, @Nullable String alias, boolean materialized) 
 
   /** Returns whether the statement has a column such as {@code namespace.name.column}. */
   private static boolean isQualified(String name, SqlSlice text) {
-    List<Token> tokens = SqlLexer.tokenize(text.statement().sql());
+    TokenSpan tokens = TokenSpan.of(text.statement().sql());
     return IntStream.range(1, tokens.size() - 1)
         .anyMatch(
             i ->

@@ -12,9 +12,9 @@ import dev.weir.engine.session.SessionOpener;
 import dev.weir.engine.write.file.DuplicateKey;
 import dev.weir.engine.write.table.Isolation;
 import dev.weir.engine.write.table.TableLayout;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,23 +87,16 @@ final class MergeStatement implements RowChanges {
   private boolean joinsOnKey() {
     Set<String> joined = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     joined.addAll(merge.using());
-    List<Token> on = merge.on() == null ? List.of() : SqlLexer.tokenize(merge.on().text());
+    TokenSpan on = TokenSpan.of(merge.on() == null ? "" : merge.on().text());
     String qualifier = Objects.requireNonNullElse(merge.alias(), merge.table().name());
     for (int i = 0; i < on.size(); i++) {
-      if (i < 2
-          || !on.get(i - 1).isSymbol('.')
-          || on.get(i - 2).value().equalsIgnoreCase(qualifier)) {
+      if (!on.is(i - 1, ".") || on.at(i - 2).isNamed(qualifier)) {
         joined.add(on.get(i).value());
       }
     }
     boolean equalities =
         on.stream()
-            .noneMatch(
-                token ->
-                    token.isWord("OR")
-                        || token.isWord("BETWEEN")
-                        || token.isSymbol('<')
-                        || token.isSymbol('>'));
+            .noneMatch(token -> token.is("OR") || token.is("BETWEEN") || token.isSymbolIn("<>"));
     return equalities && !layout.keyColumns().isEmpty() && joined.containsAll(layout.keyColumns());
   }
 

@@ -4,16 +4,14 @@ import dev.weir.engine.analyzer.command.Command;
 import dev.weir.engine.analyzer.command.DataCommand;
 import dev.weir.engine.analyzer.command.DataCommand.Assignment;
 import dev.weir.engine.analyzer.command.SqlSlice;
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.SqlText;
-import dev.weir.sql.Token;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The parameter rows of a batch execution, stored in a Parquet file. They are joined into the
@@ -42,13 +40,13 @@ public record ParameterRows(Path file, List<String> types) {
       case DataCommand.Insert insert ->
           insert.conflict() == null
               && insert.with() == null
-              && SingleRow.of(insert.query()) != null
-              && !hasSubquery(insert.query());
+              && ValuesList.singleRow(insert.query()) != null
+              && !insert.query().mayReadTables();
       case DataCommand.Delete delete ->
           delete.with() == null
               && delete.using() == null
               && delete.where() != null
-              && !hasSubquery(delete.where());
+              && !delete.where().mayReadTables();
       case DataCommand.Update update ->
           update.with() == null
               && update.from() == null
@@ -58,28 +56,15 @@ public record ParameterRows(Path file, List<String> types) {
     };
   }
 
-  private static boolean hasSubquery(SqlSlice slice) {
-    return names(slice).contains("select") || names(slice).contains("from");
-  }
-
   private static boolean readsNoAssignedColumn(List<Assignment> assignments, SqlSlice where) {
-    Set<String> read = new HashSet<>(names(where));
-    assignments.forEach(assignment -> read.addAll(names(assignment.value())));
-    return !read.contains("select")
-        && !read.contains("from")
-        && assignments.stream()
-            .noneMatch(each -> read.contains(each.column().toLowerCase(Locale.ROOT)));
-  }
-
-  /** Returns every word and quoted identifier, in lower case. */
-  private static Set<String> names(SqlSlice slice) {
-    Set<String> names = new HashSet<>();
-    for (Token token : SqlLexer.tokenize(slice.text())) {
-      if (token.isName()) {
-        names.add(token.value().toLowerCase(Locale.ROOT));
-      }
-    }
-    return names;
+    Set<String> assigned = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    assignments.forEach(each -> assigned.add(each.column()));
+    List<SqlSlice> read =
+        Stream.concat(Stream.of(where), assignments.stream().map(Assignment::value)).toList();
+    return read.stream().noneMatch(SqlSlice::mayReadTables)
+        && read.stream()
+            .flatMap(slice -> slice.tokens().stream())
+            .noneMatch(token -> token.isName() && assigned.contains(token.value()));
   }
 
   /** Returns the column for a zero-based parameter index. */

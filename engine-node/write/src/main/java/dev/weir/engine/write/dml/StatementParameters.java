@@ -56,12 +56,8 @@ public final class StatementParameters {
   }
 
   private static boolean hasParameters(QueryContext context) {
-    SqlLexer lexer = new SqlLexer(context.request().sql());
-    Token token = lexer.next();
-    while (token.kind() != Token.Kind.PARAMETER && token.kind() != Token.Kind.END) {
-      token = lexer.next();
-    }
-    return token.kind() == Token.Kind.PARAMETER;
+    return SqlLexer.stream(context.request().sql())
+        .anyMatch(token -> token.kind() == Token.Kind.PARAMETER);
   }
 
   private List<String> insert(DataCommand.Insert written, QueryContext context) {

@@ -8,8 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.parse.FunctionPolicy;
 import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.parse.SyntaxTree;
-import dev.weir.sql.SqlLexer;
-import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import dev.weir.sql.UserFunctions;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -97,12 +96,9 @@ public final class DefaultExpressions {
           "it is longer than " + LENGTH_MAX + " characters",
           "Use a shorter default, and supply long values in the INSERT.");
     }
-    int depth = 0;
-    for (Token token : SqlLexer.tokenize(expression, 0, Integer.MAX_VALUE)) {
-      depth += token.isSymbol('(') ? 1 : token.isSymbol(')') ? -1 : 0;
-      if (depth < 0 || token.isSymbol(';')) {
-        throw new WeirException(ErrorCode.SYNTAX_ERROR, "it is not a single expression", RULE);
-      }
+    TokenSpan tokens = TokenSpan.of(expression);
+    if (!tokens.isBalanced() || tokens.stream().anyMatch(token -> token.isSymbol(';'))) {
+      throw new WeirException(ErrorCode.SYNTAX_ERROR, "it is not a single expression", RULE);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -37,14 +38,14 @@ final class Casts {
   private Casts() {}
 
   /** Reads a type name and returns the cast of a value to that type. */
-  static Term read(Term value, Tokens tokens) {
-    String name = tokens.path().getLast();
+  static Term read(Term value, TokenCursor tokens) {
+    String name = tokens.foldedLevels().getLast();
     StringBuilder rest = new StringBuilder();
     boolean array = false;
     while (true) {
       Token token = tokens.peek();
-      if (token.kind() == Token.Kind.WORD && CONTINUATIONS.contains(Tokens.fold(token))) {
-        rest.append(' ').append(tokens.identifier());
+      if (token.isWordIn(CONTINUATIONS)) {
+        rest.append(' ').append(tokens.foldedName());
       } else if (token.isSymbol('(') && tokens.peek(1).kind() == Token.Kind.NUMBER) {
         rest.append(modifiers(tokens));
       } else if (tokens.accept('[')) {
@@ -83,7 +84,7 @@ final class Casts {
         .collect(Collectors.joining(", ", "CAST([", "] AS VARCHAR[])"));
   }
 
-  private static String modifiers(Tokens tokens) {
+  private static String modifiers(TokenCursor tokens) {
     StringBuilder text = new StringBuilder(tokens.next().text());
     while (tokens.peek().kind() == Token.Kind.NUMBER || tokens.peek().isSymbol(',')) {
       text.append(tokens.next().text());

@@ -40,7 +40,7 @@ record CatalogQuery(String sql, boolean readsRelations) {
     Evidence evidence = Evidence.NONE;
     SqlLexer lexer = new SqlLexer(sql);
     for (Token token = lexer.next(); token.kind() != Token.Kind.END; token = lexer.next()) {
-      String name = token.isName() ? Tokens.fold(token) : "";
+      String name = token.isName() ? token.folded() : "";
       if (SystemRelations.isSystemSchema(name)
           || SystemRelations.contains(SystemRelations.PG_CATALOG, name)) {
         return Evidence.RELATION;

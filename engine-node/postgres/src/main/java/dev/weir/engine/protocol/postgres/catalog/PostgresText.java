@@ -4,7 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlText;
-import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,9 +31,9 @@ final class PostgresText {
   /** Splits a dotted name into its identifiers, and folds those that are not quoted. */
   static List<String> parseIdentifiers(String text) {
     try {
-      Tokens tokens = new Tokens(text);
-      List<String> path = tokens.path();
-      if (tokens.peek().kind() == Token.Kind.END) {
+      TokenCursor tokens = new TokenCursor(text);
+      List<String> path = tokens.foldedLevels();
+      if (!tokens.hasNext()) {
         return path;
       }
       throw tokens.peek().unexpected("the end of the name");

@@ -4,6 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,11 +36,11 @@ final class QueryTranslator {
 
   private static final Set<String> NEUTRAL_COLLATIONS = Set.of("default", "C", "POSIX");
 
-  private final Tokens tokens;
+  private final TokenCursor tokens;
   private int depth;
 
   private QueryTranslator(String sql) {
-    this.tokens = new Tokens(sql);
+    this.tokens = new TokenCursor(sql);
   }
 
   /**
@@ -67,7 +68,7 @@ final class QueryTranslator {
     boolean query = false;
     boolean from = inFrom;
     boolean table = inFrom;
-    while (tokens.peek().kind() != Token.Kind.END && !closes.test(tokens.peek())) {
+    while (tokens.hasNext() && !closes.test(tokens.peek())) {
       Term previous = terms.isEmpty() ? Term.of(Term.Kind.SYMBOL, "(") : terms.getLast();
       Term term = previous.is("as") && isAlias() ? alias() : term(previous, table);
       terms.add(term);
@@ -95,7 +96,7 @@ final class QueryTranslator {
   }
 
   private Term alias() {
-    String alias = tokens.identifier();
+    String alias = tokens.foldedName();
     return Term.name(SqlText.name(alias), alias);
   }
 
@@ -112,13 +113,18 @@ final class QueryTranslator {
           "Use LIKE or the operator ~.");
     }
     boolean quantifier = token.isWord("ALL") && previous.kind() == Term.Kind.SYMBOL;
-    if (token.kind() == Token.Kind.WORD && KEYWORDS.contains(Tokens.fold(token)) && !quantifier) {
-      return Term.of(Term.Kind.KEYWORD, tokens.identifier());
+    if (token.isWordIn(KEYWORDS) && !quantifier) {
+      return Term.of(Term.Kind.KEYWORD, tokens.foldedName());
     }
     if (token.kind() == Token.Kind.SYMBOL && !token.isSymbol('(')) {
-      return Term.of(Term.Kind.SYMBOL, tokens.symbol());
+      return symbol();
     }
     return withSuffixes(operand(table));
+  }
+
+  /** Reads a punctuation character, or an operator, which the lexer splits into characters. */
+  private Term symbol() {
+    return Term.of(Term.Kind.SYMBOL, tokens.adjacent(token -> token.isSymbolIn("+-*/<>=~!@#%^&|")));
   }
 
   private Term qualifiedOperator() {
@@ -127,7 +133,7 @@ final class QueryTranslator {
     if (tokens.accept(SystemRelations.PG_CATALOG)) {
       tokens.expect('.');
     }
-    Term operator = Term.of(Term.Kind.SYMBOL, tokens.symbol());
+    Term operator = symbol();
     tokens.expect(')');
     return operator;
   }
@@ -176,7 +182,7 @@ final class QueryTranslator {
 
   private Term nameOrCall(boolean table) {
     Token first = tokens.peek();
-    List<String> written = tokens.path();
+    List<String> written = tokens.foldedLevels();
     boolean word = written.size() == 1 && first.kind() == Token.Kind.WORD;
     String last = written.getLast();
     if (tokens.peek().isSymbol('(')) {
@@ -208,18 +214,19 @@ final class QueryTranslator {
     for (int suffixes = 0; ; suffixes++) {
       requireDepth(depth + suffixes);
       Token token = tokens.peek();
-      if (tokens.acceptCast()) {
+      if (tokens.peek(1).isSymbol(':') && tokens.accept(':')) {
+        tokens.next();
         term = Casts.read(term, tokens);
       } else if (token.isSymbol('[')) {
         term = subscript(term, enclosed('[', ']', false));
       } else if (tokens.peek(1).isName() && tokens.accept('.')) {
-        String field = tokens.identifier();
+        String field = tokens.foldedName();
         term = Term.expression(term.sql() + "." + SqlText.name(field), field);
       } else if ((token.isWord("OVER") || token.isWord("FILTER")) && tokens.peek(1).isSymbol('(')) {
-        String clause = tokens.identifier() + " (" + Term.join(enclosed('(', ')', false)) + ")";
+        String clause = tokens.foldedName() + " (" + Term.join(enclosed('(', ')', false)) + ")";
         term = Term.expression(term.sql() + " " + clause, term.label());
       } else if (tokens.accept("COLLATE")) {
-        String collation = tokens.path().getLast();
+        String collation = tokens.foldedLevels().getLast();
         if (!NEUTRAL_COLLATIONS.contains(collation)) {
           term = Term.expression(term.sql() + " COLLATE " + SqlText.name(collation), term.label());
         }

@@ -54,7 +54,7 @@ final class SystemFunctions {
 
   /** Returns whether a translated query calls a function that marks a catalog query. */
   static boolean isCalledIn(String sql) {
-    return SqlLexer.tokenize(sql).stream()
+    return SqlLexer.stream(sql)
         .filter(token -> token.kind() == Token.Kind.WORD && token.text().startsWith(PREFIX))
         .anyMatch(token -> marksCatalogQuery(withoutPrefix(token.text())));
   }

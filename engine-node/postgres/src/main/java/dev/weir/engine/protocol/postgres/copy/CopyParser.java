@@ -2,8 +2,8 @@ package dev.weir.engine.protocol.postgres.copy;
 
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
-import dev.weir.engine.protocol.postgres.wire.Tokens;
 import dev.weir.sql.SqlText;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,21 +14,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses PostgreSQL's COPY statement, with options in parentheses or in the older syntax. */
 public final class CopyParser {
-  private final Tokens tokens;
+  private final TokenCursor tokens;
   private final Map<String, String> options = new HashMap<>();
 
-  private CopyParser(String sql) {
-    this.tokens = new Tokens(sql);
+  private CopyParser(TokenCursor tokens) {
+    this.tokens = tokens;
   }
 
   /**
    * Parses a statement that begins with COPY.
    *
    * @return empty if it names a file, which makes it Weir's own COPY
-   * @throws PgException if the syntax or an option is invalid
+   * @throws dev.weir.sql.SqlSyntaxException if the syntax is invalid
+   * @throws PgException if an option is invalid
    */
-  public static Optional<CopyCommand> parse(String sql) {
-    return Optional.ofNullable(new CopyParser(sql).read());
+  public static Optional<CopyCommand> parse(TokenCursor tokens) {
+    return Optional.ofNullable(new CopyParser(tokens).read());
   }
 
   private @Nullable CopyCommand read() {
@@ -55,7 +56,7 @@ public final class CopyParser {
   private List<String> names(char separator) {
     List<String> names = new ArrayList<>();
     do {
-      names.add(tokens.name());
+      names.add(tokens.foldedName());
     } while (tokens.accept(separator));
     return names;
   }
@@ -64,7 +65,7 @@ public final class CopyParser {
     tokens.accept("WITH");
     if (tokens.accept('(')) {
       do {
-        String name = tokens.name();
+        String name = tokens.foldedName();
         boolean bare = tokens.peek().isSymbol(',') || tokens.peek().isSymbol(')');
         add(name, bare ? "true" : value());
       } while (tokens.accept(','));
@@ -72,7 +73,7 @@ public final class CopyParser {
       tokens.expectEnd();
     }
     while (!tokens.atEnd()) {
-      String name = tokens.accept("FORCE", "QUOTE") ? "force_quote" : tokens.name();
+      String name = tokens.accept("FORCE", "QUOTE") ? "force_quote" : tokens.foldedName();
       switch (name) {
         case "csv", "binary" -> add("format", name);
         case "header" -> add(name, "true");
@@ -91,7 +92,7 @@ public final class CopyParser {
       tokens.expect(')');
       return columns;
     }
-    return tokens.accept('*') ? "*" : tokens.value();
+    return tokens.accept('*') ? "*" : tokens.foldedValue();
   }
 
   private void add(String name, String value) {

@@ -1,8 +1,10 @@
 package dev.weir.engine.protocol.postgres.session;
 
+import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlLexer;
-import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,28 +18,25 @@ final class DateLiterals {
   private DateLiterals() {}
 
   static String translate(String sql) {
-    StringBuilder text = new StringBuilder();
-    int copied = 0;
-    SqlLexer lexer = new SqlLexer(sql);
-    for (Token token = lexer.next(); token.kind() != Token.Kind.END; token = lexer.next()) {
-      if (token.isWord("TO_DATE") || token.isWord("TO_TIMESTAMP")) {
-        List<Token> call = SqlLexer.tokenize(sql, token.start(), CALL_TOKENS);
-        String type = findType(call);
-        if (type != null) {
-          text.append(sql, copied, token.start())
-              .append("CAST(" + call.get(2).text() + " AS " + type + ")");
-          copied = call.getLast().end();
-        }
-      }
-    }
-    return text.append(sql, copied, sql.length()).toString();
+    List<EditedText.Edit> edits =
+        SqlLexer.stream(sql)
+            .filter(token -> token.isWord("TO_DATE") || token.isWord("TO_TIMESTAMP"))
+            .flatMap(name -> Stream.ofNullable(cast(TokenSpan.of(sql, name.start(), CALL_TOKENS))))
+            .toList();
+    return EditedText.of(sql, edits).text();
   }
 
-  private static @Nullable String findType(List<Token> call) {
-    if (call.size() < CALL_TOKENS
-        || !call.get(1).isSymbol('(')
-        || !call.get(3).isSymbol(',')
-        || !call.get(5).isSymbol(')')) {
+  private static EditedText.@Nullable Edit cast(TokenSpan call) {
+    String type = findType(call);
+    if (type == null) {
+      return null;
+    }
+    String cast = "CAST(" + call.get(2).text() + " AS " + type + ")";
+    return new EditedText.Edit(call.getFirst().start(), call.getLast().end(), cast);
+  }
+
+  private static @Nullable String findType(TokenSpan call) {
+    if (call.match("_ ( _ , _ )").isEmpty()) {
       return null;
     }
     String value = call.get(2).text();

@@ -6,12 +6,14 @@ import dev.weir.engine.protocol.postgres.type.PgValue;
 import dev.weir.engine.protocol.postgres.type.ValueDecoder;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,9 +54,8 @@ final class DriverValues {
   private final String sql;
   private final List<@Nullable Object> parameters;
   private final ValueDecoder decoder;
-  private final StringBuilder text = new StringBuilder();
+  private final List<EditedText.Edit> edits = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
-  private int copied;
 
   private DriverValues(String sql, List<@Nullable Object> parameters, ZoneId zone) {
     this.sql = sql;
@@ -75,11 +76,11 @@ final class DriverValues {
     DriverValues values = new DriverValues(DateLiterals.translate(sql), parameters, zone);
     try {
       TypeUses.scan(values.sql, values::translate);
-    } catch (SqlSyntaxException invalidEscape) {
+    } catch (SqlSyntaxException malformedToken) {
       // The gateway reports it with its position.
       return new Translation(sql, Set.of());
     }
-    String translated = values.text.append(values.sql.substring(values.copied)).toString();
+    String translated = EditedText.of(values.sql, values.edits).text();
     if (HEX_STRING.matcher(translated).find()) {
       values.warnings.add(HEX_WARNING);
     }
@@ -169,7 +170,6 @@ final class DriverValues {
   }
 
   private void replace(Token token, String replacement) {
-    text.append(sql, copied, token.start()).append(replacement);
-    copied = token.end();
+    edits.add(new EditedText.Edit(token, replacement));
   }
 }

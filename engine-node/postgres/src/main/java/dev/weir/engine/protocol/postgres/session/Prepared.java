@@ -7,6 +7,7 @@ import dev.weir.engine.protocol.postgres.type.ValueDecoder;
 import dev.weir.engine.protocol.postgres.wire.FrontendMessage;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
 import java.time.ZoneId;
@@ -134,28 +135,20 @@ final class Prepared {
     if (used == 0) {
       return sql;
     }
-    StringBuilder text = new StringBuilder();
-    int copied = 0;
+    List<EditedText.Edit> casts = new ArrayList<>();
     for (Token token : parameters()) {
       String type = types.apply(number(token) - 1);
       if (type != null) {
-        text.append(sql, copied, token.start())
-            .append("CAST(" + token.text() + " AS " + type + ")");
-        copied = token.end();
+        casts.add(new EditedText.Edit(token, "CAST(" + token.text() + " AS " + type + ")"));
       }
     }
-    return text.append(sql, copied, sql.length()).toString();
+    return EditedText.of(sql, casts).text();
   }
 
   private List<Token> parameters() {
-    List<Token> found = new ArrayList<>();
-    SqlLexer lexer = new SqlLexer(sql.indexOf('$') < 0 ? "" : sql);
-    for (Token token = lexer.next(); token.kind() != Token.Kind.END; token = lexer.next()) {
-      if (token.kind() == Token.Kind.PARAMETER && token.text().matches("\\$\\d+")) {
-        found.add(token);
-      }
-    }
-    return found;
+    return SqlLexer.stream(sql.indexOf('$') < 0 ? "" : sql)
+        .filter(token -> token.kind() == Token.Kind.PARAMETER && token.text().matches("\\$\\d+"))
+        .toList();
   }
 
   private static int number(Token parameter) {

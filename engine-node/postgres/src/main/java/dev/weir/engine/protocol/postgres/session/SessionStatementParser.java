@@ -3,13 +3,13 @@ package dev.weir.engine.protocol.postgres.session;
 import dev.weir.engine.protocol.postgres.copy.CopyParser;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
-import dev.weir.engine.protocol.postgres.wire.Tokens;
+import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +19,13 @@ final class SessionStatementParser {
   /** PostgreSQL truncates longer identifiers, so a longer savepoint name is a mistake. */
   private static final int NAME_CHARACTERS_MAX = 255;
 
-  private final Tokens tokens;
+  /** Bounds the lists that a parser builds. A COPY of the widest table has half as many. */
+  private static final int TOKENS_MAX = 20_000;
+
+  private final TokenCursor tokens;
 
   private SessionStatementParser(String sql) {
-    this.tokens = new Tokens(sql);
+    this.tokens = new TokenCursor(sql).limit(TOKENS_MAX);
   }
 
   /**
@@ -31,20 +34,27 @@ final class SessionStatementParser {
    * @throws PgException SYNTAX_ERROR, FEATURE_NOT_SUPPORTED
    */
   static @Nullable ClientStatement parse(String sql) {
-    SessionStatementParser parser = new SessionStatementParser(sql);
-    if (parser.tokens.peek().isWord("COPY")) {
-      return CopyParser.parse(sql).map(ClientStatement.Copy::new).orElse(null);
+    try {
+      return new SessionStatementParser(sql).readAll();
+    } catch (SqlSyntaxException e) {
+      throw new PgException(SqlState.SYNTAX_ERROR, e.getMessage(), e.hint(), e);
     }
-    ClientStatement statement = parser.tokens.atEnd() ? new ClientStatement.Empty() : parser.read();
+  }
+
+  private @Nullable ClientStatement readAll() {
+    if (tokens.peek().isWord("COPY")) {
+      return CopyParser.parse(tokens).map(ClientStatement.Copy::new).orElse(null);
+    }
+    ClientStatement statement = tokens.atEnd() ? new ClientStatement.Empty() : read();
     if (statement != null) {
-      parser.tokens.expectEnd();
+      tokens.expectEnd();
     }
     return statement;
   }
 
   private @Nullable ClientStatement read() {
     Token first = tokens.next();
-    return switch (first.kind() == Token.Kind.WORD ? first.text().toUpperCase(Locale.ROOT) : "") {
+    return switch (first.kind() == Token.Kind.WORD ? first.upper() : "") {
       case "BEGIN", "START" -> {
         skipNoiseWord();
         yield new ClientStatement.Begin(modes(""));
@@ -59,7 +69,7 @@ final class SessionStatementParser {
       case "SHOW" -> show();
       case "DEALLOCATE" -> {
         tokens.accept("PREPARE");
-        yield new ClientStatement.Deallocate(tokens.accept("ALL") ? null : tokens.name());
+        yield new ClientStatement.Deallocate(tokens.accept("ALL") ? null : tokens.foldedName());
       }
       case "DISCARD" -> tokens.accept("ALL") ? ClientStatement.Cleanup.DISCARD_ALL : null;
       case "CLOSE" -> tokens.accept("ALL") ? ClientStatement.Cleanup.CLOSE_ALL : refuseCursor();
@@ -101,7 +111,7 @@ final class SessionStatementParser {
     if (tokens.peek().length() > NAME_CHARACTERS_MAX) {
       throw tokens.unexpected("a name of at most " + NAME_CHARACTERS_MAX + " characters");
     }
-    return tokens.name();
+    return tokens.foldedName();
   }
 
   /** Reads transaction modes as the settings whose names have the given prefix. */
@@ -109,10 +119,10 @@ final class SessionStatementParser {
     Map<String, String> modes = new HashMap<>();
     while (!tokens.atEnd()) {
       if (tokens.accept("ISOLATION", "LEVEL")) {
-        String first = tokens.name();
+        String first = tokens.foldedName();
         modes.put(
             prefix + Setting.ISOLATION,
-            first.equals("serializable") ? first : first + " " + tokens.name());
+            first.equals("serializable") ? first : first + " " + tokens.foldedName());
       } else if (tokens.accept("READ", "ONLY")) {
         modes.put(prefix + Setting.READ_ONLY, "on");
       } else if (tokens.accept("READ", "WRITE")) {
@@ -154,7 +164,7 @@ final class SessionStatementParser {
     Token first = tokens.peek();
     List<String> values = new ArrayList<>();
     do {
-      values.add(path ? SqlText.readable(tokens.value()) : tokens.value());
+      values.add(path ? SqlText.readable(tokens.foldedValue()) : tokens.foldedValue());
     } while (tokens.accept(','));
     boolean resets =
         first.isWord("DEFAULT") || (name.equals(Setting.TIME_ZONE) && first.isWord("LOCAL"));
@@ -185,7 +195,7 @@ final class SessionStatementParser {
     }
     StringJoiner name = new StringJoiner(".");
     do {
-      name.add(tokens.name());
+      name.add(tokens.foldedName());
     } while (tokens.accept('.'));
     return Setting.key(name.toString());
   }

@@ -1,11 +1,10 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenSpan;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -121,17 +120,9 @@ final class SettingValues {
 
   /** Returns the namespaces of a search path, in order. */
   static List<String> namespaces(String searchPath) {
-    List<String> names = new ArrayList<>();
-    StringBuilder name = new StringBuilder();
-    for (Token token : SqlLexer.tokenize(searchPath + ",")) {
-      if (token.isSymbol(',')) {
-        names.add(name.toString());
-        name.setLength(0);
-      } else {
-        name.append(token.kind() == Token.Kind.WORD ? Setting.key(token.text()) : token.value());
-      }
-    }
-    names.removeIf(IMPLICIT::contains);
-    return names;
+    return TokenSpan.of(searchPath).splitAtCommas().stream()
+        .map(name -> name.stream().map(Token::folded).collect(Collectors.joining()))
+        .filter(name -> !IMPLICIT.contains(name))
+        .toList();
   }
 }

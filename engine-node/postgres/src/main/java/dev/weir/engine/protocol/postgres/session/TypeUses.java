@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres.session;
 
-import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
+import dev.weir.sql.TokenCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
@@ -31,11 +31,9 @@ final class TypeUses {
    */
   private record Group(int start, int content, boolean cast, boolean call) {}
 
-  private final SqlLexer lexer;
+  private final TokenCursor tokens;
   private final Consumer<TypeUse> uses;
   private final Deque<Group> groups = new ArrayDeque<>();
-  private Token previous;
-  private Token next;
 
   /** The value of the expression that ends here, if it has nothing but casts and parentheses. */
   private @Nullable Token value;
@@ -44,22 +42,24 @@ final class TypeUses {
   private boolean direct;
 
   private TypeUses(String sql, Consumer<TypeUse> uses) {
-    this.lexer = new SqlLexer(sql);
+    this.tokens = new TokenCursor(sql);
     this.uses = uses;
-    this.previous = new Token(Token.Kind.END, sql, 0, 0);
-    this.next = lexer.next();
   }
 
-  /** Reports the uses in the order of the text. */
+  /**
+   * Reports the uses in the order of the text.
+   *
+   * @throws dev.weir.sql.SqlSyntaxException for a malformed token or type
+   */
   static void scan(String sql, Consumer<TypeUse> uses) {
     new TypeUses(sql, uses).scan();
   }
 
   private void scan() {
-    boolean definesColumns = next.isWord("CREATE") || next.isWord("ALTER");
-    while (next.kind() != Token.Kind.END && groups.size() <= DEPTH_MAX) {
-      Token before = previous;
-      Token token = advance();
+    boolean definesColumns = tokens.peek().isWord("CREATE") || tokens.peek().isWord("ALTER");
+    while (tokens.hasNext() && groups.size() <= DEPTH_MAX) {
+      Token before = tokens.previous();
+      Token token = tokens.next();
       Group group = groups.peek();
       definesColumns &= !token.isWord("AS");
       if (isValue(token)) {
@@ -71,7 +71,7 @@ final class TypeUses {
       } else if (token.isSymbol(')') && group != null) {
         retainIfAloneIn(groups.pop());
         valueStart = group.start();
-      } else if (token.isSymbol(':') && accept(':')) {
+      } else if (token.isSymbol(':') && tokens.accept(':')) {
         readType();
       } else if (token.isWord("AS") && group != null && group.cast()) {
         retainIfAloneIn(group);
@@ -106,7 +106,7 @@ final class TypeUses {
   private void open(Token before, Token parenthesis) {
     boolean cast = before.isWord("CAST") || before.isWord("TRY_CAST");
     int start = (cast ? before : parenthesis).start();
-    groups.push(new Group(start, next.start(), cast, !cast && before.isName()));
+    groups.push(new Group(start, tokens.peek().start(), cast, !cast && before.isName()));
     value = null;
   }
 
@@ -117,31 +117,19 @@ final class TypeUses {
   }
 
   private void readType() {
-    if (next.kind() != Token.Kind.WORD || next.isWord("AS") || next.isWord("IF")) {
+    if (tokens.peek().kind() != Token.Kind.WORD
+        || tokens.peek().isWord("AS")
+        || tokens.peek().isWord("IF")) {
       value = null;
       return;
     }
-    Token name = advance();
-    boolean sized = !name.isWord("STRUCT") && accept('(');
-    while (sized && next.kind() != Token.Kind.END && !accept(')')) {
-      advance();
+    Token name = tokens.next();
+    boolean sized = !name.isWord("STRUCT") && tokens.peek().isSymbol('(');
+    if (sized) {
+      tokens.parenthesized();
     }
-    boolean array = accept('[') && accept(']');
+    boolean array = tokens.accept('[') && tokens.accept(']');
     uses.accept(new TypeUse(name, sized, array, value, direct));
     direct = false;
-  }
-
-  private boolean accept(char symbol) {
-    boolean found = next.isSymbol(symbol);
-    if (found) {
-      advance();
-    }
-    return found;
-  }
-
-  private Token advance() {
-    previous = next;
-    next = lexer.next();
-    return previous;
   }
 }

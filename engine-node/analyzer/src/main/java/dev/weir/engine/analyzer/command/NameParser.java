@@ -1,0 +1,19 @@
+package dev.weir.engine.analyzer.command;
+
+import dev.weir.sql.TokenCursor;
+import org.apache.iceberg.catalog.Namespace;
+import org.apache.iceberg.catalog.TableIdentifier;
+
+/** Parses the names of tables and namespaces. Stateless. */
+final class NameParser {
+  private NameParser() {}
+
+  /** Parses {@code namespace.name} at any depth. An unqualified name has an empty namespace. */
+  static TableIdentifier table(TokenCursor reader, String description) {
+    return TableIdentifier.of(reader.levels(description).toArray(String[]::new));
+  }
+
+  static Namespace namespace(TokenCursor reader) {
+    return Namespace.of(reader.levels("the name of a namespace").toArray(String[]::new));
+  }
+}
