@@ -3,13 +3,15 @@ package dev.weir.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
+import java.net.URI;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.stream.StreamSupport;
 import org.duckdb.DuckDBDriver;
 
 /**
@@ -19,31 +21,37 @@ import org.duckdb.DuckDBDriver;
 final class EngineBuild {
   private static final int NAME_BYTES = 8;
 
+  /** The packaged modules whose code determines a query's result. */
+  private static final String ENGINE_JARS = "dev.weir.{engine,sql,types}-*.jar";
+
   private EngineBuild() {}
 
   /** Returns an alphanumeric identifier of this build. */
   static String name() {
-    try {
+    return name(fileOf(EngineBuild.class).getParent());
+  }
+
+  /** Returns the identifier of the build whose JARs are in {@code libraries}. */
+  static String name(Path libraries) {
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(libraries, ENGINE_JARS)) {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      Path engineJar = fileOf(EngineBuild.class);
-      if (Files.isRegularFile(engineJar)) {
-        digest.update(Files.readAllBytes(engineJar));
+      for (Path jar : StreamSupport.stream(jars.spliterator(), false).sorted().toList()) {
+        digest.update(Files.readAllBytes(jar));
       }
       digest.update(fileOf(DuckDBDriver.class).getFileName().toString().getBytes(UTF_8));
       return HexFormat.of().formatHex(digest.digest(), 0, NAME_BYTES);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("SHA-256 is not available in this JDK", e);
-    } catch (IOException | URISyntaxException e) {
-      throw new IllegalStateException(
-          "cannot determine the code source of the engine's classes", e);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot read the engine's JARs in " + libraries, e);
     }
   }
 
   /**
    * Returns the JAR (whose name includes its version) or directory that a class was loaded from.
    */
-  private static Path fileOf(Class<?> type) throws URISyntaxException {
+  private static Path fileOf(Class<?> type) {
     CodeSource source = type.getProtectionDomain().getCodeSource();
-    return Path.of(source.getLocation().toURI());
+    return Path.of(URI.create(source.getLocation().toString()));
   }
 }
