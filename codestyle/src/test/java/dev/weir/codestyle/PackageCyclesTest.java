@@ -7,7 +7,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +20,7 @@ class PackageCyclesTest {
 
   @Test
   void shouldHaveNoPackageCycles() throws IOException {
-    JavaClasses classes = new ClassFileImporter().importPaths(classFolders());
+    JavaClasses classes = new ClassFileImporter().importPaths(classFolders(ROOT));
 
     slices()
         .matching("dev.weir.(**)")
@@ -31,12 +33,15 @@ class PackageCyclesTest {
         .check(classes);
   }
 
-  private static List<Path> classFolders() throws IOException {
-    return MODULE
-        .matcher(Files.readString(ROOT.resolve("pom.xml")))
-        .results()
-        .map(module -> ROOT.resolve(module.group(1)).resolve("target/classes"))
-        .filter(Files::isDirectory)
-        .toList();
+  private static List<Path> classFolders(Path module) throws IOException {
+    List<Path> folders = new ArrayList<>();
+    if (Files.isDirectory(module.resolve("src/main"))) {
+      folders.add(module.resolve("target/classes"));
+    }
+    Matcher children = MODULE.matcher(Files.readString(module.resolve("pom.xml")));
+    while (children.find()) {
+      folders.addAll(classFolders(module.resolve(children.group(1))));
+    }
+    return folders;
   }
 }

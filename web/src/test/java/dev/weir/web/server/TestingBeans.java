@@ -5,7 +5,9 @@ import dev.weir.contracts.config.WebConfig;
 import dev.weir.contracts.meta.OutputGuard;
 import dev.weir.contracts.meta.v1.MetaServiceGrpc.MetaServiceBlockingStub;
 import dev.weir.contracts.query.Authenticator;
+import dev.weir.contracts.query.FileUploads;
 import dev.weir.contracts.query.QueryGateway;
+import dev.weir.contracts.rows.RowStreams;
 import dev.weir.database.MetadataDatabase;
 import dev.weir.database.activity.AuditLog;
 import dev.weir.database.activity.QueryHistory;
@@ -67,6 +69,18 @@ public class TestingBeans {
   @Singleton
   QueryHistory history(WebNode.Ports ports) {
     return new QueryHistory(ports::database, ports.audit());
+  }
+
+  @Produces
+  @Singleton
+  RowStreams rows() {
+    throw new IllegalStateException("these tests do not send rows");
+  }
+
+  @Produces
+  @Singleton
+  FileUploads uploads() {
+    throw new IllegalStateException("these tests do not upload files");
   }
 
   @Produces
