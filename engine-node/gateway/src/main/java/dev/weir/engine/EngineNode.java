@@ -130,7 +130,7 @@ public final class EngineNode implements AutoCloseable {
                 components.sessions(), new ClusterWriteScheduler(clusters, dependencies.metrics()));
     components.sessions().refreshColumnsWith(commands::refreshColumns);
     SqlGateway gateway =
-        SqlGateway.start(
+        new SqlGateway(
             config,
             components.parser(),
             components.sessions(),
@@ -151,18 +151,18 @@ public final class EngineNode implements AutoCloseable {
 
   /** Returns the state of every cluster, for SHOW CLUSTERS. */
   public List<ClusterDirectory.Cluster> clusters() {
-    return gateway.clusters();
+    return gateway.inspector().clusters();
   }
 
   /** Returns the nodes of a cluster that own a table, for SHOW PARTITIONS. */
   public ClusterDirectory.Owners owners(
       @Nullable String cluster, String tableUuid, int replication) {
-    return gateway.owners(cluster, tableUuid, replication);
+    return gateway.inspector().owners(cluster, tableUuid, replication);
   }
 
   /** Returns when the running statements of at least an age selected their snapshots. */
   public List<Instant> snapshotTimes(Duration ageMin) {
-    return gateway.snapshotTimes(ageMin);
+    return gateway.inspector().snapshotTimes(ageMin);
   }
 
   /** Returns the issuer of the credentials with which Trino calls this gateway. */

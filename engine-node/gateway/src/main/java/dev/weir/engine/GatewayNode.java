@@ -62,7 +62,7 @@ public final class GatewayNode implements AutoCloseable {
                 components.allocator()),
             components.allocator());
     EngineNode node = EngineNode.start(config, dependencies, components, remote);
-    EngineMetrics.watchClusters(dependencies.metrics(), node.sqlGateway()::demand);
+    EngineMetrics.watchClusters(dependencies.metrics(), node.sqlGateway().inspector()::demand);
     return new GatewayNode(node, new ClusterWatch(remote::all));
   }
 
@@ -95,7 +95,7 @@ public final class GatewayNode implements AutoCloseable {
 
   /** Returns the current demand on each cluster, which drives autoscaling. */
   public List<DemandSnapshot> demand() {
-    return node.sqlGateway().demand();
+    return node.sqlGateway().inspector().demand();
   }
 
   /** Returns the state of every cluster, for SHOW CLUSTERS. */

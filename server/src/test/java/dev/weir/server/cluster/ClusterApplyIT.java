@@ -159,7 +159,7 @@ class ClusterApplyIT {
     ChangeSet changes = rows(1);
     FutureTask<AppliedChanges> held = new FutureTask<>(() -> gateway.applier().apply(changes));
     Thread.ofVirtual().start(held);
-    TestingCluster.await(() -> gateway.sql().demand().getFirst().held() == 1);
+    TestingCluster.await(() -> gateway.sql().inspector().demand().getFirst().held() == 1);
 
     // When a node of an earlier release joins
     Server old =

@@ -1,0 +1,184 @@
+package dev.weir.engine.gateway;
+
+import dev.weir.contracts.error.ErrorCode;
+import dev.weir.contracts.error.WeirException;
+import dev.weir.contracts.query.Caller;
+import dev.weir.contracts.query.FinishedQuery;
+import dev.weir.contracts.query.Origin;
+import dev.weir.contracts.query.QueryRequest;
+import dev.weir.contracts.query.QueryStatus;
+import dev.weir.contracts.query.TableUseLog;
+import dev.weir.engine.analyzer.command.UseClusterCommand;
+import dev.weir.engine.analyzer.lineage.StatementUsage;
+import dev.weir.engine.analyzer.lineage.TableUsageBuffer;
+import dev.weir.engine.result.BatchSink;
+import dev.weir.engine.session.QueryContext;
+import dev.weir.engine.task.ClusterLimits;
+import dev.weir.engine.task.EngineMetrics;
+import dev.weir.engine.task.QueryCanceller;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a query from its request to a final state: validates the request, sets the deadline,
+ * registers the query, converts failures to errors, and records the outcome. Thread-safe.
+ */
+final class QueryLifecycle {
+  private static final Logger LOG = LoggerFactory.getLogger(QueryLifecycle.class);
+
+  /** The longest timeout for a query of a background job. */
+  private static final long JOB_MILLIS_MAX = Duration.ofHours(24).toMillis();
+
+  private final QueryExecution execution;
+  private final QueryRegistry registry;
+  private final StatementCache statements;
+  private final ClusterDefinitions definitions;
+  private final Consumer<FinishedQuery> finished;
+  private final EngineMetrics metrics;
+  private final ScheduledExecutorService timer;
+  private final TableUsageBuffer uses = new TableUsageBuffer();
+
+  QueryLifecycle(
+      QueryExecution execution,
+      QueryRegistry registry,
+      StatementCache statements,
+      ClusterDefinitions definitions,
+      Consumer<FinishedQuery> finished,
+      EngineMetrics metrics,
+      ScheduledExecutorService timer) {
+    this.execution = execution;
+    this.registry = registry;
+    this.statements = statements;
+    this.definitions = definitions;
+    this.finished = finished;
+    this.metrics = metrics;
+    this.timer = timer;
+  }
+
+  /** Validates and registers a query, which the caller must then execute or discard. */
+  TrackedQuery track(QueryRequest request) {
+    ClusterLimits limits = validate(request);
+    NamedParameters named = NamedParameters.of(request.sql());
+    named.requireValues(request);
+    StatementUsage use = new StatementUsage();
+    TrackedQuery query =
+        new TrackedQuery(
+            context(named.applyTo(request), limits),
+            request.sql(),
+            limits,
+            new QueryCanceller(timer),
+            use,
+            finalStatus -> recordFinished(request.caller(), limits.name(), finalStatus, use));
+    registry.add(query);
+    return query;
+  }
+
+  /** Unregisters a query that will not be executed. */
+  void discard(TrackedQuery query) {
+    registry.remove(query);
+    query.canceller().end();
+  }
+
+  private void recordFinished(
+      Caller caller, String cluster, QueryStatus finalStatus, StatementUsage use) {
+    if (QueryRegistry.isPoll(finalStatus)) {
+      return;
+    }
+    try {
+      finished.accept(new FinishedQuery(caller, cluster, finalStatus, use.auditObject()));
+      uses.add(caller, finalStatus, use);
+      metrics.recordFinished(finalStatus);
+    } catch (RuntimeException e) {
+      // A failure to record the query must not prevent it from finishing.
+      LOG.error("failed to record the finished query: query=" + finalStatus.id(), e);
+    }
+  }
+
+  /**
+   * Creates a query's context. The request in the context always names a cluster: the default
+   * cluster if the client specified none.
+   */
+  QueryContext context(QueryRequest request, ClusterLimits limits) {
+    long limit = longestMillis(request, limits);
+    long requested = request.timeoutMillis();
+    Instant now = Instant.now();
+    long millis = requested <= 0 ? limit : Math.min(requested, limit);
+    return new QueryContext(
+        QueryIds.next(), request.withCluster(limits.name()), now, now.plusMillis(millis));
+  }
+
+  /**
+   * Returns the longest allowed timeout. Background jobs may run longer than interactive queries,
+   * because no user is waiting.
+   */
+  private static long longestMillis(QueryRequest request, ClusterLimits limits) {
+    long limit = limits.timeoutMillis();
+    return request.origin().kind() == Origin.Kind.JOB ? Math.max(limit, JOB_MILLIS_MAX) : limit;
+  }
+
+  /** Validates a request and returns the limits of its cluster. */
+  ClusterLimits validate(QueryRequest request) {
+    statements.checkSize(request.sql());
+    try {
+      return definitions.limits(definitions.resolve(request.cluster()));
+    } catch (WeirException unknown) {
+      // Accept USE CLUSTER even if the request's current cluster was deleted, so that the client
+      // can select another cluster.
+      if (UseClusterCommand.KIND.equals(execution.kind(request))) {
+        return definitions.limits(definitions.resolve(null));
+      }
+      throw unknown;
+    }
+  }
+
+  /** Executes a query on this thread and always leaves it in a final state. */
+  void execute(TrackedQuery query, @Nullable BatchSink sink) {
+    QuerySpans.trace(query, () -> executeInSpan(query, () -> execution.execute(query, sink)));
+  }
+
+  void executeLocal(TrackedQuery query, LocalQuery local, BatchSink sink) {
+    QuerySpans.trace(
+        query, () -> executeInSpan(query, () -> execution.executeLocal(query, local, sink)));
+  }
+
+  private void executeInSpan(TrackedQuery query, Runnable statement) {
+    try {
+      statement.run();
+    } catch (WeirException e) {
+      WeirException reason = query.canceller().reason();
+      // If the query was cancelled, report the cancellation instead of this error. The exception is
+      // an unknown commit outcome, because a cancellation would wrongly imply that nothing was
+      // committed.
+      boolean commitUnknown = e.code() == ErrorCode.COMMIT_STATE_UNKNOWN;
+      QueryContext context = query.context();
+      query.fail(
+          LimitErrors.withTimeout(
+              reason == null || commitUnknown ? e : reason,
+              context,
+              query.limits(),
+              longestMillis(context.request(), query.limits())));
+    } catch (Throwable e) {
+      // Catch everything: the query must finish and the process must survive.
+      LOG.error("query failed with an unexpected internal error: query=" + query.id(), e);
+      query.fail(
+          new WeirException(
+              e instanceof OutOfMemoryError ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL,
+              "the query failed with an internal error: " + e.getClass().getSimpleName(),
+              "Search the server log for query " + query.id() + ".",
+              e));
+    } finally {
+      query.canceller().end();
+      registry.end(query);
+    }
+  }
+
+  TableUseLog listTableUses(Map<String, Long> known) {
+    return uses.after(known);
+  }
+}
