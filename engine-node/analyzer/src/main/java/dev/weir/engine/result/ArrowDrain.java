@@ -1,6 +1,7 @@
 package dev.weir.engine.result;
 
 import dev.weir.sql.SqlType;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

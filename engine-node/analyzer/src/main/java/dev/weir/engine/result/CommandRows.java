@@ -3,6 +3,7 @@ package dev.weir.engine.result;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandResult;
 import dev.weir.sql.SqlType;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;

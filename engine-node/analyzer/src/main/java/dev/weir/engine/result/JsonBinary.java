@@ -1,5 +1,6 @@
 package dev.weir.engine.result;
 
+import dev.weir.types.ArrowTypeMapping;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.function.IntFunction;

@@ -1,5 +1,6 @@
 package dev.weir.engine.result;
 
+import dev.weir.types.ArrowTypeMapping;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import org.apache.arrow.memory.ArrowBuf;

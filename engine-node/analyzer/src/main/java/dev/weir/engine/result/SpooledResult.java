@@ -3,6 +3,7 @@ package dev.weir.engine.result;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,6 +3,7 @@ package dev.weir.engine.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.weir.contracts.query.ResultColumn;
+import dev.weir.types.ArrowTypeMapping;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.arrow.vector.VectorSchemaRoot;

@@ -1,11 +1,11 @@
 package dev.weir.engine.command;
 
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.engine.write.table.ResettableOption;
 import dev.weir.engine.write.table.TableOptions;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.RowExpiration;
+import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.weir.engine.federation;
 
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.types.SqlTypeNames;
 import java.math.BigDecimal;
 import java.sql.JDBCType;
 import java.sql.ResultSet;

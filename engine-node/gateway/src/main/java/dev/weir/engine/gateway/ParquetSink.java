@@ -2,8 +2,8 @@ package dev.weir.engine.gateway;
 
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.execution.duckdb.ArrowParquetWriter;
-import dev.weir.engine.result.ArrowTypeMapping;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.engine.result.ArrowTypeMapping;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;

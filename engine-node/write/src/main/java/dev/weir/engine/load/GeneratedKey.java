@@ -2,8 +2,8 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.write.file.StoredFiles;
+import dev.weir.types.SqlTypeNames;
 import java.nio.ByteBuffer;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Table;

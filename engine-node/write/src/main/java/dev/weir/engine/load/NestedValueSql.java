@@ -1,7 +1,7 @@
 package dev.weir.engine.load;
 
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.util.stream.Collectors;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Type.TypeID;

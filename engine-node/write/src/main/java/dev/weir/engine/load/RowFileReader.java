@@ -2,10 +2,10 @@ package dev.weir.engine.load;
 
 import dev.weir.contracts.query.FileOption;
 import dev.weir.contracts.query.FilePreview.FileNote;
-import dev.weir.engine.write.file.ValueLoss;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.formats.RowFile;
 import dev.weir.sql.SqlText;
+import dev.weir.types.ValueLoss;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -10,6 +10,7 @@ import dev.weir.sql.SqlType;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
 import dev.weir.sql.TokenCursor;
+import dev.weir.types.IcebergTypeMapping;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.weir.engine.analyzer.resolve;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.types.SqlTypeNames;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -2,11 +2,11 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.federation.Conversion;
 import dev.weir.engine.federation.ExternalColumn;
 import dev.weir.engine.federation.ExternalRows;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package dev.weir.engine.execution.duckdb;
 
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ColumnDefaults;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.stream.Collectors;

@@ -2,9 +2,9 @@ package dev.weir.engine.execution.duckdb;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.weir.engine.execution.duckdb;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
+import dev.weir.types.SqlTypeNames;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,12 +1,12 @@
 package dev.weir.engine.execution.duckdb;
 
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.planner.FileRead;
 import dev.weir.engine.planner.NeededRows;
 import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StreamedScan;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.sql.SQLException;

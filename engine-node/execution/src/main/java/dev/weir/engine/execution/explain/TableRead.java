@@ -1,12 +1,12 @@
 package dev.weir.engine.execution.explain;
 
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedTable;
 import dev.weir.engine.execution.duckdb.DataFileLocator;
 import dev.weir.engine.planner.HotScan;
 import dev.weir.engine.planner.PlannedTable;
 import dev.weir.engine.planner.StatementPlan;
 import dev.weir.engine.planner.StreamedScan;
+import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

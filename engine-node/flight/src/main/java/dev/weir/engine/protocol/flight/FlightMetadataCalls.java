@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import dev.weir.contracts.query.Caller;
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.parse.LikePattern;
-import dev.weir.engine.result.ArrowTypeMapping;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;

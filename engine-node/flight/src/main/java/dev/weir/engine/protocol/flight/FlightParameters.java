@@ -2,7 +2,7 @@ package dev.weir.engine.protocol.flight;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.result.ArrowTypeMapping;
+import dev.weir.types.ArrowTypeMapping;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package dev.weir.engine.protocol.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.weir.engine.protocol.postgres.type.PgType;
 import dev.weir.engine.protocol.postgres.type.ValueDecoder;
 import dev.weir.engine.protocol.postgres.wire.Frame;
 import dev.weir.engine.protocol.postgres.wire.FrameDecoder;
@@ -10,6 +9,7 @@ import dev.weir.engine.protocol.postgres.wire.FrontendMessage;
 import dev.weir.engine.protocol.postgres.wire.MessageParser;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.types.PgType;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;

@@ -2,7 +2,6 @@ package dev.weir.engine.stream.postgres;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.resolve.ResolvedRelation.ResolvedExternalTable;
 import dev.weir.engine.federation.ExternalTableColumns;
 import dev.weir.engine.federation.PostgresReplicationSession;
@@ -12,6 +11,7 @@ import dev.weir.engine.stream.source.PostgresSettings.SourceTable;
 import dev.weir.engine.stream.source.SourceContext;
 import dev.weir.sql.SqlText;
 import dev.weir.storage.iceberg.StreamOptions;
+import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

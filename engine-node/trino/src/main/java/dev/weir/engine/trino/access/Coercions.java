@@ -1,6 +1,6 @@
 package dev.weir.engine.trino.access;
 
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.types.SqlTypeNames;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;

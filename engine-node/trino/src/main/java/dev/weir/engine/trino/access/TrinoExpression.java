@@ -1,7 +1,7 @@
 package dev.weir.engine.trino.access;
 
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import org.apache.iceberg.types.Type;

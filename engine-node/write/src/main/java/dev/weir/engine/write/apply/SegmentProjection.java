@@ -1,11 +1,11 @@
 package dev.weir.engine.write.apply;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.write.segment.Operation;
 import dev.weir.engine.write.segment.SegmentFormat;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,8 @@ package dev.weir.engine.write.file;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.write.table.SqlFailures;
+import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import org.apache.iceberg.types.Types;
 

@@ -2,11 +2,11 @@ package dev.weir.engine.write.file;
 
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.session.QueryContext;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.weir.engine.write.file;
 
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.execution.duckdb.FileRows;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.IntFunction;

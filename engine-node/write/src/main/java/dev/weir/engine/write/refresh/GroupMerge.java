@@ -1,7 +1,6 @@
 package dev.weir.engine.write.refresh;
 
 import dev.weir.engine.analyzer.command.CommandRunner.Progress;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.engine.analyzer.refresh.IncrementalPlan;
 import dev.weir.engine.analyzer.refresh.IncrementalPlan.Merge;
 import dev.weir.engine.write.file.LiveFile;
@@ -13,6 +12,7 @@ import dev.weir.engine.write.file.WrittenFile;
 import dev.weir.engine.write.table.SqlFailures;
 import dev.weir.engine.write.table.TableLayout;
 import dev.weir.sql.SqlText;
+import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.weir.engine.write.refresh;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
+import dev.weir.types.SqlTypeNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

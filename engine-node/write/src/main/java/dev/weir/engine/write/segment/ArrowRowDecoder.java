@@ -3,6 +3,11 @@ package dev.weir.engine.write.segment;
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.engine.write.segment.SegmentSchema.Column;
+import dev.weir.types.ArrowValues;
+import dev.weir.types.InvalidValueException;
+import dev.weir.types.JsonValues;
+import dev.weir.types.MapEntries;
+import dev.weir.types.ValueConverter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -69,8 +74,8 @@ public final class ArrowRowDecoder {
     target.requireRoom((long) rows * schema.rowBytes());
     try {
       if (rows > 0
-          && !addColumns(batch, new ArrowValues(dictionaries, target.bytesMax()), operation)) {
-        addRows(batch, new ArrowValues(dictionaries, target.bytesMax()), operation);
+          && !addColumns(batch, new ArrowValues(dictionaries, this::checkSize), operation)) {
+        addRows(batch, new ArrowValues(dictionaries, this::checkSize), operation);
       }
     } catch (IndexOutOfBoundsException | IllegalArgumentException | ArithmeticException failure) {
       throw malformed(failure);
@@ -204,5 +209,11 @@ public final class ArrowRowDecoder {
                 + Objects.requireNonNullElse(failure.getMessage(), "it is damaged"),
             "No rows were accepted. Send Arrow's IPC streaming format without compression.",
             failure);
+  }
+
+  private void checkSize(long bytes) {
+    if (bytes > target.bytesMax()) {
+      throw SegmentBuilder.tooLarge(target.bytesMax());
+    }
   }
 }

@@ -2,6 +2,8 @@ package dev.weir.engine.write.segment;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.engine.write.segment.SegmentSchema.Column;
+import dev.weir.types.InvalidValueException;
+import dev.weir.types.ValueConverter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package dev.weir.engine.write.segment;
 
+import dev.weir.types.JsonValues;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

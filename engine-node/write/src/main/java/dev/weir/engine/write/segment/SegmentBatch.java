@@ -1,5 +1,6 @@
 package dev.weir.engine.write.segment;
 
+import dev.weir.types.ValueConverter;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.weir.engine.write.segment;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
+import dev.weir.types.InvalidValueException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

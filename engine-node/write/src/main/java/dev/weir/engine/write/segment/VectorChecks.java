@@ -1,5 +1,7 @@
 package dev.weir.engine.write.segment;
 
+import dev.weir.types.TemporalValues;
+import dev.weir.types.ValueConverter;
 import java.math.BigInteger;
 import java.util.function.IntPredicate;
 import org.apache.arrow.memory.ArrowBuf;

@@ -2,14 +2,14 @@ package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.command.IcebergTypeMapping;
 import dev.weir.engine.analyzer.command.TableCommand.ColumnDefinition;
 import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.storage.iceberg.RowExpiration;
 import dev.weir.storage.iceberg.StreamOptions;
+import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.SqlTypeNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,9 +2,9 @@ package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.engine.analyzer.command.IcebergTypeMapping;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.sql.SqlType;
+import dev.weir.types.IcebergTypeMapping;
+import dev.weir.types.SqlTypeNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

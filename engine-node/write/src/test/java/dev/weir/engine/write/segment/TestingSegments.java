@@ -1,9 +1,9 @@
 package dev.weir.engine.write.segment;
 
-import dev.weir.engine.analyzer.command.IcebergTypeMapping;
 import dev.weir.sql.SqlType;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.folder.FolderObjectStore;
+import dev.weir.types.IcebergTypeMapping;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.weir.engine.protocol.postgres.catalog;
 import dev.weir.engine.analyzer.resolve.RelationShape;
 import dev.weir.engine.protocol.postgres.catalog.CatalogContents.Entry;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
-import dev.weir.engine.protocol.postgres.type.PgType;
+import dev.weir.types.PgType;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;

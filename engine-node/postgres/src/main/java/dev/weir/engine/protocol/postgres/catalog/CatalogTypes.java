@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres.catalog;
 
 import dev.weir.engine.protocol.postgres.type.PgColumn;
-import dev.weir.engine.protocol.postgres.type.PgType;
+import dev.weir.types.PgType;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;

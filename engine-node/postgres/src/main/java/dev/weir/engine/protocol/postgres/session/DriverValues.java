@@ -1,7 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.engine.protocol.postgres.session.TypeUses.TypeUse;
-import dev.weir.engine.protocol.postgres.type.PgType;
 import dev.weir.engine.protocol.postgres.type.PgValue;
 import dev.weir.engine.protocol.postgres.type.ValueDecoder;
 import dev.weir.engine.protocol.postgres.wire.PgException;
@@ -10,6 +9,7 @@ import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.Token;
+import dev.weir.types.PgType;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;

@@ -10,8 +10,8 @@ import dev.weir.engine.analyzer.command.UseClusterCommand;
 import dev.weir.engine.gateway.EngineGateway;
 import dev.weir.engine.protocol.driver.StatementKind;
 import dev.weir.engine.protocol.postgres.type.PgColumn;
-import dev.weir.engine.protocol.postgres.type.PgType;
 import dev.weir.engine.result.BatchSink;
+import dev.weir.types.PgType;
 import java.util.Set;
 
 /** Runs statements on the gateway, in the transaction of their session. */

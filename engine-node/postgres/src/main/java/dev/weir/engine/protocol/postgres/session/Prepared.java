@@ -1,7 +1,6 @@
 package dev.weir.engine.protocol.postgres.session;
 
 import dev.weir.engine.protocol.postgres.type.PgColumn;
-import dev.weir.engine.protocol.postgres.type.PgType;
 import dev.weir.engine.protocol.postgres.type.PgValue;
 import dev.weir.engine.protocol.postgres.type.ValueDecoder;
 import dev.weir.engine.protocol.postgres.wire.FrontendMessage;
@@ -10,6 +9,7 @@ import dev.weir.engine.protocol.postgres.wire.SqlState;
 import dev.weir.sql.EditedText;
 import dev.weir.sql.SqlLexer;
 import dev.weir.sql.Token;
+import dev.weir.types.PgType;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.postgres.type;
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.types.PgType;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

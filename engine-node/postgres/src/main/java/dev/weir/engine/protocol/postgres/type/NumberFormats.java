@@ -4,6 +4,7 @@ import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import dev.weir.sql.SqlType;
+import dev.weir.types.PgType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

@@ -1,8 +1,9 @@
 package dev.weir.engine.protocol.postgres.type;
 
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.engine.result.ArrowTypeMapping;
 import dev.weir.sql.SqlType;
+import dev.weir.types.ArrowTypeMapping;
+import dev.weir.types.PgType;
 import java.util.List;
 import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.Schema;

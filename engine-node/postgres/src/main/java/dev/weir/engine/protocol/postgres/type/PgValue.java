@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.type;
 
+import dev.weir.types.PgType;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;

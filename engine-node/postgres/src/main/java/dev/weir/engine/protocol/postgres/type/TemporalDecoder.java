@@ -1,5 +1,6 @@
 package dev.weir.engine.protocol.postgres.type;
 
+import dev.weir.types.PgType;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -3,6 +3,7 @@ package dev.weir.engine.protocol.postgres.type;
 import dev.weir.engine.protocol.postgres.wire.MessageParser;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
+import dev.weir.types.PgType;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;

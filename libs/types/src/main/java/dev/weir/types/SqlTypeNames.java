@@ -1,4 +1,4 @@
-package dev.weir.engine.analyzer.parse;
+package dev.weir.types;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;

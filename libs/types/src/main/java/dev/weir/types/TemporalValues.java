@@ -1,4 +1,4 @@
-package dev.weir.engine.write.segment;
+package dev.weir.types;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Converts input values to days or microseconds without loss. A number is never accepted, because
  * its unit is unknown. Every method throws {@link InvalidValueException} instead of truncating.
  */
-final class TemporalValues {
-  static final long MICROS_PER_DAY = 86_400_000_000L;
+public final class TemporalValues {
+  public static final long MICROS_PER_DAY = 86_400_000_000L;
 
   /** DuckDB's earliest timestamp, 290309-12-22 BC. */
   private static final long MICROS_MIN = -9_223_372_022_400_000_000L;
@@ -98,7 +98,7 @@ final class TemporalValues {
   }
 
   /** Returns whether DuckDB can represent these microseconds, as a timestamp or as infinity. */
-  static boolean isTimestamp(long micros) {
+  public static boolean isTimestamp(long micros) {
     return micros >= MICROS_MIN || micros == -Long.MAX_VALUE;
   }
 

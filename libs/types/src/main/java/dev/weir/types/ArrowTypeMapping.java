@@ -1,4 +1,4 @@
-package dev.weir.engine.result;
+package dev.weir.types;
 
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.sql.SqlType;
@@ -77,7 +77,7 @@ public final class ArrowTypeMapping {
    * @param exported the field as exported by DuckDB
    * @param sqlType null if DuckDB reported no type name
    */
-  static Field published(Field exported, @Nullable SqlType sqlType) {
+  public static Field published(Field exported, @Nullable SqlType sqlType) {
     return published(exported.getName(), exported, sqlType);
   }
 

@@ -1,4 +1,4 @@
-package dev.weir.engine.protocol.postgres.type;
+package dev.weir.types;
 
 import dev.weir.sql.SqlType;
 import java.util.HashMap;

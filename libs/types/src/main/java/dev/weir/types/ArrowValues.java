@@ -1,4 +1,4 @@
-package dev.weir.engine.write.segment;
+package dev.weir.types;
 
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.apache.arrow.vector.BaseIntVector;
 import org.apache.arrow.vector.BitVector;
 import org.apache.arrow.vector.DateDayVector;
@@ -51,14 +52,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Dictionaries, views and lists of NULLs can describe far more data than they occupy, so all
  * reads are charged to one limit. Not thread-safe.
  */
-final class ArrowValues {
+public final class ArrowValues {
   /** The charge for one element of a list or map, which becomes at least one Java object. */
   private static final int ELEMENT_BYTES = 16;
 
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   /** Returns the value at an index of one vector, or null. */
-  interface Reader {
+  public interface Reader {
     @Nullable Object read(int index);
   }
 
@@ -71,15 +72,20 @@ final class ArrowValues {
   }
 
   private final DictionaryProvider dictionaries;
-  private final long bytesMax;
+  private final LongConsumer limit;
   private long bytes;
 
-  ArrowValues(DictionaryProvider dictionaries, long bytesMax) {
+  /**
+   * Creates a reader.
+   *
+   * @param limit receives the total of the bytes read, and throws if that is too much
+   */
+  public ArrowValues(DictionaryProvider dictionaries, LongConsumer limit) {
     this.dictionaries = dictionaries;
-    this.bytesMax = bytesMax;
+    this.limit = limit;
   }
 
-  Reader of(ValueVector vector) {
+  public Reader of(ValueVector vector) {
     DictionaryEncoding encoding = vector.getField().getDictionary();
     Reader values = encoding == null ? plain(vector) : decoded((BaseIntVector) vector, encoding);
     return index -> vector.isNull(index) ? null : values.read(index);
@@ -187,9 +193,7 @@ final class ArrowValues {
       throw new IllegalArgumentException("the offsets of a vector decrease");
     }
     bytes += size;
-    if (bytes > bytesMax) {
-      throw SegmentBuilder.tooLarge(bytesMax);
-    }
+    limit.accept(bytes);
   }
 
   private static Object text(byte[] utf8) {

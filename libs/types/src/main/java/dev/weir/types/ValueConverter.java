@@ -1,4 +1,4 @@
-package dev.weir.engine.write.segment;
+package dev.weir.types;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.UnsafeByteOperations;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * values, or an {@code Object[]} for nested types, where a map's keys and values alternate. {@link
  * ChangeRow#set} lists the input values.
  */
-final class ValueConverter {
+public final class ValueConverter {
   private static final Pattern UUID_TEXT =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
   private static final int UUID_BYTES = 16;
@@ -43,7 +43,7 @@ final class ValueConverter {
    *
    * @throws InvalidValueException if the type cannot store the value without loss
    */
-  static @Nullable Object convert(@Nullable Object input, Type type) {
+  public static @Nullable Object convert(@Nullable Object input, Type type) {
     Object value = input instanceof JsonNode node ? unwrap(node) : input;
     if (value instanceof String json && type.isNestedType()) {
       value = JsonValues.parse(json);
@@ -125,7 +125,7 @@ final class ValueConverter {
     return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
   }
 
-  static boolean isUtf8(byte[] bytes, int offset, int length) {
+  public static boolean isUtf8(byte[] bytes, int offset, int length) {
     return UnsafeByteOperations.unsafeWrap(bytes, offset, length).isValidUtf8();
   }
 
@@ -238,7 +238,7 @@ final class ValueConverter {
     }
   }
 
-  static InvalidValueException repeated(Object key) {
+  public static InvalidValueException repeated(Object key) {
     return new InvalidValueException(
         ErrorCode.BAD_REQUEST, "the key " + InvalidValueException.describe(key) + " is repeated");
   }

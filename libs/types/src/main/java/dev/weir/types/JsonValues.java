@@ -1,4 +1,4 @@
-package dev.weir.engine.write.segment;
+package dev.weir.types;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Reads JSON as input values, and writes them back. Numbers keep all of their digits, and a
  * repeated name is an error.
  */
-final class JsonValues {
+public final class JsonValues {
   /** The maximum nesting of arrays and objects. */
-  static final int DEPTH_MAX = 64;
+  public static final int DEPTH_MAX = 64;
 
   /** Characters of an integer that always fits in a long. */
   private static final int LONG_CHARACTERS = 18;
@@ -39,7 +39,7 @@ final class JsonValues {
   private JsonValues() {}
 
   /** Opens a parser over bytes, which must be UTF-8. */
-  static JsonParser open(byte[] json, int offset, int length) throws IOException {
+  public static JsonParser open(byte[] json, int offset, int length) throws IOException {
     // Jackson decodes overlong sequences and surrogates without an error.
     if (!ValueConverter.isUtf8(json, offset, length)) {
       throw new InvalidValueException(ErrorCode.BAD_REQUEST, "the row is not valid UTF-8");
@@ -59,7 +59,7 @@ final class JsonValues {
   }
 
   /** Reads the value that starts at the parser's current token. */
-  static @Nullable Object read(JsonParser parser) throws IOException {
+  public static @Nullable Object read(JsonParser parser) throws IOException {
     return switch (parser.currentToken()) {
       case VALUE_NULL -> null;
       case VALUE_TRUE -> true;
@@ -97,13 +97,13 @@ final class JsonValues {
     return members;
   }
 
-  static void requireEnd(JsonParser parser) throws IOException {
+  public static void requireEnd(JsonParser parser) throws IOException {
     if (parser.nextToken() != null) {
       throw new InvalidValueException(ErrorCode.BAD_REQUEST, "invalid JSON: more than one value");
     }
   }
 
-  static InvalidValueException malformed(IOException failure) {
+  public static InvalidValueException malformed(IOException failure) {
     String message =
         failure instanceof JsonProcessingException syntax
             ? syntax.getOriginalMessage()
@@ -116,7 +116,7 @@ final class JsonValues {
   }
 
   /** Formats an input value as JSON. Binary values become Base64 strings. */
-  static String format(@Nullable Object value) {
+  public static String format(@Nullable Object value) {
     StringWriter text = new StringWriter();
     try (JsonGenerator generator = FACTORY.createGenerator(text)) {
       write(value, generator);

@@ -1,4 +1,4 @@
-package dev.weir.engine.result;
+package dev.weir.types;
 
 import dev.weir.sql.SqlText;
 import java.util.StringJoiner;

@@ -1,7 +1,5 @@
-package dev.weir.engine.write.file;
+package dev.weir.types;
 
-import dev.weir.engine.analyzer.command.IcebergTypeMapping;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import dev.weir.sql.SqlText;
 import dev.weir.sql.SqlType;
 import java.util.List;
@@ -79,7 +77,7 @@ public enum ValueLoss {
    * Returns a SQL expression that yields the text of the first value with this kind of loss, or
    * null if that loss is impossible for the source type.
    */
-  @Nullable String find(String value, SqlType source, Type target) {
+  public @Nullable String find(String value, SqlType source, Type target) {
     return find(value, source, target, 0);
   }
 

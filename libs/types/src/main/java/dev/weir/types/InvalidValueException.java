@@ -1,7 +1,6 @@
-package dev.weir.engine.write.segment;
+package dev.weir.types;
 
 import dev.weir.contracts.error.ErrorCode;
-import dev.weir.engine.analyzer.parse.SqlTypeNames;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +10,13 @@ import org.apache.iceberg.types.Type;
  * A value or row that a table cannot store without loss. Has no stack trace, because every row of a
  * batch may cause one.
  */
-final class InvalidValueException extends RuntimeException {
+public final class InvalidValueException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final int QUOTED_CHARACTERS_MAX = 60;
 
   private final ErrorCode code;
 
-  InvalidValueException(ErrorCode code, String message) {
+  public InvalidValueException(ErrorCode code, String message) {
     super(message, null, false, false);
     this.code = code;
   }
@@ -39,7 +38,7 @@ final class InvalidValueException extends RuntimeException {
   }
 
   /** Returns a short form of an input value for a message. */
-  static String describe(Object value) {
+  public static String describe(Object value) {
     return switch (value) {
       case String text -> "'" + shortened(text) + "'";
       case List<?> _ -> "an array";
@@ -56,11 +55,11 @@ final class InvalidValueException extends RuntimeException {
   }
 
   /** Returns this failure with the place where it occurred, such as {@code column id}. */
-  InvalidValueException at(String place) {
+  public InvalidValueException at(String place) {
     return new InvalidValueException(code, place + ": " + getMessage());
   }
 
-  ErrorCode code() {
+  public ErrorCode code() {
     return code;
   }
 }

@@ -1,4 +1,4 @@
-package dev.weir.engine.write.segment;
+package dev.weir.types;
 
 import java.time.DateTimeException;
 import java.time.LocalDate;
