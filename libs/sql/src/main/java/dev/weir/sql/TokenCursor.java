@@ -232,7 +232,7 @@ public final class TokenCursor {
   }
 
   /** Consumes a column type. */
-  public SqlType type() {
+  public TypeName type() {
     return new TypeParser(this, false).read();
   }
 

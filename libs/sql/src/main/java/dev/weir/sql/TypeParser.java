@@ -1,11 +1,11 @@
 package dev.weir.sql;
 
-import dev.weir.sql.SqlType.Member;
 import dev.weir.sql.Token.Kind;
+import dev.weir.sql.TypeName.Member;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A recursive descent parser for type names; see {@link SqlType}. Not thread-safe. */
+/** A recursive descent parser for type names; see {@link TypeName}. Not thread-safe. */
 final class TypeParser {
   /**
    * Maximum nesting depth of a type that a user wrote, which bounds the parser's recursion. Types
@@ -27,19 +27,19 @@ final class TypeParser {
     this.lenient = lenient;
   }
 
-  SqlType readAll() {
-    SqlType type = read();
+  TypeName readAll() {
+    TypeName type = read();
     if (tokens.hasNext()) {
       throw tokens.unexpected("the end of the type");
     }
     return type;
   }
 
-  SqlType read() {
+  TypeName read() {
     return type(0);
   }
 
-  private SqlType type(int depth) {
+  private TypeName type(int depth) {
     if (depth > DEPTH_MAX && !lenient) {
       throw error("the type is nested more than " + DEPTH_MAX + " levels deep");
     }
@@ -48,7 +48,7 @@ final class TypeParser {
     }
     int start = tokens.peek().start();
     String word = tokens.next().upper();
-    SqlType type =
+    TypeName type =
         switch (lenient && !tokens.peek().isSymbol('(') ? "" : word) {
           case "STRUCT", "ROW" -> fields(start, "STRUCT", depth);
           case "UNION" -> fields(start, "UNION", depth);
@@ -63,12 +63,12 @@ final class TypeParser {
         throw error("the type is nested more than " + HEIGHT_MAX + " levels deep");
       }
       String kind = length.isEmpty() ? "LIST" : "ARRAY";
-      type = new SqlType(tokens.textFrom(start), kind, length, List.of(new Member("", type)));
+      type = new TypeName(tokens.textFrom(start), kind, length, List.of(new Member("", type)));
     }
     return type;
   }
 
-  private SqlType fields(int start, String kind, int depth) {
+  private TypeName fields(int start, String kind, int depth) {
     tokens.expect('(');
     List<Member> members = new ArrayList<>();
     do {
@@ -76,7 +76,7 @@ final class TypeParser {
       members.add(new Member(name, type(depth + 1)));
     } while (tokens.accept(','));
     tokens.expect(')');
-    return new SqlType(tokens.textFrom(start), kind, List.of(), members);
+    return new TypeName(tokens.textFrom(start), kind, List.of(), members);
   }
 
   /** DuckDB also prints fields without a name, or with an empty one. */
@@ -84,16 +84,16 @@ final class TypeParser {
     return tokens.peek().isName() && tokens.peek(1).isName() ? tokens.next().value() : "";
   }
 
-  private SqlType map(int start, int depth) {
+  private TypeName map(int start, int depth) {
     tokens.expect('(');
     Member key = new Member("key", type(depth + 1));
     tokens.expect(',');
     Member value = new Member("value", type(depth + 1));
     tokens.expect(')');
-    return new SqlType(tokens.textFrom(start), "MAP", List.of(), List.of(key, value));
+    return new TypeName(tokens.textFrom(start), "MAP", List.of(), List.of(key, value));
   }
 
-  private SqlType enumeration(int start) {
+  private TypeName enumeration(int start) {
     if (lenient) {
       tokens.parenthesized();
     } else {
@@ -103,10 +103,10 @@ final class TypeParser {
       } while (tokens.accept(','));
       tokens.expect(')');
     }
-    return new SqlType(tokens.textFrom(start), "ENUM", List.of(), List.of());
+    return new TypeName(tokens.textFrom(start), "ENUM", List.of(), List.of());
   }
 
-  private SqlType scalar(int start, String word) {
+  private TypeName scalar(int start, String word) {
     String kind = word;
     if (tokens.peek().isWord("PRECISION") || tokens.peek().isWord("VARYING")) {
       kind += " " + tokens.next().upper();
@@ -126,7 +126,7 @@ final class TypeParser {
     } else if (tokens.accept("WITHOUT", "TIME", "ZONE")) {
       kind += " WITHOUT TIME ZONE";
     }
-    return new SqlType(hasArguments ? tokens.textFrom(start) : kind, kind, numbers, List.of());
+    return new TypeName(hasArguments ? tokens.textFrom(start) : kind, kind, numbers, List.of());
   }
 
   private int integer() {
@@ -140,7 +140,7 @@ final class TypeParser {
     return tokens.error(tokens.peek(), message, null);
   }
 
-  private static int height(SqlType type) {
+  private static int height(TypeName type) {
     return type.members().stream().mapToInt(member -> height(member.type()) + 1).max().orElse(0);
   }
 }

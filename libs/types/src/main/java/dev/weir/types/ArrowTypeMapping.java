@@ -1,7 +1,7 @@
 package dev.weir.types;
 
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class ArrowTypeMapping {
    * @param sqlType as printed by {@code DESCRIBE}; an unknown type maps to a string
    */
   public static Field fieldOf(String name, String sqlType) {
-    return field(name, SqlType.parseLenient(sqlType), true);
+    return field(name, TypeName.parseLenient(sqlType), true);
   }
 
   /**
@@ -77,11 +77,11 @@ public final class ArrowTypeMapping {
    * @param exported the field as exported by DuckDB
    * @param sqlType null if DuckDB reported no type name
    */
-  public static Field published(Field exported, @Nullable SqlType sqlType) {
+  public static Field published(Field exported, @Nullable TypeName sqlType) {
     return published(exported.getName(), exported, sqlType);
   }
 
-  private static Field published(String name, Field exported, @Nullable SqlType sqlType) {
+  private static Field published(String name, Field exported, @Nullable TypeName sqlType) {
     ArrowType type = exported.getType();
     if (exported.getDictionary() != null) {
       type = ArrowType.Utf8.INSTANCE;
@@ -110,19 +110,19 @@ public final class ArrowTypeMapping {
     return type instanceof ArrowType.List || type instanceof ArrowType.FixedSizeList;
   }
 
-  private static @Nullable SqlType child(Field parent, @Nullable SqlType type, int index) {
+  private static @Nullable TypeName child(Field parent, @Nullable TypeName type, int index) {
     if (type == null) {
       return null;
     }
     if (type.kind().equals("MAP") && parent.getType() instanceof ArrowType.Map) {
       // Arrow represents a map as a list of key-value structs. That struct has no SQL type of its
       // own, so one is built from the map's key and value types.
-      return new SqlType("STRUCT", "STRUCT", List.of(), type.members());
+      return new TypeName("STRUCT", "STRUCT", List.of(), type.members());
     }
     return index < type.members().size() ? type.member(index) : null;
   }
 
-  private static Field field(String name, SqlType type, boolean nullable) {
+  private static Field field(String name, TypeName type, boolean nullable) {
     List<Field> children =
         switch (type.kind()) {
           case "LIST", "ARRAY" -> List.of(field(LIST_ELEMENT, type.member(0), true));
@@ -136,22 +136,22 @@ public final class ArrowTypeMapping {
         children);
   }
 
-  private static Field entries(SqlType map) {
+  private static Field entries(TypeName map) {
     return new Field(
         "entries",
         new FieldType(false, ArrowType.Struct.INSTANCE, null, Map.of(TYPE_NAME, "STRUCT")),
         List.of(field("key", map.member(0), false), field("value", map.member(1), true)));
   }
 
-  private static List<Field> members(SqlType type) {
+  private static List<Field> members(TypeName type) {
     List<Field> fields = new ArrayList<>();
-    for (SqlType.Member member : type.members()) {
+    for (TypeName.Member member : type.members()) {
       fields.add(field(member.name(), member.type(), true));
     }
     return fields;
   }
 
-  private static ArrowType arrowType(SqlType type) {
+  private static ArrowType arrowType(TypeName type) {
     return switch (type.kind()) {
       case "TINYINT" -> new ArrowType.Int(8, true);
       case "SMALLINT" -> new ArrowType.Int(16, true);
@@ -190,7 +190,7 @@ public final class ArrowTypeMapping {
     };
   }
 
-  private static int[] unionTypeIds(SqlType type) {
+  private static int[] unionTypeIds(TypeName type) {
     int[] ids = new int[type.members().size()];
     for (int i = 0; i < ids.length; i++) {
       ids[i] = i;

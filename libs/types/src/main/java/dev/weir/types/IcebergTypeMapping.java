@@ -4,7 +4,7 @@ import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.script.StatementSource;
 import dev.weir.sql.SqlSyntaxException;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,7 +30,7 @@ public final class IcebergTypeMapping {
    * @param ids assigns provisional IDs to nested fields; the catalog reassigns them
    * @throws WeirException TYPE_MISMATCH for a type that tables do not support
    */
-  public static Type declared(String column, SqlType type, AtomicInteger ids) {
+  public static Type declared(String column, TypeName type, AtomicInteger ids) {
     return toIceberg(column, type, ids, false);
   }
 
@@ -44,15 +44,15 @@ public final class IcebergTypeMapping {
   }
 
   /** Parses a type name printed by DuckDB's DESCRIBE. */
-  public static SqlType parse(String engineType) {
+  public static TypeName parse(String engineType) {
     try {
-      return SqlType.parse(engineType);
+      return TypeName.parse(engineType);
     } catch (SqlSyntaxException e) {
       throw new StatementSource(engineType).syntaxError(e);
     }
   }
 
-  private static Type toIceberg(String column, SqlType type, AtomicInteger ids, boolean lenient) {
+  private static Type toIceberg(String column, TypeName type, AtomicInteger ids, boolean lenient) {
     return switch (type.isList() ? "[]" : type.kind()) {
       case "[]" ->
           Types.ListType.ofOptional(
@@ -65,7 +65,7 @@ public final class IcebergTypeMapping {
               toIceberg(column, type.member(1), ids, lenient));
       case "STRUCT" -> {
         List<Types.NestedField> fields = new ArrayList<>();
-        for (SqlType.Member field : type.members()) {
+        for (TypeName.Member field : type.members()) {
           fields.add(
               Types.NestedField.optional(
                   ids.incrementAndGet(),
@@ -78,7 +78,7 @@ public final class IcebergTypeMapping {
     };
   }
 
-  private static Type scalar(String column, SqlType type, boolean lenient) {
+  private static Type scalar(String column, TypeName type, boolean lenient) {
     Type simple = simple(type.kind());
     if (simple != null) {
       return simple;

@@ -1,6 +1,6 @@
 package dev.weir.types;
 
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -110,9 +110,9 @@ public enum PgType {
    * Returns the type in which clients receive values of a DuckDB type. A list of scalars is an
    * array, any other nested type is {@code json}, and a type without an equivalent is {@code text}.
    */
-  public static PgType of(SqlType type) {
+  public static PgType of(TypeName type) {
     if (type.isList()) {
-      SqlType element = type.member(0);
+      TypeName element = type.member(0);
       return element.members().isEmpty() ? of(element).array() : JSON;
     }
     return switch (type.kind()) {
@@ -135,9 +135,9 @@ public enum PgType {
     };
   }
 
-  /** Like {@link #of(SqlType)}, for a type name as DESCRIBE prints it. */
+  /** Like {@link #of(TypeName)}, for a type name as DESCRIBE prints it. */
   public static PgType of(String sqlType) {
-    return of(SqlType.parseLenient(sqlType));
+    return of(TypeName.parseLenient(sqlType));
   }
 
   public int oid() {

@@ -1,7 +1,7 @@
 package dev.weir.types;
 
 import dev.weir.sql.SqlText;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -77,11 +77,11 @@ public enum ValueLoss {
    * Returns a SQL expression that yields the text of the first value with this kind of loss, or
    * null if that loss is impossible for the source type.
    */
-  public @Nullable String find(String value, SqlType source, Type target) {
+  public @Nullable String find(String value, TypeName source, Type target) {
     return find(value, source, target, 0);
   }
 
-  private @Nullable String find(String value, SqlType source, Type target, int depth) {
+  private @Nullable String find(String value, TypeName source, Type target, int depth) {
     if (source.isList()) {
       return target.isListType()
           ? inList(value, source.member(0), target.asListType().elementType(), depth)
@@ -95,21 +95,21 @@ public enum ValueLoss {
     };
   }
 
-  private @Nullable String inMap(String map, SqlType source, Types.MapType target, int depth) {
+  private @Nullable String inMap(String map, TypeName source, Types.MapType target, int depth) {
     return first(
         Stream.of(
             inList("map_keys(" + map + ")", source.member(0), target.keyType(), depth),
             inList("map_values(" + map + ")", source.member(1), target.valueType(), depth)));
   }
 
-  private @Nullable String inMember(String struct, SqlType.Member field, Type target, int depth) {
+  private @Nullable String inMember(String struct, TypeName.Member field, Type target, int depth) {
     if (target.isMapType()) {
       return find(member(struct, field), field.type(), target.asMapType().valueType(), depth);
     }
     return target.isStructType() ? inField(struct, field, target.asStructType(), depth) : null;
   }
 
-  private @Nullable String inScalar(String value, SqlType source, Type target, int depth) {
+  private @Nullable String inScalar(String value, TypeName source, Type target, int depth) {
     if (target.isNestedType()) {
       String parsed = SqlTypeNames.of(withTextLeaves(target));
       return source.kind().equals("VARCHAR") || source.kind().equals("JSON")
@@ -128,7 +128,7 @@ public enum ValueLoss {
     return condition == null ? null : "CASE WHEN " + condition + " THEN " + text(value) + " END";
   }
 
-  private @Nullable String inList(String list, SqlType source, Type target, int depth) {
+  private @Nullable String inList(String list, TypeName source, Type target, int depth) {
     String element = "weir_element_" + depth;
     String loss = find(element, source, target, depth + 1);
     return loss == null
@@ -137,7 +137,7 @@ public enum ValueLoss {
   }
 
   private @Nullable String inField(
-      String struct, SqlType.Member field, Types.StructType target, int depth) {
+      String struct, TypeName.Member field, Types.StructType target, int depth) {
     Types.NestedField to = target.caseInsensitiveField(field.name());
     if (to != null) {
       return find(member(struct, field), field.type(), to.type(), depth);
@@ -246,7 +246,7 @@ public enum ValueLoss {
     return possible.isEmpty() ? null : "coalesce(" + String.join(", ", possible) + ")";
   }
 
-  private static String member(String struct, SqlType.Member field) {
+  private static String member(String struct, TypeName.Member field) {
     return "struct_extract(" + struct + ", " + SqlText.string(field.name()) + ")";
   }
 

@@ -1,6 +1,6 @@
 package dev.weir.engine.result;
 
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ public final class ArrowDrain {
     for (int i = 0; i < exported.getFields().size(); i++) {
       fields.add(
           ArrowTypeMapping.published(
-              exported.getFields().get(i), SqlType.parseLenient(typeNames.get(i))));
+              exported.getFields().get(i), TypeName.parseLenient(typeNames.get(i))));
     }
     return new Schema(fields, exported.getCustomMetadata());
   }

@@ -2,7 +2,7 @@ package dev.weir.engine.result;
 
 import dev.weir.contracts.query.ResultColumn;
 import dev.weir.engine.analyzer.command.CommandResult;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ public final class CommandRows {
               column.name(),
               new FieldType(column.nullable(), arrowType(column.type()), null),
               null);
-      fields.add(ArrowTypeMapping.published(plain, SqlType.parseLenient(column.type())));
+      fields.add(ArrowTypeMapping.published(plain, TypeName.parseLenient(column.type())));
     }
     Schema schema = new Schema(fields);
     try (VectorSchemaRoot root = VectorSchemaRoot.create(schema, allocator)) {

@@ -2,7 +2,7 @@ package dev.weir.client.apply;
 
 import dev.weir.sql.SqlSyntaxException;
 import dev.weir.sql.SqlText;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +44,7 @@ final class TypeNames {
    */
   static String normalize(String type) {
     try {
-      return canonical(SqlType.parse(type));
+      return canonical(TypeName.parse(type));
     } catch (SqlSyntaxException e) {
       // The type name cannot be parsed. Leave it to the SQL engine to report the error when the
       // table is applied.
@@ -52,7 +52,7 @@ final class TypeNames {
     }
   }
 
-  private static String canonical(SqlType type) {
+  private static String canonical(TypeName type) {
     String kind = ALIASES.getOrDefault(type.kind(), type.kind());
     String numbers = type.numbers().stream().map(String::valueOf).collect(Collectors.joining(","));
     if (type.isList()) {
@@ -82,13 +82,13 @@ final class TypeNames {
   static boolean isWidening(String from, String to) {
     try {
       return !isSameType(from, to)
-          && holds(SqlType.parse(normalize(to)), SqlType.parse(normalize(from)));
+          && holds(TypeName.parse(normalize(to)), TypeName.parse(normalize(from)));
     } catch (SqlSyntaxException e) {
       return false;
     }
   }
 
-  private static boolean holds(SqlType wide, SqlType narrow) {
+  private static boolean holds(TypeName wide, TypeName narrow) {
     if (canonical(wide).equals(canonical(narrow))) {
       return true;
     }
@@ -111,11 +111,11 @@ final class TypeNames {
     };
   }
 
-  private static int scale(SqlType decimal) {
+  private static int scale(TypeName decimal) {
     return decimal.numbers().size() > 1 ? decimal.numbers().get(1) : 0;
   }
 
-  private static List<String> names(SqlType struct) {
-    return struct.members().stream().map(SqlType.Member::name).toList();
+  private static List<String> names(TypeName struct) {
+    return struct.members().stream().map(TypeName.Member::name).toList();
   }
 }

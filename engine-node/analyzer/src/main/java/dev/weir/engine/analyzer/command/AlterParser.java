@@ -1,9 +1,9 @@
 package dev.weir.engine.analyzer.command;
 
 import dev.weir.engine.analyzer.command.TableCommand.Dependents;
-import dev.weir.sql.SqlType;
 import dev.weir.sql.Token;
 import dev.weir.sql.TokenCursor;
+import dev.weir.sql.TypeName;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.iceberg.catalog.Namespace;
@@ -217,7 +217,7 @@ final class AlterParser {
       throw reader.unexpected(
           "TYPE, SET DEFAULT, DROP DEFAULT, SET NOT NULL, DROP NOT NULL or COMMENT");
     }
-    SqlType type = reader.type();
+    TypeName type = reader.type();
     if (reader.peek().isWord("USING")) {
       throw CommandParser.notSupported(
           reader,

@@ -6,10 +6,10 @@ import dev.weir.engine.analyzer.command.TableCommand.PartitionColumn;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
 import dev.weir.engine.analyzer.command.TableCommand.TableClauses;
 import dev.weir.sql.SqlSyntaxException;
-import dev.weir.sql.SqlType;
 import dev.weir.sql.Token;
 import dev.weir.sql.Token.Kind;
 import dev.weir.sql.TokenCursor;
+import dev.weir.sql.TypeName;
 import dev.weir.types.IcebergTypeMapping;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -148,7 +148,7 @@ final class CreateParser {
 
   private static boolean isType(TokenCursor reader, int ahead) {
     try {
-      SqlType type = reader.fork(ahead).type();
+      TypeName type = reader.fork(ahead).type();
       var unused = IcebergTypeMapping.declared("", type, new AtomicInteger());
       return true;
     } catch (SqlSyntaxException | WeirException other) {
@@ -179,7 +179,7 @@ final class CreateParser {
   /** Parses {@code name TYPE [NOT NULL | NULL | DEFAULT value | PRIMARY KEY | COMMENT 'text']…}. */
   static ColumnDefinition column(TokenCursor reader, @Nullable Clauses clauses) {
     String name = reader.name("the name of a column");
-    SqlType type = reader.type();
+    TypeName type = reader.type();
     boolean required = false;
     String comment = null;
     String defaultSql = null;

@@ -1,6 +1,6 @@
 package dev.weir.engine.analyzer.command;
 
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public sealed interface TableCommand extends Command {
    */
   record ColumnDefinition(
       String name,
-      SqlType type,
+      TypeName type,
       boolean required,
       @Nullable String comment,
       @Nullable String defaultSql) {}
@@ -235,7 +235,7 @@ public sealed interface TableCommand extends Command {
   }
 
   /** A parsed {@code ALTER TABLE … ALTER COLUMN … TYPE} statement. */
-  record SetType(TableIdentifier table, String column, SqlType type) implements TableCommand {
+  record SetType(TableIdentifier table, String column, TypeName type) implements TableCommand {
     @Override
     public String kind() {
       return "ALTER TABLE";

@@ -8,7 +8,7 @@ import dev.weir.contracts.error.WeirException;
 import dev.weir.contracts.meta.v1.Privilege;
 import dev.weir.engine.analyzer.command.TableCommand.CreateTable;
 import dev.weir.engine.analyzer.command.TableCommand.SortColumn;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
@@ -71,8 +71,9 @@ class CommandParserTest {
         .extracting(TableCommand.ColumnDefinition::name)
         .containsExactly("id", "price", "tags", "place", "names", "at");
     assertThat(create.columns().getFirst().comment()).isEqualTo("it's the order");
-    assertThat(create.columns().get(1).type()).isEqualTo(SqlType.parse("DECIMAL(12, 2)"));
-    assertThat(create.columns().get(5).type()).isEqualTo(SqlType.parse("TIMESTAMP WITH TIME ZONE"));
+    assertThat(create.columns().get(1).type()).isEqualTo(TypeName.parse("DECIMAL(12, 2)"));
+    assertThat(create.columns().get(5).type())
+        .isEqualTo(TypeName.parse("TIMESTAMP WITH TIME ZONE"));
     assertThat(create.clauses().primaryKey()).containsExactly("id", "at");
     assertThat(create.clauses().sortOrder())
         .containsExactly(new SortColumn("price", true), new SortColumn("id", false));

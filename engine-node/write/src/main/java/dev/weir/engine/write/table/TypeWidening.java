@@ -2,7 +2,7 @@ package dev.weir.engine.write.table;
 
 import dev.weir.contracts.error.ErrorCode;
 import dev.weir.contracts.error.WeirException;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import dev.weir.types.IcebergTypeMapping;
 import dev.weir.types.SqlTypeNames;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ public final class TypeWidening {
    *
    * @throws WeirException TYPE_MISMATCH if the change is not a widening
    */
-  public static Map<Integer, Type.PrimitiveType> plan(Types.NestedField column, SqlType declared) {
+  public static Map<Integer, Type.PrimitiveType> plan(Types.NestedField column, TypeName declared) {
     Type target = IcebergTypeMapping.declared(column.name(), declared, new AtomicInteger());
     Map<Integer, Type.PrimitiveType> changes = new LinkedHashMap<>();
     if (isLimited(declared) || !widen(column, target, changes)) {
@@ -65,7 +65,7 @@ public final class TypeWidening {
     return changes;
   }
 
-  private static boolean isLimited(SqlType type) {
+  private static boolean isLimited(TypeName type) {
     if (!type.members().isEmpty()) {
       return (type.isList() && !type.numbers().isEmpty())
           || type.members().stream().anyMatch(member -> isLimited(member.type()));

@@ -1,6 +1,6 @@
 package dev.weir.engine.write.segment;
 
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import dev.weir.storage.ObjectStore;
 import dev.weir.storage.folder.FolderObjectStore;
 import dev.weir.types.IcebergTypeMapping;
@@ -51,7 +51,7 @@ final class TestingSegments implements AutoCloseable {
     List<Types.NestedField> fields = new ArrayList<>();
     for (String column : columns) {
       String[] parts = column.replace(" NOT NULL", "").split(" ", 2);
-      Type type = IcebergTypeMapping.declared(parts[0], SqlType.parse(parts[1]), nestedIds);
+      Type type = IcebergTypeMapping.declared(parts[0], TypeName.parse(parts[1]), nestedIds);
       fields.add(
           fields.isEmpty() || column.endsWith(" NOT NULL")
               ? Types.NestedField.required(fields.size() + 1, parts[0], type)

@@ -3,7 +3,7 @@ package dev.weir.engine.protocol.postgres.type;
 import dev.weir.engine.protocol.postgres.wire.MessageBuffer;
 import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import dev.weir.types.PgType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -48,7 +48,7 @@ final class NumberFormats {
 
   /** Returns the encoder of a numeric vector; null for any other vector. */
   static @Nullable Encoder encoder(
-      FieldVector vector, SqlType source, PgType type, boolean binary) {
+      FieldVector vector, TypeName source, PgType type, boolean binary) {
     return switch (vector) {
       case UInt8Vector v -> decimal(row -> new BigDecimal(v.getObjectNoOverflow(row)), binary);
       case IntVector v -> {

@@ -1,7 +1,7 @@
 package dev.weir.engine.protocol.postgres.type;
 
 import dev.weir.contracts.query.ResultColumn;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
 import dev.weir.types.PgType;
 import java.util.List;
@@ -26,8 +26,8 @@ public record PgColumn(String name, PgType type, int modifier) {
 
   /** Returns the column for a DuckDB type name as DESCRIBE prints it. */
   public static PgColumn of(String name, String sqlType) {
-    SqlType type = SqlType.parseLenient(sqlType);
-    SqlType scalar = type.isList() ? type.member(0) : type;
+    TypeName type = TypeName.parseLenient(sqlType);
+    TypeName scalar = type.isList() ? type.member(0) : type;
     List<Integer> digits = scalar.kind().equals("DECIMAL") ? scalar.numbers() : List.of();
     int modifier =
         digits.size() == 2 ? (digits.get(0) << 16 | digits.get(1)) + MODIFIER_OFFSET : -1;

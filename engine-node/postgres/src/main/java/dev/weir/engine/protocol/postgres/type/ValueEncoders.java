@@ -6,7 +6,7 @@ import dev.weir.engine.protocol.postgres.wire.PgException;
 import dev.weir.engine.protocol.postgres.wire.SqlState;
 import dev.weir.engine.result.JsonCells;
 import dev.weir.sql.SqlText;
-import dev.weir.sql.SqlType;
+import dev.weir.sql.TypeName;
 import dev.weir.types.ArrowTypeMapping;
 import dev.weir.types.PgType;
 import java.math.BigDecimal;
@@ -42,7 +42,7 @@ public final class ValueEncoders {
    * @param zone the time zone of the text format of a {@code timestamptz}
    */
   public static Encoder of(FieldVector vector, PgType type, boolean binary, ZoneId zone) {
-    SqlType source = SqlType.parseLenient(ArrowTypeMapping.nameOf(vector.getField()));
+    TypeName source = TypeName.parseLenient(ArrowTypeMapping.nameOf(vector.getField()));
     PgType natural = PgType.of(source);
     if (type.isString() && (binary || type != natural)) {
       Encoder text = of(vector, natural, false, zone);
@@ -89,7 +89,7 @@ public final class ValueEncoders {
   }
 
   private static Encoder scalar(
-      FieldVector vector, SqlType source, PgType type, boolean binary, ZoneId zone) {
+      FieldVector vector, TypeName source, PgType type, boolean binary, ZoneId zone) {
     if (source.kind().equals("BIT") || source.kind().equals("BIGNUM")) {
       IntFunction<String> json = JsonCells.of(vector);
       IntFunction<String> text = row -> json.apply(row).replace("\"", "");
@@ -121,7 +121,7 @@ public final class ValueEncoders {
     };
   }
 
-  private static Encoder unsupported(String column, SqlType type) {
+  private static Encoder unsupported(String column, TypeName type) {
     return (row, out) -> {
       throw new PgException(
           SqlState.FEATURE_NOT_SUPPORTED,

@@ -3,26 +3,26 @@ package dev.weir.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.weir.sql.SqlType.Member;
+import dev.weir.sql.TypeName.Member;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SqlTypeTest {
+class TypeNameTest {
   @Test
   void shouldParseNestedTypesInBothModes() {
     String name = "STRUCT(\"a, b\" DECIMAL(12,2)[3], m MAP(VARCHAR, ENUM('x', 'y'')')))[]";
 
-    SqlType list = SqlType.parse(name);
+    TypeName list = TypeName.parse(name);
 
-    assertThat(list).isEqualTo(SqlType.parseLenient(name));
+    assertThat(list).isEqualTo(TypeName.parseLenient(name));
     assertThat(list.kind()).isEqualTo("LIST");
-    SqlType struct = list.member(0);
+    TypeName struct = list.member(0);
     assertThat(struct.members()).map(Member::name).containsExactly("a, b", "m");
     assertThat(struct.member(0).numbers()).containsExactly(3);
     assertThat(struct.member(0).member(0))
-        .isEqualTo(new SqlType("DECIMAL(12,2)", "DECIMAL", List.of(12, 2), List.of()));
+        .isEqualTo(new TypeName("DECIMAL(12,2)", "DECIMAL", List.of(12, 2), List.of()));
     assertThat(struct.member(1).member(1).name()).isEqualTo("ENUM('x', 'y'')')");
   }
 
@@ -38,13 +38,13 @@ class SqlTypeTest {
 
   @Test
   void shouldRetainUnknownTypesThatTheEnginePrints() {
-    assertThat(SqlType.parseLenient("GEOMETRY('OGC:CRS84')[]").member(0).kind())
+    assertThat(TypeName.parseLenient("GEOMETRY('OGC:CRS84')[]").member(0).kind())
         .isEqualTo("GEOMETRY");
-    assertThat(SqlType.parseLenient("\"NULL\"").name()).isEqualTo("NULL");
-    assertThat(SqlType.parseLenient("STRUCT(INTEGER, DECIMAL(2,1))").members())
+    assertThat(TypeName.parseLenient("\"NULL\"").name()).isEqualTo("NULL");
+    assertThat(TypeName.parseLenient("STRUCT(INTEGER, DECIMAL(2,1))").members())
         .map(Member::name)
         .containsExactly("", "");
-    assertThat(SqlType.parseLenient("NEW <type>").kind()).isEqualTo("NEW <type>");
+    assertThat(TypeName.parseLenient("NEW <type>").kind()).isEqualTo("NEW <type>");
   }
 
   @ParameterizedTest
@@ -61,13 +61,14 @@ class SqlTypeTest {
         "\"INT"
       })
   void shouldRejectMalformedDeclarations(String name) {
-    assertThatThrownBy(() -> SqlType.parse(name)).isInstanceOf(SqlSyntaxException.class);
+    assertThatThrownBy(() -> TypeName.parse(name)).isInstanceOf(SqlSyntaxException.class);
   }
 
   @Test
   void shouldLimitNesting() {
-    assertThatThrownBy(() -> SqlType.parse("STRUCT(a ".repeat(100_000))).hasMessageContaining("32");
-    assertThatThrownBy(() -> SqlType.parse("INT" + "[]".repeat(100_000)))
+    assertThatThrownBy(() -> TypeName.parse("STRUCT(a ".repeat(100_000)))
+        .hasMessageContaining("32");
+    assertThatThrownBy(() -> TypeName.parse("INT" + "[]".repeat(100_000)))
         .hasMessageContaining("64");
   }
 }

@@ -13,13 +13,13 @@ import java.util.List;
  * @param members the fields of STRUCT and UNION, key and value of MAP, or the element of LIST and
  *     ARRAY
  */
-public record SqlType(String name, String kind, List<Integer> numbers, List<Member> members) {
+public record TypeName(String name, String kind, List<Integer> numbers, List<Member> members) {
 
   /** A component of a nested type. The name is empty for elements and unnamed fields. */
-  public record Member(String name, SqlType type) {}
+  public record Member(String name, TypeName type) {}
 
   /** Copies the lists. */
-  public SqlType {
+  public TypeName {
     numbers = List.copyOf(numbers);
     members = List.copyOf(members);
   }
@@ -29,11 +29,11 @@ public record SqlType(String name, String kind, List<Integer> numbers, List<Memb
    * add types. Unknown arguments are skipped, and a name that cannot be parsed is used whole as the
    * {@code kind}.
    */
-  public static SqlType parseLenient(String name) {
+  public static TypeName parseLenient(String name) {
     try {
       return new TypeParser(new TokenCursor(name), true).readAll();
     } catch (SqlSyntaxException e) {
-      return new SqlType(name, name, List.of(), List.of());
+      return new TypeName(name, name, List.of(), List.of());
     }
   }
 
@@ -42,12 +42,12 @@ public record SqlType(String name, String kind, List<Integer> numbers, List<Memb
    *
    * @throws SqlSyntaxException if {@code name} is not exactly one type
    */
-  public static SqlType parse(String name) {
+  public static TypeName parse(String name) {
     return new TypeParser(new TokenCursor(name), false).readAll();
   }
 
   /** Returns the type of the field or element at {@code index} of this nested type. */
-  public SqlType member(int index) {
+  public TypeName member(int index) {
     return members.get(index).type();
   }
 
